@@ -1,6 +1,8 @@
 /**
- * What differs between two configurations, for a person: the history of the store, a what-if before a commit and the
- * comparison of the two nodes show these lines. Parts are matched by id, so a changed value is one line and not two trees.
+ * Compares two CIB configurations and describes the differences in readable lines.
+ *
+ * The crm shell prints them before a commit and with its previews. Elements are matched by ID, so a changed value is
+ * one line, such as `~ primitive vip, op monitor 10s: timeout 20s -> 30s`. Passwords are masked.
  */
 import type { Cib, RawElement } from './model.ts';
 import { isPassword, maskedValue } from './secret.ts';
@@ -9,13 +11,16 @@ import { cibToTree } from './xml.ts';
 
 export interface Difference {
   readonly kind: 'added' | 'removed' | 'changed' | 'moved';
-  /** What it is about, from the outside in: `primitive vip`, `op monitor 10s`, `timeout`. */
+  /** The location of the difference, outermost element first: `primitive vip`, `op monitor 10s`, `timeout`. */
   readonly path: readonly string[];
   readonly before?: string;
   readonly after?: string;
 }
 
-/** Differences of the two `<configuration>`s, in the order of the document; what was removed comes before what is new. */
+/**
+ * Returns the differences between the two `<configuration>` elements, in document order. Within an element, removals
+ * come before additions.
+ */
 export function configurationDifferences(before: Cib, after: Cib): readonly Difference[] {
   if (before.configuration === after.configuration) return [];
   const found: Difference[] = [];
@@ -24,8 +29,8 @@ export function configurationDifferences(before: Cib, after: Cib): readonly Diff
 }
 
 /**
- * As lines: `+ primitive vip: class=ocf type=IPaddr2`, `~ primitive vip, op monitor 10s: timeout 20s -> 30s`. At most
- * `limit` of them; the last one then says how many there are besides.
+ * Formats differences as lines, such as `+ primitive vip: class=ocf type=IPaddr2`. If there are more than `limit`, a
+ * final line gives the number of the others.
  */
 export function differenceLines(differences: readonly Difference[], limit = 1000): readonly string[] {
   const lines = differences.slice(0, limit).map(line);
@@ -50,7 +55,7 @@ function configurationOf(cib: Cib): RawElement {
   return cibToTree(cib).children.find(({ name }) => name === 'configuration')!;
 }
 
-/** Two elements that stand for the same thing. */
+/** Compares two versions of the same element, and appends their differences to `found`. */
 function compare(before: RawElement, after: RawElement, path: readonly string[], found: Difference[]): void {
   compareAttributes(before, after, path, found);
   const oldChildren = childrenByKey(before.children);
@@ -69,7 +74,7 @@ function compareAttributes(before: RawElement, after: RawElement, path: readonly
   for (const name of names) {
     const [old, value] = [before.attributes[name], after.attributes[name]];
     if (old === value) continue;
-    // The name of a pair already says what its value is.
+    // The path of an nvpair already ends with its name, so "value" is not added.
     const place = after.name === 'nvpair' && name === 'value' ? path : [...path, name];
     const whole = place.length < 2 ? [after.name, ...place] : place;
     const shown = (text: string | undefined) =>
@@ -80,7 +85,7 @@ function compareAttributes(before: RawElement, after: RawElement, path: readonly
   }
 }
 
-/** Order counts where Pacemaker breaks ties by it, and in groups and sets. */
+/** Reports children whose order changed. Order matters in groups and sets, and the scheduler breaks ties by it. */
 function compareOrder(
   oldChildren: ReadonlyMap<string, RawElement>,
   newChildren: ReadonlyMap<string, RawElement>,
@@ -114,7 +119,7 @@ function report(kind: 'added' | 'removed', element: RawElement, path: readonly s
   for (const child of element.children) if (!isShownInline(child)) report(kind, child, place, found);
 }
 
-/** Children by id, and by name and number where they have none. */
+/** Indexes children by name and ID. Children with equal keys are numbered. */
 function childrenByKey(children: readonly RawElement[]): ReadonlyMap<string, RawElement> {
   const found = new Map<string, RawElement>();
   const numbers = new Map<string, number>();
@@ -128,7 +133,7 @@ function childrenByKey(children: readonly RawElement[]): ReadonlyMap<string, Raw
   return found;
 }
 
-/** Elements that say nothing by themselves: a reader of a difference does not miss them. */
+/** The elements that only contain others. They are left out of paths. */
 const containerNames = new Set([
   'crm_config',
   'nodes',
@@ -171,7 +176,7 @@ function labelOf({ name, attributes, text }: RawElement): string {
   return id === undefined ? label : `${label} ${id}`;
 }
 
-/** Pairs and references are shown on the line of what holds them. */
+/** Returns whether an element is printed on its parent's line, as nvpairs and references are. */
 function isShownInline({ name, children }: RawElement): boolean {
   return (name === 'nvpair' || name === 'resource_ref' || name === 'obj_ref') && children.length === 0;
 }
@@ -193,7 +198,9 @@ function inlineText(element: RawElement): string {
   return [...attributes, ...details].join(' ');
 }
 
-/** These lines end up in terminals, logs and reports. */
+/**
+ * Returns the value of an nvpair, masked if it is a password, because these lines reach terminals, logs and reports.
+ */
 const shownValue = ({ attributes }: RawElement): string =>
   isPassword(attributes['name']) ? maskedValue : (attributes['value'] ?? '');
 

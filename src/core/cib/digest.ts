@@ -1,17 +1,26 @@
-/** One short name for a configuration: two nodes compare it instead of the whole. */
+/**
+ * Computes a digest of a CIB's configuration, so that two configurations can be compared without exchanging them.
+ *
+ * The digest is taken from a canonical text of the element tree, which does not depend on XML layout or on the order of
+ * attributes.
+ */
 import type { Cib, RawElement } from './model.ts';
 import { cibToTree } from './xml.ts';
 
 /**
- * The digest of `<configuration>`: versions, status and the order of attributes do not enter, the order of elements does.
- * @param hash - such as SHA-256 in hexadecimal; the core has none of its own.
+ * Returns the digest of `<configuration>`. Version numbers and the status section do not affect it; the order of
+ * elements does.
+ * @param hash - for example SHA-256 in hexadecimal. It is a parameter because the core imports no crypto library.
  */
 export function configurationDigest(cib: Cib, hash: (text: string) => string): string {
   const configuration = cibToTree(cib).children.find(({ name }) => name === 'configuration');
   return hash(canonicalText(configuration ?? cibToTree(cib)));
 }
 
-/** An element as text that does not depend on the order of attributes nor on layout, and is the same for no two others. */
+/**
+ * Returns a text that is equal for two elements exactly if they are equal apart from layout and the order of
+ * attributes.
+ */
 export function canonicalText(element: RawElement): string {
   const parts: string[] = [];
   collect(element, parts);

@@ -1,4 +1,9 @@
-/** Changes of a configuration by id, each a function from a CIB to a CIB: what the crm shell's commands are made of. */
+/**
+ * Edits of the typed CIB model: replace or remove a part by its ID, and set a cluster property or an attribute.
+ *
+ * Each function returns a new CIB, or the same object if nothing changed, so callers can test for a change with `===`.
+ * The administrative operations, such as stopping a resource or putting a node in standby, are built from them.
+ */
 import { changeIdentified, findById, idsOf } from './identified-parts.ts';
 import { newId, pairId } from './ids.ts';
 import type { Cib, NvPair, NvSet } from './model.ts';
@@ -6,17 +11,23 @@ import { namesOf, type OptionScope, optionNamed } from './options.ts';
 
 export { findById, idsOf };
 
-/** Puts `replacement` in the place of the part of that id; the same CIB when there is none. */
+/** Replaces the part with this ID. Returns the same CIB if there is no such part. */
 export function replaceById(cib: Cib, id: string, replacement: object): Cib {
   return changeIdentified(cib, (part) => (part.id === id ? replacement : part.value));
 }
 
-/** Takes the part of that id out, with all that is in it; a clone goes with its child. References are left as they are. */
+/**
+ * Removes the part with this ID and everything inside it. Removing the child of a clone removes the clone. References
+ * to the part are not changed.
+ */
 export function removeById(cib: Cib, id: string): Cib {
   return changeIdentified(cib, (part) => (part.id === id ? undefined : part.value));
 }
 
-/** Sets a property of the cluster, under the name that is there already if it is there; `undefined` takes it away. */
+/**
+ * Sets a cluster property, or removes it if `value` is undefined. A property that is present under its other name keeps
+ * that name.
+ */
 export function setProperty(cib: Cib, name: string, value: string | undefined): Cib {
   const { configuration } = cib;
   const change: PairChange = { cib, base: 'cib-bootstrap-options', scope: 'cluster', name, value };
@@ -34,9 +45,10 @@ const suffixOf: Readonly<Record<SetField, string>> = {
 };
 
 /**
- * Sets an attribute in a set of the part of that id: `meta`, `params` or `utilization` of a resource, template or
- * operation, `attributes` or `utilization` of a node. The first set without a rule is changed; where there is none, one is
- * made. The same CIB when there is no such part or it has no such sets.
+ * Sets an attribute of the part with this ID, or removes it if `value` is undefined. `field` is `meta`, `params` or
+ * `utilization` for a resource, template or operation, and `attributes` or `utilization` for a node. The first set
+ * without a rule is changed, and is created if necessary. Returns the same CIB if the part does not exist or cannot
+ * have such a set.
  */
 export function setAttribute(cib: Cib, id: string, field: SetField, name: string, value: string | undefined): Cib {
   const owner = findById(cib, id)?.value as (Readonly<Record<string, unknown>> & { uname?: string }) | undefined;
@@ -49,7 +61,7 @@ export function setAttribute(cib: Cib, id: string, field: SetField, name: string
 
 interface PairChange {
   readonly cib: Cib;
-  /** Id of the set if one must be made. */
+  /** The ID for the set, if one must be created. */
   readonly base: string;
   readonly scope: OptionScope | undefined;
   readonly name: string;
@@ -68,7 +80,7 @@ function changedSets(sets: readonly NvSet[], change: PairChange): readonly NvSet
   }
   const pairs = changedPairs(set, change);
   if (pairs === set.pairs) return sets;
-  // A set without anything in it says nothing, and nobody would take it out.
+  // A set that becomes empty is removed, because nothing else would ever remove it.
   return pairs.length === 0 ? sets.toSpliced(index, 1) : sets.with(index, { ...set, pairs });
 }
 

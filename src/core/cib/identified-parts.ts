@@ -1,27 +1,40 @@
 /**
- * Everything in a configuration that has an id, one walk for all who look for it, change it or take it out. Unchanged
- * parts stay the same objects, so that comparing two configurations by identity is cheap.
+ * A generic walk over every part of a CIB configuration that has an ID: resources, constraints, attribute sets, rules
+ * and so on.
+ *
+ * edit.ts and ids.ts use it to find, replace and remove parts. It walks the fields of the typed model, and also the raw
+ * XML elements that the model keeps without interpreting them. Unchanged parts stay the same objects, so comparing two
+ * configurations with `===` is cheap.
  */
 import type { Cib, RawElement } from './model.ts';
 
 export interface IdentifiedPart {
   readonly id: string;
-  /** The `kind` of a resource, constraint or rule part; otherwise what its place makes it: `node`, `set`, `pair`, ... */
+  /**
+   * The `kind` field of a resource, constraint or rule part. For other parts it follows from the field that holds them:
+   * `node`, `set`, `pair` and so on.
+   */
   readonly kind: string;
   readonly value: object;
 }
 
-/** What becomes of a part: the same object, another one instead, or nothing. The walk goes on inside what is left. */
+/**
+ * Returns the same part to keep it, another object to replace it, or undefined to remove it. The walk continues inside
+ * the result.
+ */
 export type Change = (part: IdentifiedPart) => object | undefined;
 
-/** The walk goes in the order of the document through `<configuration>`; the status section has ids of another kind. */
+/**
+ * Applies `change` to every part of `<configuration>` that has an ID. The status section is not visited, because its
+ * IDs are not unique.
+ */
 export function changeIdentified(cib: Cib, change: Change): Cib {
   const configuration = changeFields(cib.configuration, change);
   if (configuration === undefined || configuration === cib.configuration) return cib;
   return { ...cib, configuration: configuration as Cib['configuration'] };
 }
 
-/** The first part of that id. */
+/** Returns the first part with this ID. */
 export function findById(cib: Cib, id: string): IdentifiedPart | undefined {
   let found: IdentifiedPart | undefined;
   changeIdentified(cib, (part) => {
@@ -31,7 +44,7 @@ export function findById(cib: Cib, id: string): IdentifiedPart | undefined {
   return found;
 }
 
-/** Every id in use, those of kept elements too. */
+/** Returns every ID in use, including those of uninterpreted elements. */
 export function idsOf(cib: Cib): Set<string> {
   const ids = new Set<string>();
   changeIdentified(cib, ({ id, value }) => {
@@ -41,7 +54,7 @@ export function idsOf(cib: Cib): Set<string> {
   return ids;
 }
 
-/** Fields that hold nothing but the attributes of a child, its id among them. */
+/** The fields that hold only the XML attributes of a child element, including its ID. */
 const kindOfChild: Readonly<Record<string, string>> = { duration: 'duration', dateSpec: 'date_spec' };
 
 const kindOfField: Readonly<Record<string, string>> = {
@@ -63,7 +76,7 @@ const kindOfField: Readonly<Record<string, string>> = {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** @returns undefined when the object cannot be without a part that went. */
+/** @returns undefined if the object cannot exist without a part that was removed, as a clone without its child. */
 function changeFields(fields: object, change: Change): object | undefined {
   let changed: Record<string, unknown> | undefined;
   for (const [field, value] of Object.entries(fields)) {
@@ -103,19 +116,19 @@ function changeObject(value: object, field: string, change: Change): object | un
   if (next === undefined || kindOfChild[field] !== undefined) return next;
   const { element } = next as { readonly element?: unknown };
   if (!isRaw(element)) return changeFields(next, change);
-  // A bundle: the element is the bundle itself, already shown to `change`.
+  // This is a bundle. Its `element` is the bundle itself, which `change` has already seen.
   const inner = changeChildren(element, change);
   return inner === element ? next : { ...next, element: inner };
 }
 
-/** A kept child, `{ index, element }`: without its element there is nothing to keep. */
+/** Walks an entry `{ index, element }` of `rest.children`. The entry is removed together with its element. */
 function changeUnknownChild(unknownChild: Fields, element: RawElement, change: Change): object | undefined {
   const next = changeRaw(element, change);
   if (next === element) return unknownChild;
   return next === undefined ? undefined : { ...unknownChild, element: next };
 }
 
-/** Elements whose `id` is that of something else: `<resource_ref id="vip"/>` means vip and is not vip. */
+/** The elements whose `id` is a reference: `<resource_ref id="vip"/>` refers to vip and does not define it. */
 export const referringElements: ReadonlySet<string> = new Set(['resource_ref', 'obj_ref', 'role']);
 
 function changeRaw(element: RawElement, change: Change): object | undefined {

@@ -1,18 +1,23 @@
 /**
- * Ids of parts that nobody named, as the crm shell makes them: the id of what they belong to and what they are. Taken ones
- * get `-0`, `-1`, ... at the end. People read these ids in dumps and scripts name them, so they follow crmsh to the letter.
+ * Generates the IDs of CIB elements that the user did not name, such as attribute sets, nvpairs and operations.
+ *
+ * An ID is the parent's ID plus the element's kind or name, for example `vip-instance_attributes-ip`. If it is taken,
+ * `-0`, `-1` and so on is appended. The IDs are exactly those that crmsh generates, because scripts refer to them.
  */
 import { idsOf, referringElements } from './identified-parts.ts';
 import type { Attributes, Cib, RawElement } from './model.ts';
 import { cibFromTree, cibToTree } from './xml.ts';
 
-/** The base itself, or the first of `base-0`, `base-1`, ... that is free. */
+/** Returns `base` as a valid ID, or the first free one of `base-0`, `base-1` and so on. */
 export function newId(taken: ReadonlySet<string>, base: string): string {
   const id = wellFormedId(base);
   return taken.has(id) ? numberedId(taken, id, 0) : id;
 }
 
-/** `base-N`, the first that is free from that number on: sets of a constraint, recipients of an alert. */
+/**
+ * Returns the first free `base-N`, counting from `from`. Resource sets and alert recipients are always numbered like
+ * this.
+ */
 export function numberedId(taken: ReadonlySet<string>, base: string, from: number): string {
   let number = from;
   while (taken.has(`${base}-${number}`)) number += 1;
@@ -27,7 +32,7 @@ export function operationId(resource: string, name: string, interval: string | u
   return `${resource}-${name}-${interval ?? '0'}`;
 }
 
-/** An XML id: a letter or `_` first, then letters, digits, `_`, `-` and `.`. */
+/** Returns whether the text is a valid XML ID: a letter or `_`, followed by letters, digits, `_`, `-` and `.`. */
 export function isWellFormedId(id: string): boolean {
   return /^[\p{L}_][\p{L}\p{N}\p{M}_.-]*$/u.test(id);
 }
@@ -37,14 +42,14 @@ function wellFormedId(base: string): string {
   return /^[\p{L}_]/u.test(legal) ? legal : `id-${legal}`;
 }
 
-/** Gives an id to every part that needs one and has none. Parts with an id keep it. */
+/** Gives an ID to every part that needs one and has none. */
 export function completeIds(cib: Cib): Cib {
   const root = cibToTree(cib);
   const completed = withIds(root, { owner: '', section: '' }, idsOf(cib));
   return completed === root ? cib : cibFromTree(completed, cib);
 }
 
-/** The same for an element and all that is in it. */
+/** Gives an ID to every element of a tree that needs one and has none. */
 export function completeElementIds(root: RawElement): RawElement {
   const taken = new Set<string>();
   const collect = ({ name, attributes, children }: RawElement): void => {
@@ -56,9 +61,9 @@ export function completeElementIds(root: RawElement): RawElement {
 }
 
 interface ParentContext {
-  /** Id, or the name of a node, of what the element belongs to. */
+  /** The ID of the nearest enclosing element that has one. For a node, it is the node's name. */
   readonly owner: string;
-  /** Name of the element around it. */
+  /** The name of the parent element. */
   readonly section: string;
 }
 
@@ -80,7 +85,10 @@ function withIds(element: RawElement, parent: ParentContext, taken: Set<string>)
   return { ...element, attributes: generated === undefined ? attributes : withId(element, generated), children };
 }
 
-/** First, but for mappings of bundles: there it is shown, and comes last as crmsh has it. */
+/**
+ * Adds the ID as the first attribute. In a bundle's mapping it comes last, because `show` prints it there and crmsh
+ * puts it last.
+ */
 function withId({ name, attributes }: RawElement, id: string): Attributes {
   return name.endsWith('-mapping') ? { ...attributes, id } : { id, ...attributes };
 }
@@ -104,7 +112,7 @@ const suffixes: Readonly<Record<string, string>> = {
   duration: 'duration',
 };
 
-/** @returns undefined for elements that need no id, or that only a person can name. */
+/** @returns undefined for an element that needs no ID, or whose ID only the user can choose. */
 function generateId(
   element: RawElement,
   { owner, section }: ParentContext,

@@ -1,4 +1,10 @@
-/** What a configuration says in vain: it is ignored or read as something else, and somebody should be told. */
+/**
+ * Finds the settings of a CIB that the scheduler ignores or replaces with a default, so that the user can be warned.
+ *
+ * Examples are an invalid value of a cluster property, a constraint on an unknown resource and a duplicate operation.
+ * Each result has a problem code whose text is in src/messages. validate.ts is stricter and decides whether a
+ * configuration may be committed; this file serves tools that run the scheduler on any CIB.
+ */
 import type { Cib, Constraint, NvSet, Primitive, ResourceDefinition } from './model.ts';
 import { isValidValue, optionNamed } from './options.ts';
 import { parseDurationMs, parseRole } from './values.ts';
@@ -23,7 +29,10 @@ export function ignoredSettingsIn({ configuration }: Cib): IgnoredSetting[] {
   ];
 }
 
-/** Until 2008 options and parameters stood in `<attributes>` within their sets; nothing of that is read. */
+/**
+ * Detects the format of Heartbeat 2 (until 2008), which put nvpairs inside an `<attributes>` element. Those pairs are
+ * not read.
+ */
 function hasHeartbeat2Layout(sets: readonly NvSet[]): boolean {
   return sets.some(({ rest }) => rest?.children?.some(({ element }) => element.name === 'attributes') === true);
 }

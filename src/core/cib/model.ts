@@ -1,32 +1,43 @@
 /**
- * The configuration of a cluster in crm mode, as Pacemaker's CIB schema has it (2.1 and 3.0 vocabulary): an immutable, id-keyed
- * model shared by shell, daemon, policy and simulator. Only `xml.ts` touches XML. Values stay the strings that were written
- * (`"INFINITY"`, `"30s"`, `"yes"`): what a string means is said once, in `values.ts`, by those who ask. What the model has no
- * field for is kept in `rest` and written back, so that a configuration survives a visit here unchanged.
+ * The typed, immutable model of a CIB (Cluster Information Base), the XML document that holds the configuration and
+ * status of a cluster in crm mode. It follows Pacemaker's schema, versions 2.1 and 3.0.
  *
- * Order matters where it is an array: Pacemaker breaks ties by the order of the document.
+ * The commands, the planner, the scheduler and the simulator share these types; xml.ts converts them from and to XML.
+ * Values stay the strings that were written (`"INFINITY"`, `"30s"`, `"yes"`), and values.ts parses them. Anything that
+ * the model has no field for is kept in `rest` and written back, so reading and writing a CIB loses nothing.
+ *
+ * Arrays are in document order, which the scheduler uses to break ties.
  */
 
-/** Attributes of one element, as written. */
+/** The XML attributes of one element, as written. */
 export type Attributes = Readonly<Record<string, string>>;
 
-/** An element that the model does not interpret (ACLs, alerts, bundles, unknown ones), kept whole. */
+/**
+ * A plain XML element. The model keeps what it does not interpret (ACLs, alerts, bundles, unknown elements) in this
+ * form.
+ */
 export interface RawElement {
   readonly name: string;
   readonly attributes: Attributes;
   readonly children: readonly RawElement[];
-  /** Text of a comment; `name` is `#comment` then. */
+  /** The text of a comment, whose `name` is `#comment`. */
   readonly text?: string;
 }
 
-/** What an element carried beyond the fields of its type: unknown attributes, and unknown children with their place. */
+/**
+ * The parts of an element that its type has no fields for. They are kept so that the element can be written back
+ * unchanged.
+ */
 export interface Rest {
   readonly attributes?: Attributes;
-  /** `index` is the place among all child elements at which the child stood. */
+  /** The unknown children. `index` is a child's position among all children. */
   readonly children?: readonly { readonly index: number; readonly element: RawElement }[];
-  /** The names of the known children in their order, where that is not the order in which we would write them. */
+  /** The names of the known children in document order, if that differs from the default order. */
   readonly order?: readonly string[];
-  /** The rest of an element that only wraps what the model holds as a list: `operations`, `lrm`, a section. By its name. */
+  /**
+   * The `Rest` of each wrapper element that has no object of its own in the model, such as `operations`, `lrm` or a
+   * section, by element name.
+   */
   readonly within?: Readonly<Record<string, Rest>>;
 }
 
@@ -36,18 +47,20 @@ interface CommonFields {
 }
 
 export interface Cib {
-  /** The attributes of `<cib>`: admin_epoch, epoch, num_updates, validate-with, have-quorum, execution-date, ... */
+  /**
+   * The attributes of `<cib>`, such as admin_epoch, epoch, num_updates, validate-with, have-quorum and execution-date.
+   */
   readonly attributes: Attributes;
   readonly configuration: Configuration;
   readonly status: Status;
   readonly rest?: Rest;
-  /** Comments before and after `<cib>`. */
+  /** The comments before `<cib>`. `epilog` has those after it. */
   readonly prolog?: readonly string[];
   readonly epilog?: readonly string[];
 }
 
 export interface Configuration {
-  /** `<crm_config>`: usually one set, `cib-bootstrap-options`. */
+  /** The cluster properties in `<crm_config>`. Usually there is one set, `cib-bootstrap-options`. */
   readonly properties: readonly NvSet[];
   readonly nodes: readonly NodeDefinition[];
   readonly resources: readonly ResourceDefinition[];
@@ -59,11 +72,11 @@ export interface Configuration {
   readonly tags: readonly Tag[];
   readonly acls?: RawElement;
   readonly alerts?: RawElement;
-  /** Sections the model has no name for, and (`within`) what a section carries besides its content. */
+  /** Unknown sections, and in `within` the unknown parts of known sections. */
   readonly rest?: Rest;
 }
 
-/** `<nvpair>`; with `idRef` it stands for the pair of that id. */
+/** An `<nvpair>`. With `idRef`, it is a reference to the pair with that ID. */
 export interface NvPair extends CommonFields {
   readonly id?: string;
   readonly idRef?: string;
@@ -71,10 +84,13 @@ export interface NvPair extends CommonFields {
   readonly value?: string;
 }
 
-/** `meta_attributes`, `instance_attributes`, `utilization`, `cluster_property_set`: pairs that may hold only under a rule. */
+/**
+ * A set of name-value pairs: `meta_attributes`, `instance_attributes`, `utilization` or `cluster_property_set`. With a
+ * rule, it applies only while the rule is true.
+ */
 export interface NvSet extends CommonFields {
   readonly id?: string;
-  /** Stands for the set of that id, wherever it is. */
+  /** Makes this set a reference to the set with that ID, anywhere in the configuration. */
   readonly idRef?: string;
   readonly score?: string;
   readonly rule?: Rule;
@@ -94,7 +110,7 @@ export interface Rule extends CommonFields {
 
 export type RuleExpression = Rule | AttributeExpression | DateExpression | ResourceExpression | OperationExpression;
 
-/** `<expression attribute= operation= value= type= value-source=>` */
+/** An `<expression>`, which tests a node attribute. */
 export interface AttributeExpression extends CommonFields {
   readonly kind: 'attribute';
   readonly id?: string;
@@ -105,19 +121,22 @@ export interface AttributeExpression extends CommonFields {
   readonly valueSource?: string;
 }
 
-/** `<date_expression>` with `<duration>` or `<date_spec>` */
+/** A `<date_expression>`, which tests the current time. */
 export interface DateExpression extends CommonFields {
   readonly kind: 'date';
   readonly id?: string;
   readonly operation?: string;
   readonly start?: string;
   readonly end?: string;
-  /** Attributes of the child, its id included: hours, monthdays, weekdays, ... */
+  /**
+   * The attributes of the `<duration>` child, including its ID. `dateSpec` has those of `<date_spec>`, such as hours
+   * and weekdays.
+   */
   readonly duration?: Attributes;
   readonly dateSpec?: Attributes;
 }
 
-/** `<rsc_expression class= provider= type=>`, in defaults only */
+/** An `<rsc_expression>`, which selects resources by agent. It is valid only in defaults. */
 export interface ResourceExpression extends CommonFields {
   readonly kind: 'resource';
   readonly id?: string;
@@ -126,7 +145,7 @@ export interface ResourceExpression extends CommonFields {
   readonly type?: string;
 }
 
-/** `<op_expression name= interval=>`, in operation defaults only */
+/** An `<op_expression>`, which selects operations. It is valid only in operation defaults. */
 export interface OperationExpression extends CommonFields {
   readonly kind: 'operation';
   readonly id?: string;
@@ -139,7 +158,7 @@ export interface NodeDefinition extends CommonFields {
   readonly uname: string;
   readonly type?: string;
   readonly score?: string;
-  /** `instance_attributes`: the permanent node attributes. */
+  /** The permanent node attributes (`instance_attributes`). */
   readonly attributes: readonly NvSet[];
   readonly utilization: readonly NvSet[];
 }
@@ -149,7 +168,7 @@ export interface Operation extends CommonFields {
   readonly idRef?: string;
   readonly name: string;
   readonly interval?: string;
-  /** Every other XML attribute of `<op>`: timeout, role, on-fail, start-delay, record-pending, enabled, interval-origin, ... */
+  /** All other XML attributes of `<op>`, such as timeout, role, on-fail, start-delay and enabled. */
   readonly attributes: Attributes;
   readonly meta: readonly NvSet[];
   readonly params: readonly NvSet[];
@@ -167,10 +186,10 @@ export interface Primitive extends ResourceParts {
   readonly class?: string;
   readonly provider?: string;
   readonly type?: string;
-  /** `template=`: then class, provider and type come from there. */
+  /** The ID of a template, which then supplies class, provider and type. */
   readonly template?: string;
   readonly operations: readonly Operation[];
-  /** `<operations id-ref=>` */
+  /** The `id-ref` of `<operations>`, which refers to the operations of another resource. */
   readonly operationsIdRef?: string;
   readonly operationsId?: string;
 }
@@ -182,12 +201,12 @@ export interface Group extends ResourceParts {
 
 export interface Clone extends ResourceParts {
   readonly kind: 'clone';
-  /** Written as `<master>`, the old word for a promotable clone. */
+  /** Whether the element is `<master>`, the obsolete form of a promotable clone. */
   readonly legacyMaster: boolean;
   readonly child: Primitive | Group;
 }
 
-/** `<bundle>`: kept, reported, not run. */
+/** A `<bundle>`. Pairbeat keeps it in the configuration and warns about it, but does not run it. */
 export interface Bundle {
   readonly kind: 'bundle';
   readonly id: string;
@@ -208,7 +227,7 @@ export interface Template extends ResourceParts {
 
 export type Constraint = LocationConstraint | ColocationConstraint | OrderConstraint | TicketConstraint;
 
-/** `<resource_set>` */
+/** A `<resource_set>` in a constraint. */
 export interface ResourceSet extends CommonFields {
   readonly id?: string;
   readonly idRef?: string;
@@ -233,7 +252,7 @@ export interface LocationConstraint extends CommonFields {
   readonly score?: string;
   readonly rules: readonly Rule[];
   readonly resourceDiscovery?: string;
-  /** `<lifetime>`: rules that say while it holds. */
+  /** The rules in `<lifetime>`. The constraint applies only while they are true. */
   readonly lifetime?: readonly Rule[];
 }
 
@@ -243,11 +262,11 @@ export interface ColocationConstraint extends CommonFields {
   readonly score?: string;
   readonly scoreAttribute?: string;
   readonly scoreAttributeMangle?: string;
-  /** `rsc`: the dependent. */
+  /** The resource that is placed relative to the primary (`rsc`). */
   readonly dependent?: string;
   readonly dependentRole?: string;
   readonly dependentInstance?: string;
-  /** `with-rsc`: the primary. */
+  /** The resource that is placed first (`with-rsc`). */
   readonly primary?: string;
   readonly primaryRole?: string;
   readonly primaryInstance?: string;
@@ -287,7 +306,7 @@ export interface TicketConstraint extends CommonFields {
 export interface FencingLevel extends CommonFields {
   readonly id?: string;
   readonly index: string;
-  /** Comma separated. */
+  /** The IDs of the fence devices, separated by commas. */
   readonly devices: string;
   readonly target?: string;
   readonly targetPattern?: string;
@@ -306,42 +325,45 @@ export interface Status {
   readonly rest?: Rest;
 }
 
-/** `<node_state>`: in_ccm, crmd, join, expected, shutdown, ... are in `attributes` as written. */
+/** A `<node_state>`. Its XML attributes, such as in_ccm, crmd, join and expected, are in `attributes` as written. */
 export interface NodeState {
   readonly id: string;
   readonly uname?: string;
   readonly attributes: Attributes;
-  /** `<transient_attributes>`: fail counts, promotion scores, pings. */
+  /** The transient node attributes, such as fail counts, promotion scores and ping results. */
   readonly transientAttributes: readonly NvSet[];
-  /** Capacity that goes with the node's next start, beside what its definition says. */
+  /** The transient utilization. Unlike that of the node's definition, it is lost when the node restarts. */
   readonly transientUtilization: readonly NvSet[];
   readonly history: readonly ResourceHistory[];
   readonly rest?: Rest;
 }
 
-/** `<lrm_resource>` */
+/** An `<lrm_resource>`: the operation history of one resource on one node. */
 export interface ResourceHistory {
   readonly id: string;
   readonly class?: string;
   readonly provider?: string;
   readonly type?: string;
-  /** container, shutdown-lock, ... */
+  /** All XML attributes as written, such as container and shutdown-lock. */
   readonly attributes: Attributes;
   readonly operations: readonly RecordedOperation[];
   readonly rest?: Rest;
 }
 
-/** `<lrm_rsc_op>`: all its XML attributes as written (operation, interval, rc-code, op-status, call-id, op-digest, ...). */
+/**
+ * An `<lrm_rsc_op>`: the result of one operation. `attributes` has operation, interval, rc-code, op-status, call-id,
+ * op-digest and the others as written.
+ */
 export interface RecordedOperation {
   readonly id: string;
   readonly attributes: Attributes;
   readonly rest?: Rest;
 }
 
-/** `<ticket_state>` */
+/** A `<ticket_state>`. */
 export interface TicketState {
   readonly id: string;
-  /** granted, standby, last-granted, owner, ... */
+  /** All XML attributes as written, such as granted, standby and last-granted. */
   readonly attributes: Attributes;
   readonly rest?: Rest;
 }

@@ -1,4 +1,10 @@
-/** A configuration as a tree that is changed in place. */
+/**
+ * A CIB as a tree of XML elements that can be changed in place.
+ *
+ * The typed model (model.ts) is immutable and knows only the parts that Pairbeat interprets. Code that addresses XML
+ * elements directly, such as `cibadmin` and `crm_attribute`, copies the document into this tree, edits it, and writes
+ * it out again.
+ */
 import type { RawElement } from './model.ts';
 
 export interface MutableElement {
@@ -13,7 +19,7 @@ export function toMutableTree({ name, attributes, children, text }: RawElement):
   return text === undefined ? element : { ...element, text };
 }
 
-/** The first child of that name, made if need be. */
+/** Returns the first child with this name. If there is none, it is created with the given attributes. */
 export function ensureChild(
   parent: MutableElement,
   name: string,
@@ -31,7 +37,7 @@ export const ensureSection = (root: MutableElement, name: string): MutableElemen
     ? ensureChild(root, name)
     : ensureChild(ensureChild(root, 'configuration'), name);
 
-/** Every element, outer ones first, each with the one around it. */
+/** Yields an element and all its descendants in document order, each with its parent. */
 export function* walk(
   element: MutableElement,
   parent?: MutableElement,

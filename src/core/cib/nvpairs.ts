@@ -1,4 +1,10 @@
-/** Where crm_attribute, crm_standby, crm_failcount and crm_master find what they are asked for in a CIB, and how they change it. */
+/**
+ * Finds, sets and removes nvpairs in a CIB tree, in the way of `crm_attribute` and the commands built on it
+ * (`crm_standby`, `crm_failcount`, `crm_master`).
+ *
+ * A `PairLocation` selects the sets to search: cluster properties, defaults, tickets, or the permanent (`nodes`) or
+ * transient (`status`) attributes of one node. New sets and pairs get the IDs that Pacemaker's tools would give them.
+ */
 import { applyIncrement } from '../base/increment.ts';
 import type { Cib } from './model.ts';
 import { ensureChild, ensureSection, type MutableElement, walk } from './mutable-tree.ts';
@@ -7,10 +13,10 @@ export type Scope = 'crm_config' | 'rsc_defaults' | 'op_defaults' | 'tickets' | 
 
 export interface PairLocation {
   readonly scope: Scope;
-  /** The id of the node, for `nodes` and `status`. */
+  /** The ID of the node, for the scopes `nodes` and `status`. */
   readonly nodeId?: string;
   readonly isUtilization?: boolean;
-  /** Only the set of that id. */
+  /** Restricts the search to the set with this ID. */
   readonly set?: string | undefined;
 }
 
@@ -44,7 +50,7 @@ export function pairsIn(root: MutableElement, location: PairLocation): FoundPair
   return found;
 }
 
-/** Changes the pair, or adds it to the first set, which is made if there is none. */
+/** Changes the pair, or adds it to the first set without a rule. That set is created if there is none. */
 export function setPair(root: MutableElement, location: PairLocation, name: string, value: string): void {
   const existing = pairsIn(root, location).find(({ pair }) => pair.attributes['name'] === name);
   if (existing !== undefined) {

@@ -1,8 +1,9 @@
 /**
- * The words of a configuration and what they stand for. Pacemaker 2.1 says stonith-enabled, master-max and Master where
- * 3.0 says fencing-enabled, promoted-max and Promoted; both are read here as one option with one meaning. The tables are
- * data: the policy takes defaults from them, validation its expectations, the shell its completion, and
- * docs/reference/cluster-options.md is made of them.
+ * Looks up the known options of a CIB: cluster properties, meta attributes of resources, and options of operations.
+ *
+ * An option can have several names and spellings. Pacemaker has renamed stonith-enabled to fencing-enabled, master-max
+ * to promoted-max and Master to Promoted, and the functions here treat each pair as one. The tables in the folder
+ * `options` supply the scheduler's defaults, validation, the shell's completion and docs/reference/cluster-options.md.
  */
 import type { Attributes } from './model.ts';
 import { clusterOptions } from './options/cluster-options.ts';
@@ -13,7 +14,10 @@ import { parseBoolean, parseDurationMs, parseInteger, parseScore } from './value
 
 export type OptionScope = 'cluster' | 'resource' | 'group' | 'clone' | 'operation';
 
-/** What can be said where; what holds for every resource comes after what is special. */
+/**
+ * The options that are valid in each scope. For groups and clones, the specific options come before those of all
+ * resources.
+ */
 export const optionsByScope: Readonly<Record<OptionScope, readonly OptionDefinition[]>> = {
   cluster: clusterOptions,
   resource: resourceOptions,
@@ -30,19 +34,19 @@ const byName: Readonly<Record<OptionScope, ReadonlyMap<string, OptionDefinition>
   operation: indexed(optionsByScope.operation),
 };
 
-/** By any of its names. */
+/** Finds an option by any of its names. */
 export function optionNamed(scope: OptionScope, name: string): OptionDefinition | undefined {
   return byName[scope].get(name);
 }
 
-/** The name under which an option is known here; a name that is not known stays as it is. */
+/** Returns the main name of an option. An unknown name is returned unchanged. */
 export function canonicalName(scope: OptionScope, name: string): string {
   return byName[scope].get(name)?.name ?? name;
 }
 
 /**
- * What `values` says of an option, under whichever of its names, with old words replaced; its default when nothing is
- * said.
+ * Returns an option's value from `values`, under any of its names and in its canonical spelling. Returns the default if
+ * the option is not set.
  */
 export function optionValue(scope: OptionScope, values: Attributes, name: string): string | undefined {
   const option = byName[scope].get(name);
@@ -53,12 +57,15 @@ export function optionValue(scope: OptionScope, values: Attributes, name: string
   return value === undefined ? option.default : canonicalValue(option, value);
 }
 
-/** The names of an option; of two that are given the first holds. */
+/** Returns all names of an option. If several are set, the first in this list takes precedence. */
 export function namesOf({ name, newName, oldName }: OptionDefinition): readonly string[] {
   return [newName, name, oldName].filter((known) => known !== undefined);
 }
 
-/** `Master` is `Promoted`, `poweroff` is `off`; what is no word of the option stays as it is. */
+/**
+ * Returns the canonical spelling of a choice: `Master` becomes `Promoted`, and `poweroff` becomes `off`. Any other
+ * value is returned unchanged.
+ */
 export function canonicalValue(option: OptionDefinition, value: string): string {
   if (option.type !== 'choice') return value;
   const lower = value.toLowerCase();
@@ -68,7 +75,7 @@ export function canonicalValue(option: OptionDefinition, value: string): string 
   return old?.[1] ?? value;
 }
 
-/** Whether Pacemaker would take the value for what it says. */
+/** Returns whether the value is valid for the option's type. */
 export function isValidValue(option: OptionDefinition, value: string): boolean {
   switch (option.type) {
     case 'boolean':

@@ -1,4 +1,9 @@
-/** Passwords among the parameters: what is shown to people has stars in their place. */
+/**
+ * Recognizes secret parameters of a CIB by their names, and masks their values.
+ *
+ * There are two tests. `isPassword` is narrow, and applies to output for administrators, such as `crm configure show`.
+ * `isSecretName` is broad, and applies to text that users without access to the CIB can read.
+ */
 export const maskedValue = '******';
 
 const passwordName = /passw|secret/i;
@@ -7,12 +12,12 @@ export const isPassword = (name: string | undefined): boolean => name !== undefi
 
 const secretName = /pass|secret|token|cred|key|pin$/i;
 
-/** Wider than `isPassword`: what is never told to anybody who may not read the configuration itself. */
+/** Returns whether a parameter may hold a secret of any kind, such as a key, token or PIN. */
 export const isSecretName = (name: string): boolean => secretName.test(name);
 
 const pairTag = /<nvpair(?:\s+[\w:.-]+\s*=\s*(?:"[^"]*"|'[^']*'))*\s*\/?>/g;
 
-/** A line of XML with stars for the values that nobody is to read. */
+/** Returns a line of XML with the values of secret nvpairs masked. */
 export function withoutSecretValues(line: string): string {
   return line.replace(pairTag, (tag) =>
     isSecretName(/\sname\s*=\s*["']([^"']*)/.exec(tag)?.[1] ?? '')

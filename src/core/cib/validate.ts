@@ -1,7 +1,9 @@
 /**
- * Whether a configuration makes sense, before anything acts on it: schema, ids, references, options. Every independent
- * finding in one run, in the order of the document, each with line, column and id. The status section is not looked at:
- * what a node reports is taken as it comes.
+ * Validates a CIB before it is committed or used. This is the entry point for the checks in the folder `validation`.
+ *
+ * It checks the structure against Pacemaker's schema, then IDs and references, and then option names and values. One
+ * run returns all independent findings in document order, each with its line, column and element ID. The status section
+ * is not validated.
  */
 import type { Cib } from './model.ts';
 import { type CibFinding, Findings } from './validation/findings.ts';
@@ -13,11 +15,13 @@ import { type CibPositions, cibToTree } from './xml.ts';
 
 export type { CibFinding };
 
-/** @param positions - those that came with this very CIB; without them findings have no line. */
+/**
+ * @param positions - the positions that `parseCib` returned with this CIB. Without them, findings have no line numbers.
+ */
 export function validateCib(cib: Cib, positions?: CibPositions): readonly CibFinding[] {
   const root = positions?.root ?? cibToTree(cib);
   const findings = new Findings(positions === undefined ? undefined : once(() => new LineIndex(positions.text)));
-  // A configuration alone, or one that is just being made, has no versions yet: the store gives them.
+  // A bare or new configuration has no version attributes yet. The store adds them.
   const versioned = Object.keys(root.attributes).length > 0;
   const idUsage = checkStructure(root, findings, versioned);
   checkReferences(root, idUsage, findings);
@@ -33,7 +37,7 @@ function sortByPosition(findings: readonly CibFinding[]): readonly CibFinding[] 
   return findings.toSorted((left, right) => lineOf(left) - lineOf(right) || (left.column ?? 0) - (right.column ?? 0));
 }
 
-/** What has no place comes last. */
+/** Returns the line by which a finding is sorted. A finding without a position comes last. */
 function lineOf({ line }: CibFinding): number {
   return line ?? Number.MAX_SAFE_INTEGER;
 }

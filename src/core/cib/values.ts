@@ -1,14 +1,16 @@
 /**
- * What the strings of a CIB mean, said once: scores, yes and no, times, integers, roles, versions. Each parser returns
- * undefined for what Pacemaker would not understand; which default holds then is for the one who asks.
+ * Parses the values in a CIB as Pacemaker does: scores, booleans, integers, durations, roles and version numbers.
+ *
+ * The model keeps all values as strings, and the scheduler, validation and the commands parse them here. Each parser
+ * returns undefined for a value that Pacemaker would not accept, and the caller chooses the default.
  */
 
-/** Scores saturate here; written `INFINITY`. */
+/** The highest score, which is written `INFINITY`. */
 export const infinity = 1_000_000;
 
 /**
- * `100`, `-5`, `+3`, `INFINITY`, `-INFINITY`, in any case. An integer with something after it counts as far as it goes, as
- * in Pacemaker; finite scores are clamped to plus and minus infinity.
+ * Parses `100`, `-5`, `+3`, `INFINITY` or `-INFINITY`, ignoring case. As in Pacemaker, text after the digits is
+ * ignored, and the result is clamped to plus and minus `infinity`.
  */
 export function parseScore(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
@@ -18,7 +20,7 @@ export function parseScore(text: string | undefined): number | undefined {
   return match[1] === '-' ? 0 - size : size;
 }
 
-/** Minus infinity beats everything, then plus infinity, then sums clamp. */
+/** Adds two scores. -INFINITY overrides everything, INFINITY overrides any finite score, and other sums are clamped. */
 export function addScores(left: number, right: number): number {
   if (left <= -infinity || right <= -infinity) return -infinity;
   if (left >= infinity || right >= infinity) return infinity;
@@ -33,7 +35,7 @@ export function printScore(score: number): string {
 const trueValues = new Set(['true', 'on', 'yes', 'y', '1']);
 const falseValues = new Set(['false', 'off', 'no', 'n', '0']);
 
-/** Pacemaker's words for yes and no, in any case. */
+/** Parses Pacemaker's spellings of true and false, ignoring case. */
 export function parseBoolean(text: string | undefined): boolean | undefined {
   const lowerCase = text?.toLowerCase();
   if (lowerCase === undefined) return undefined;
@@ -41,14 +43,16 @@ export function parseBoolean(text: string | undefined): boolean | undefined {
   return falseValues.has(lowerCase) ? false : undefined;
 }
 
-/** A whole number with an optional sign; nothing may follow it. */
+/** Parses a whole number with an optional sign. Unlike in a score, no text may follow it. */
 export function parseInteger(text: string | undefined): number | undefined {
   if (text === undefined || !/^\s*[+-]?\d+\s*$/.test(text)) return undefined;
   const value = Number(text);
   return Number.isSafeInteger(value) ? value : undefined;
 }
 
-/** Units by how they begin, as Pacemaker reads them: `s`, `sec` and `seconds` are the same. The first that fits counts. */
+/**
+ * The time units by prefix, as Pacemaker matches them: `s`, `sec` and `seconds` are the same. The first match counts.
+ */
 const units: readonly (readonly [beginning: string, factorMs: number])[] = [
   ['ms', 1],
   ['us', 0.001],
@@ -58,8 +62,8 @@ const units: readonly (readonly [beginning: string, factorMs: number])[] = [
 ];
 
 /**
- * An interval, a timeout or another length of time in whole milliseconds: a number (a fraction of it is ignored) with `us`,
- * `ms`, `s` (without a unit: seconds), `min` or `h`, or an ISO 8601 duration such as `PT30S`.
+ * Parses a duration into whole milliseconds. It is a number with the unit `us`, `ms`, `s` (the default), `min` or `h`,
+ * or an ISO 8601 duration such as `PT30S`. A fraction in the number is ignored.
  */
 export function parseDurationMs(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
@@ -72,7 +76,7 @@ export function parseDurationMs(text: string | undefined): number | undefined {
   return cached.ms;
 }
 
-/** A configuration writes the same few durations thousands of times. */
+/** A cache, because a configuration repeats the same few durations thousands of times. */
 const durations = new Map<string, { readonly ms: number | undefined }>();
 const durationsMax = 500;
 
@@ -89,7 +93,7 @@ function readDurationMs(text: string): number | undefined {
 
 const dayMs = 86_400_000;
 
-/** Years count 365 days and months 30: an interval has no calendar to lean on. */
+/** Parses an ISO 8601 duration. A year counts as 365 days and a month as 30, because an interval has no start date. */
 function parseIsoDurationMs(text: string): number | undefined {
   const match = /^P(?:(\d+)Y)?(?:(\d+)M)?(?:(\d+)W)?(?:(\d+)D)?(T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)(?:\.\d*)?S)?)?$/i.exec(
     text,
@@ -101,7 +105,7 @@ function parseIsoDurationMs(text: string): number | undefined {
   return Number.isSafeInteger(value) ? value : undefined;
 }
 
-/** The roles in the words of 2.1 and 3.0. */
+/** The roles of a resource, by their names in Pacemaker 2.1 and 3.0. */
 export type Role = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';
 
 const roles: Readonly<Record<string, Role>> = {
@@ -113,13 +117,16 @@ const roles: Readonly<Record<string, Role>> = {
   master: 'Promoted',
 };
 
-/** `Master` and `Slave` are the old words for `Promoted` and `Unpromoted`; any case. */
+/** Parses a role, ignoring case. `Master` and `Slave` are the old names of `Promoted` and `Unpromoted`. */
 export function parseRole(text: string | undefined): Role | undefined {
   const lowerCase = text?.toLowerCase() ?? '';
   return Object.hasOwn(roles, lowerCase) ? roles[lowerCase] : undefined;
 }
 
-/** Dotted numbers, part by part; a missing part counts as 0. @returns below, at or above 0, as a sort wants it. */
+/**
+ * Compares dotted version numbers part by part. A missing part counts as 0.
+ * @returns a negative number, zero or a positive number, as `sort` expects.
+ */
 export function compareVersions(left: string, right: string): number {
   const lefts = left.split('.');
   const rights = right.split('.');

@@ -1,6 +1,10 @@
 /**
- * A CIB as text: the only door between XML and the model. What is read comes out again the same: the same elements with
- * the same attributes, comments and order, understood or not; and what we have printed once is printed the same for ever.
+ * Parses a CIB from XML text into the typed model (model.ts), and prints it again. The folder `xml` has the
+ * implementation.
+ *
+ * Parsing and printing loses nothing: all elements, attributes and comments survive in their order, including those
+ * that the model does not know. Printing is stable, so a text that was printed here is printed identically after it is
+ * parsed again.
  */
 import { assert } from '../base/assert.ts';
 import { failure, type Result, success } from '../base/result.ts';
@@ -10,16 +14,18 @@ import { readXml } from './xml/read.ts';
 import { newElement, type XmlElement } from './xml/tree.ts';
 import { writeXml } from './xml/write.ts';
 
-/** Where everything stood in a text, for those who must point at it (`validate.ts`). */
+/** The source text and its element tree, from which validate.ts computes line numbers. */
 export interface CibPositions {
   readonly text: string;
-  /** The `<cib>` element as it was read; its parts know their place in the text. */
+  /** The `<cib>` element as it was read. Each element has its offset in the text. */
   readonly root: XmlElement;
 }
 
 /**
- * `<cib>` with or without `<status>`, or `<configuration>` alone. Whether the content makes sense is for `validate.ts`.
- * @returns `cib-xml-malformed` (line, column, fault), `cib-xml-too-large`, or `cib-not-a-cib` for XML of something else.
+ * Parses `<cib>`, with or without `<status>`, or a bare `<configuration>`. It does not validate the content;
+ * validate.ts does.
+ * @returns on failure, `cib-xml-malformed` (line, column, fault), `cib-xml-too-large`, or `cib-not-a-cib` for another
+ * root element.
  */
 export function parseCib(text: string): Result<{ readonly cib: Cib; readonly positions: CibPositions }> {
   const document = readXml(text);
@@ -31,20 +37,23 @@ export function parseCib(text: string): Result<{ readonly cib: Cib; readonly pos
   return success({ cib, positions: { text, root } });
 }
 
-/** Two spaces a level, ends with a line end, no XML declaration (it would say no more than the defaults). */
+/**
+ * Prints a CIB with two spaces of indentation and a final line end. There is no XML declaration, because the defaults
+ * apply.
+ */
 export function printCib(cib: Cib): string {
   return writeXml(cibCodec.encode(cib), cib.prolog, cib.epilog);
 }
 
-/** The element tree that `printCib` prints. */
+/** Returns the element tree that `printCib` would print. */
 export function cibToTree(cib: Cib): RawElement {
   return cibCodec.encode(cib);
 }
 
-/** A CIB from a tree, such as `cibToTree` gave and somebody changed; comments around it are those of `like`. */
+/** Converts an element tree back to the model. The comments around the root element are taken from `like`. */
 export function cibFromTree(root: RawElement, like?: Cib): Cib {
   const cib = cibCodec.decode(root);
-  assert(cib !== undefined, 'a <cib> needs nothing that could be missing');
+  assert(cib !== undefined, 'the codec of <cib> has no required fields, so it cannot fail');
   return withComments(cib, like?.prolog ?? [], like?.epilog ?? []);
 }
 

@@ -1,4 +1,10 @@
-/** `stonith` and `stonith_host` lines as fence devices of a CIB. Parameters hold passwords: they go into the CIB and nowhere else. */
+/**
+ * Converts the `stonith` and `stonith_host` lines of ha.cf into fence devices of a CIB, for `pairbeat import`
+ * (import-cib.ts).
+ *
+ * Each line becomes a primitive of the class stonith. A device for one node also gets a location constraint that keeps
+ * it off that node. The parameters can contain passwords, so they go only into the CIB and never into a note.
+ */
 import type { LocationConstraint, Primitive } from '../cib/model.ts';
 import { fenceKindOf, fenceProgramOf } from '../config/fencing/fence-device.ts';
 import type { FenceLine } from '../config/parse/fence-line.ts';
@@ -11,7 +17,7 @@ export interface FenceDevices {
   readonly remarks: readonly ImportNote[];
 }
 
-/** `name` makes an id that nobody has. */
+/** @param uniqueId - returns an unused ID that is based on its argument. */
 export function importFenceLines(
   lines: readonly FenceLine[],
   nodes: readonly string[],
@@ -22,11 +28,11 @@ export function importFenceLines(
   const notes: ImportNote[] = [];
   for (const { host, type, parameters } of lines) {
     if (parameters?.form !== 'named') {
-      // The order of its words is known to the device alone.
+      // Only the device knows the meaning of positional parameters, so they cannot be converted.
       notes.push({ code: 'import-fence-line', fields: { type } });
       continue;
     }
-    // Whoever uses the device switches off the other one.
+    // `stonith_host` names the node that uses the device, so the target is its peer.
     const target = host === '*' ? undefined : nodes.find((node) => node !== host);
     const id = uniqueId(target === undefined ? `fence-${fenceProgramOf(type)}` : `fence-${target}`);
     const { values } = parameters;

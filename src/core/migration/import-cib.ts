@@ -1,9 +1,11 @@
 /**
- * haresources and what ha.cf says about it, as a CIB: the same groups on the same nodes, for crm mode and for Pacemaker.
+ * Converts a haresources configuration into an equivalent CIB. `pairbeat import` uses it to move a cluster to crm mode
+ * or to Pacemaker.
  *
- * The owner of a line is a location preference, `auto_failback` decides whether it outweighs staying (stickiness). What cannot
- * be said, or means something else there, becomes a remark. Nothing is said about `stonith-enabled`: whoever wants takeover on
- * silence has to write so.
+ * Each line of haresources becomes a primitive or a group, with a location preference for its node. `auto_failback off`
+ * becomes a stickiness that outweighs the preference. Anything that cannot be converted, or behaves differently in crm
+ * mode, yields a note for the administrator. `stonith-enabled` is left at its default, so takeover without fencing must
+ * be enabled explicitly.
  */
 
 import { completeIds, newId } from '../cib/ids.ts';
@@ -20,25 +22,28 @@ import { importFenceLines } from './fence-devices.ts';
 import type { ImportNote } from './import-note.ts';
 import { type Agent, type InstalledScripts, translateResource } from './resource.ts';
 
-/** What is read of the directory. */
+/** The parts of the configuration directory that the import needs. */
 export interface HaresourcesCluster {
   readonly nodes: readonly string[];
   readonly groups: readonly GroupConfiguration[];
   readonly autoFailback: 'on' | 'off' | 'legacy';
   readonly tuning: Pick<Tuning, 'startTimeoutMs' | 'stopTimeoutMs' | 'statusTimeoutMs' | 'monitoring'>;
   readonly fenceLines: readonly FenceLine[];
-  /** Programs of `respawn` lines that are built in. */
+  /** The names of the built-in programs in `respawn` lines, such as ipfail. */
   readonly helpers: readonly string[];
 }
 
 export interface ImportResult {
   readonly cib: Cib;
   readonly remarks: readonly ImportNote[];
-  /** With the lines of ha.cf, which hold in crm mode too. */
+  /** Whether ha.cf has a usable fence device. Its fence lines also apply in crm mode. */
   readonly canFence: boolean;
 }
 
-/** Above the preference, so that what runs stays; low enough for `crm resource move`. */
+/**
+ * The stickiness exceeds the preference, so that a running resource stays where it is. Both are finite, so that `crm
+ * resource move` overrides them.
+ */
 const preference = 100;
 const stickiness = 1000;
 
@@ -56,7 +61,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
   for (const group of cluster.groups) {
     const shared = group.resources.find(({ type }) => type === clusterAddressType);
     if (shared !== undefined) {
-      // One line has become a group for each of its parts.
+      // The parser has split a cluster address into several groups. They get one note, and are not converted.
       clusterAddresses.add(shared.args[0] ?? '');
       continue;
     }
@@ -90,7 +95,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
   const cib: Cib = {
     attributes: { admin_epoch: '0', epoch: '1', num_updates: '0', 'validate-with': 'pacemaker-3.0' },
     configuration: {
-      // One of two that is left goes on, as it did.
+      // The surviving node keeps running resources, as it does in haresources mode.
       properties: toNvSets({ 'no-quorum-policy': 'ignore' }),
       nodes: cluster.nodes.map((uname, at) => ({ id: String(at + 1), uname, attributes: [], utilization: [] })),
       resources: [...resources, ...fencing.devices],
@@ -113,7 +118,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
   };
 }
 
-/** `web`, `web-2`, ...; `group-1`, `group-2`, ... */
+/** Returns the first unused ID of `web`, `web-2` and so on. Groups are always numbered: `group-1`, `group-2`. */
 function numbered(taken: ReadonlySet<string>, id: string): string {
   const [, stem = id, from = '1'] = /^(group)-(\d+)$/.exec(id) ?? [];
   let number = Number(from);
@@ -122,7 +127,7 @@ function numbered(taken: ReadonlySet<string>, id: string): string {
   return spelled();
 }
 
-/** What an administrator would call it. */
+/** Returns a readable base for the resource's ID, such as `ip-192.0.2.10`. */
 function idBaseOf({ kind, args, type }: ResourceConfiguration, agent: Agent): string {
   if (kind === 'ocf') return `${type}-${args[0]}`;
   if (addressTypes.includes(type)) return `ip-${agent.parameters['ip'] ?? ''}`;
@@ -133,7 +138,10 @@ function idBaseOf({ kind, args, type }: ResourceConfiguration, agent: Agent): st
 const agentText = ({ class: agentFields, provider, type }: Agent): string =>
   [agentFields, provider, type].filter((part) => part !== undefined).join(':');
 
-/** With the times that hold in haresources mode: a start that takes long is not killed there either. */
+/**
+ * Returns the operations with the timeouts of haresources mode, so that a slow start that succeeded there does not time
+ * out here.
+ */
 function operationsOf(
   group: GroupConfiguration,
   index: number,
@@ -149,7 +157,7 @@ function operationsOf(
   });
   const intervalMs = intervalOf(monitoring, group, index);
   const monitor = intervalMs === 0 ? [] : [operation('monitor', intervalMs, statusTimeoutMs)];
-  // The usual 20 s are more than an address ever needs.
+  // An address needs no start and stop operations, because the default timeout of 20 s is enough.
   return isAddress ? monitor : [operation('start', 0, startTimeoutMs), operation('stop', 0, stopTimeoutMs), ...monitor];
 }
 

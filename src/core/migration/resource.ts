@@ -1,4 +1,11 @@
-/** A word of haresources as a primitive of a CIB: the agent that does the same, and its parameters by name. */
+/**
+ * Converts one resource of a haresources line into the agent and named parameters of a CIB primitive, for `pairbeat
+ * import` (import-cib.ts).
+ *
+ * For example, `192.0.2.10/24/eth0` becomes `ocf:heartbeat:IPaddr2` with ip, cidr_netmask and nic. For a script, the
+ * result depends on what is installed on this machine: a script in resource.d, an init script, a systemd unit or an OCF
+ * agent.
+ */
 import type { Primitive } from '../cib/model.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import { addressParts, addressTypes } from '../config/parse/resource.ts';
@@ -7,18 +14,18 @@ import { fallbackAgentFor, type Installed, wrappedParameters } from '../config/r
 export type Agent = Required<Pick<Primitive, 'class' | 'type'>> &
   Pick<Primitive, 'provider'> & { readonly parameters: Readonly<Record<string, string>> };
 
-/** What the machine has for the words of its haresources. */
+/** Queries about the scripts and agents that are installed on this machine. */
 export interface InstalledScripts extends Installed {
-  /** In resource.d. `wrapper`: it does nothing but call an OCF agent, as Heartbeat's own did. */
+  /** Looks for a script in resource.d. A `wrapper` only calls an OCF agent, as Heartbeat's stock scripts did. */
   resourceScript(name: string): 'wrapper' | 'script' | undefined;
   initScript(name: string): boolean;
-  /** Lines of conf/OCF/TYPE/INSTANCE; undefined when they cannot be read. */
+  /** Returns the parameters in conf/OCF/TYPE/INSTANCE, or undefined if the file cannot be read. */
   parameters(type: string, instance: string): Readonly<Record<string, string>> | undefined;
 }
 
 export interface TranslatedResource {
   readonly agent: Agent;
-  /** For the administrator: codes of warnings.ts. */
+  /** The code of a note for the administrator (see import-note.ts). */
   readonly remark?: 'import-script' | 'import-service' | 'import-arguments-lost' | 'import-parameters-unread';
 }
 
@@ -43,7 +50,7 @@ export function translateResource(resource: ResourceConfiguration, installed: In
   return translateScript(resource, installed);
 }
 
-/** As the agent host looks for it: resource.d, init.d, then what stands in for a script that is gone. */
+/** Searches in the same order as the agent host: resource.d, init.d, and then the fallback for a missing script. */
 function translateScript(resource: ResourceConfiguration, installed: InstalledScripts): TranslatedResource {
   const { type, args } = resource;
   const script = installed.resourceScript(type);
@@ -60,11 +67,11 @@ function translateScript(resource: ResourceConfiguration, installed: InstalledSc
     return { agent: { class: 'systemd', type: found.unit.replace(/\.service$/, ''), parameters: {} } };
   if (found?.kind === 'agent') return { agent: ocf(found.type, found.parameters) };
   if (wrapped !== undefined) return { agent: ocf(type, wrapped) };
-  // Not on this machine, and perhaps on the two: whatever of init script and unit they have.
+  // Nothing of this name is installed here. The class `service` finds an init script or a unit on the cluster's nodes.
   return { agent: { class: 'service', type, parameters: {} }, remark: 'import-service', ...lost };
 }
 
-/** `ip[/prefix[/device[:label][/broadcast]]]`; a third part that begins with a digit is a broadcast address. */
+/** Parses `ip[/prefix[/device[:label][/broadcast]]]`. A third part that begins with a digit is a broadcast address. */
 function addressParameters(argument: string): Record<string, string> {
   const [ip = '', cidr_netmask = '', third = '', fourth = ''] = addressParts(argument);
   const isBroadcast = /^\d/.test(third);
@@ -74,7 +81,7 @@ function addressParameters(argument: string): Record<string, string> {
   return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== ''));
 }
 
-/** `255.255.255.0` was as good as 24; the agent of a CIB wants the length. */
+/** Converts a dotted netmask such as `255.255.255.0` to the prefix length that the OCF agent expects. */
 function prefixOf(netmask: string): string {
   if (!netmask.includes('.')) return netmask;
   const bits = netmask.split('.').map((part) => Number(part).toString(2).padStart(8, '0'));

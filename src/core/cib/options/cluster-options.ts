@@ -1,4 +1,10 @@
-/** The properties of `<crm_config>`. Names, defaults and types are facts of Pacemaker 2.1 and 3.0; the words are ours. */
+/**
+ * The table of cluster properties, which are set in `<crm_config>` or with `crm configure property`.
+ *
+ * Names, types and defaults are those of Pacemaker 2.1 and 3.0. An entry with `isIgnored` is accepted but has no effect
+ * in Pairbeat. The descriptions are shown to users in docs/reference/cluster-options.md and in warnings. option.ts
+ * explains the fields.
+ */
 import type { OptionDefinition } from './option.ts';
 
 export const clusterOptions: readonly OptionDefinition[] = [
@@ -8,33 +14,35 @@ export const clusterOptions: readonly OptionDefinition[] = [
     default: 'stop',
     values: ['stop', 'freeze', 'ignore', 'demote', 'suicide'],
     valueAliases: { fence: 'suicide' },
-    description: 'What a part of the cluster without quorum does with its resources.',
+    description: 'What a node does with its resources when it has no quorum.',
   },
   {
     name: 'symmetric-cluster',
     type: 'boolean',
     default: 'true',
     description:
-      'Whether a resource may run on any node that no constraint forbids; otherwise only where one allows it.',
+      'Whether resources may run on any node by default. If false, a resource needs a location constraint that allows the node.',
   },
   {
     name: 'maintenance-mode',
     type: 'boolean',
     default: 'false',
-    description: 'Hands off everything: nothing is started, stopped or monitored.',
+    description:
+      'Whether the whole cluster is in maintenance mode, in which no resource is started, stopped or monitored.',
   },
   {
     name: 'start-failure-is-fatal',
     type: 'boolean',
     default: 'true',
-    description: 'Whether one failed start bans a resource from that node, or counts towards migration-threshold.',
+    description:
+      'Whether one failed start bans the resource from the node. If false, the failure counts towards migration-threshold.',
   },
   {
     name: 'enable-startup-probes',
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
-    description: 'Whether a node that joins is asked what already runs there.',
+    description: 'Whether a node that joins is probed for resources that are already running.',
   },
   {
     name: 'stonith-enabled',
@@ -42,7 +50,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     type: 'boolean',
     default: 'true',
     description:
-      'Whether a node that is lost is fenced before its resources start elsewhere. false means: split brain is possible.',
+      'Whether a lost node is fenced before its resources are started on the peer. If false, a split brain is possible.',
   },
   {
     name: 'stonith-action',
@@ -51,14 +59,14 @@ export const clusterOptions: readonly OptionDefinition[] = [
     default: 'reboot',
     values: ['reboot', 'off'],
     valueAliases: { poweroff: 'off' },
-    description: 'What a fence device is asked to do to a node.',
+    description: 'The action that a fence device performs on the node.',
   },
   {
     name: 'stonith-timeout',
     newName: 'fencing-timeout',
     type: 'duration',
     default: '60s',
-    description: 'How long a fence action may take.',
+    description: 'The timeout for a fence action.',
   },
   {
     name: 'stonith-max-attempts',
@@ -66,7 +74,8 @@ export const clusterOptions: readonly OptionDefinition[] = [
     newName: 'fencing-max-attempts',
     type: 'integer',
     default: '10',
-    description: 'After so many failures in a row the cluster gives up on fencing a node, until something new happens.',
+    description:
+      'The number of consecutive fencing failures after which the cluster stops retrying until the next event.',
   },
   {
     name: 'stonith-watchdog-timeout',
@@ -74,7 +83,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     newName: 'fencing-watchdog-timeout',
     type: 'duration',
     default: '0',
-    description: 'After how long a lost node with a watchdog counts as down; 0: never.',
+    description: 'The time after which a lost node with a watchdog is assumed to be down. 0 disables this.',
   },
   {
     name: 'fence-reaction',
@@ -84,7 +93,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     default: 'stop',
     values: ['stop', 'panic'],
     since: '2.0.3',
-    description: 'What a node does that hears of its own fencing while it still runs.',
+    description: 'What a running node does when it is notified of its own fencing.',
   },
   {
     name: 'concurrent-fencing',
@@ -92,13 +101,14 @@ export const clusterOptions: readonly OptionDefinition[] = [
     type: 'boolean',
     default: 'false',
     status: 'deprecated',
-    description: 'Whether two nodes may be fenced at the same time.',
+    description: 'Whether several nodes may be fenced at the same time.',
   },
   {
     name: 'startup-fencing',
     type: 'boolean',
     default: 'true',
-    description: 'Whether a node that was never seen is fenced at the start. false means: split brain is possible.',
+    description:
+      'Whether a node that has not been seen since the cluster started is fenced. If false, a split brain is possible.',
   },
   {
     name: 'fence-remote-without-quorum',
@@ -106,15 +116,15 @@ export const clusterOptions: readonly OptionDefinition[] = [
     type: 'boolean',
     default: 'false',
     since: '3.0.0',
-    description:
-      'For clusters with remote nodes: lets the side without a majority cut their power. Without effect here.',
+    description: 'Whether a partition without quorum may fence remote nodes.',
   },
   {
     name: 'priority-fencing-delay',
     type: 'duration',
     default: '0',
     since: '2.0.4',
-    description: 'Head start in a fencing duel for the node whose resources have the higher priority in sum.',
+    description:
+      'The delay before fencing the node whose resources have the higher total priority, so that it wins a fence race.',
   },
   {
     name: 'node-pending-timeout',
@@ -122,69 +132,69 @@ export const clusterOptions: readonly OptionDefinition[] = [
     type: 'duration',
     default: '0',
     since: '2.1.7',
-    description: 'How long a node may be half joined before it is fenced; 0: for ever.',
+    description: 'The time after which a node that has not finished joining is fenced. 0 disables this.',
   },
   {
     name: 'have-watchdog',
     type: 'boolean',
     default: 'false',
     status: 'informative',
-    description: 'Whether the nodes have a watchdog that is in use.',
+    description: 'Whether the nodes use a watchdog.',
   },
   {
     name: 'cluster-delay',
     isIgnored: true,
     type: 'duration',
     default: '60s',
-    description: 'How long an answer of the other node may take beyond the time of the action itself.',
+    description: 'The time allowed for a response from another node, in addition to the timeout of the action.',
   },
   {
     name: 'batch-limit',
     isIgnored: true,
     type: 'integer',
     default: '0',
-    description: 'How many actions may run at the same time; 0: as many as the load allows.',
+    description: 'The maximum number of actions that run in parallel in the cluster. 0 sets the limit by load.',
   },
   {
     name: 'migration-limit',
     isIgnored: true,
     type: 'integer',
     default: '-1',
-    description: 'How many live migrations may run on a node at the same time; -1: any number.',
+    description: 'The maximum number of live migrations that run in parallel on a node. -1 means no limit.',
   },
   {
     name: 'load-threshold',
     isIgnored: true,
     type: 'percentage',
     default: '80%',
-    description: 'The load of a node from which on less is done at the same time.',
+    description: 'The system load above which a node runs fewer actions in parallel.',
   },
   {
     name: 'node-action-limit',
     isIgnored: true,
     type: 'integer',
     default: '0',
-    description: 'How many actions may run on one node at the same time; 0: twice the number of its cores.',
+    description: 'The maximum number of actions that run in parallel on a node. 0 means twice the number of CPU cores.',
   },
   {
     name: 'stop-all-resources',
     type: 'boolean',
     default: 'false',
-    description: 'Stops everything, whatever else is configured.',
+    description: 'Whether all resources are stopped, regardless of other settings.',
   },
   {
     name: 'stop-orphan-resources',
     newName: 'stop-removed-resources',
     type: 'boolean',
     default: 'true',
-    description: 'Whether a resource that is no longer configured is stopped.',
+    description: 'Whether a running resource that was removed from the configuration is stopped.',
   },
   {
     name: 'stop-orphan-actions',
     newName: 'cancel-removed-actions',
     type: 'boolean',
     default: 'true',
-    description: 'Whether a recurring operation that is no longer configured is cancelled.',
+    description: 'Whether a recurring operation that was removed from the configuration is cancelled.',
   },
   {
     name: 'remove-after-stop',
@@ -192,8 +202,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     type: 'boolean',
     default: 'false',
     status: 'deprecated',
-    description:
-      'Whether the record of a resource is deleted once it is stopped. Without effect in Pacemaker 3 and in configurations written by it.',
+    description: 'Whether the history of a resource is deleted after it stops. Pacemaker 3 no longer supports this.',
   },
   {
     name: 'shutdown-lock',
@@ -201,88 +210,88 @@ export const clusterOptions: readonly OptionDefinition[] = [
     default: 'false',
     since: '2.0.4',
     description:
-      'Whether resources wait for a node that was shut down cleanly instead of moving away. "crm resource refresh RESOURCE" ends the waiting.',
+      'Whether the resources of a node that was shut down cleanly stay stopped until it returns, instead of moving to the peer. "crm resource refresh RESOURCE" removes the lock.',
   },
   {
     name: 'shutdown-lock-limit',
     type: 'duration',
     default: '0',
     since: '2.0.4',
-    description: 'How long they wait; 0: for ever.',
+    description: 'The time after which a shutdown lock expires. 0 means never.',
   },
   {
     name: 'placement-strategy',
     type: 'choice',
     default: 'default',
     values: ['default', 'utilization', 'minimal', 'balanced'],
-    description: 'Whether and how the capacity of nodes and the needs of resources decide where things run.',
+    description: 'How the capacity of nodes and the utilization of resources affect placement.',
   },
   {
     name: 'node-health-strategy',
     type: 'choice',
     default: 'none',
     values: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
-    description: 'What the health attributes of a node (#health...) do to its scores.',
+    description: 'How the health attributes of a node (#health...) affect its scores.',
   },
   {
     name: 'node-health-base',
     type: 'score',
     default: '0',
     since: '1.1.16',
-    description: 'What every node has to begin with, under the strategy progressive.',
+    description: 'The base health score of every node, with the strategy progressive.',
   },
   {
     name: 'node-health-green',
     type: 'score',
     default: '0',
-    description: 'What a green health attribute adds to the scores of its node.',
+    description: 'The score that a green health attribute adds to its node.',
   },
   {
     name: 'node-health-yellow',
     type: 'score',
     default: '0',
-    description: 'What a yellow health attribute adds to the scores of its node.',
+    description: 'The score that a yellow health attribute adds to its node.',
   },
   {
     name: 'node-health-red',
     type: 'score',
     default: '-INFINITY',
-    description: 'What a red health attribute adds to the scores of its node.',
+    description: 'The score that a red health attribute adds to its node.',
   },
   {
     name: 'enable-acl',
     isIgnored: true,
     type: 'boolean',
     default: 'false',
-    description: 'Whether access control lists of the configuration hold.',
+    description: 'Whether the access control lists of the configuration are enforced.',
   },
   {
     name: 'cluster-recheck-interval',
     isIgnored: true,
     type: 'duration',
     default: '15min',
-    description: 'How often everything is thought over anew when nothing happens, for rules with a time in them.',
+    description: 'The interval at which the scheduler runs without an event, to apply time-based rules.',
   },
   {
     name: 'dc-deadtime',
     isIgnored: true,
     type: 'duration',
     default: '20s',
-    description: 'How long a node that starts waits to hear of the other. Here initdead of ha.cf decides.',
+    description: 'The time for which a starting node waits for other nodes. In Pairbeat, use initdead in ha.cf.',
   },
   {
     name: 'election-timeout',
     isIgnored: true,
     type: 'duration',
     default: '2min',
-    description: 'How long an election may take. Two nodes need none.',
+    description: 'The timeout for electing the designated controller (DC).',
   },
   {
     name: 'shutdown-escalation',
     isIgnored: true,
     type: 'duration',
     default: '20min',
-    description: 'How long a shutdown may take before it goes on by force.',
+    description: 'The time after which a shutdown that has not finished is forced.',
   },
   {
     name: 'join-integration-timeout',
@@ -290,7 +299,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     oldName: 'crmd-integration-timeout',
     type: 'duration',
     default: '3min',
-    description: 'How long a node may take to join.',
+    description: 'The timeout for a node to join the cluster.',
   },
   {
     name: 'join-finalization-timeout',
@@ -298,7 +307,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
     oldName: 'crmd-finalization-timeout',
     type: 'duration',
     default: '30min',
-    description: 'How long a node that joined may take to report what it runs.',
+    description: 'The timeout for a joining node to report its resources.',
   },
   {
     name: 'transition-delay',
@@ -306,28 +315,28 @@ export const clusterOptions: readonly OptionDefinition[] = [
     oldName: 'crmd-transition-delay',
     type: 'duration',
     default: '0s',
-    description: 'How long to wait for further news before a new plan is made.',
+    description: 'The time to wait for further events before the scheduler runs.',
   },
   {
     name: 'pe-error-series-max',
     isIgnored: true,
     type: 'integer',
     default: '-1',
-    description: 'How many inputs of the policy that led to errors are kept; -1: all, 0: none.',
+    description: 'The number of scheduler inputs with errors that are saved. -1 saves all, and 0 none.',
   },
   {
     name: 'pe-warn-series-max',
     isIgnored: true,
     type: 'integer',
     default: '5000',
-    description: 'How many inputs of the policy that led to warnings are kept.',
+    description: 'The number of scheduler inputs with warnings that are saved.',
   },
   {
     name: 'pe-input-series-max',
     isIgnored: true,
     type: 'integer',
     default: '4000',
-    description: 'How many other inputs of the policy are kept.',
+    description: 'The number of other scheduler inputs that are saved.',
   },
   {
     name: 'cluster-ipc-limit',
@@ -335,49 +344,54 @@ export const clusterOptions: readonly OptionDefinition[] = [
     type: 'integer',
     default: '500',
     status: 'deprecated',
-    description: 'How many messages may wait for a slow tool. Here a limit of our own holds.',
+    description: 'The maximum number of messages that are queued for a slow client. Pairbeat has a fixed limit.',
   },
   {
     name: 'cluster-name',
     type: 'text',
     status: 'informative',
-    description: 'A name for the cluster; rules know it as #cluster-name.',
+    description: 'The name of the cluster. Rules can test it as #cluster-name.',
   },
   {
     name: 'cluster-infrastructure',
     type: 'text',
     status: 'informative',
-    description: 'What carries the messages between the nodes.',
+    description: 'The name of the messaging layer between the nodes.',
   },
-  { name: 'dc-version', type: 'text', status: 'informative', description: 'The version of the software that decides.' },
+  {
+    name: 'dc-version',
+    type: 'text',
+    status: 'informative',
+    description: 'The software version of the node that runs the scheduler.',
+  },
   {
     name: 'last-lrm-refresh',
     type: 'text',
     status: 'informative',
-    description: 'When records of resources were last read anew.',
+    description: 'The time at which resource histories were last refreshed.',
   },
   {
     name: 'default-resource-stickiness',
     type: 'score',
     status: 'gone',
-    description: 'Has no effect any more: set resource-stickiness in rsc_defaults.',
+    description: 'Obsolete. Set resource-stickiness in rsc_defaults instead.',
   },
   {
     name: 'is-managed-default',
     type: 'boolean',
     status: 'gone',
-    description: 'Has no effect any more: set is-managed in rsc_defaults.',
+    description: 'Obsolete. Set is-managed in rsc_defaults instead.',
   },
   {
     name: 'default-action-timeout',
     type: 'duration',
     status: 'gone',
-    description: 'Has no effect any more: set timeout in op_defaults.',
+    description: 'Obsolete. Set timeout in op_defaults instead.',
   },
   {
     name: 'default-resource-failure-stickiness',
     type: 'score',
     status: 'gone',
-    description: 'Has no effect any more: set migration-threshold in rsc_defaults.',
+    description: 'Obsolete. Set migration-threshold in rsc_defaults instead.',
   },
 ];

@@ -1,56 +1,66 @@
-/** What can be said of an operation, as attribute of `<op>`, as its meta attribute or in `<op_defaults>`. */
+/**
+ * The table of the options of an operation, such as a monitor. They can be attributes of `<op>`, its meta attributes,
+ * or defaults in `<op_defaults>`.
+ *
+ * Names, types and defaults are those of Pacemaker. The descriptions are shown to users in
+ * docs/reference/cluster-options.md and in warnings. option.ts explains the fields.
+ */
 import type { OptionDefinition } from './option.ts';
 
 export const operationOptions: readonly OptionDefinition[] = [
-  { name: 'interval', type: 'duration', default: '0', description: 'How often it runs; 0: only when needed.' },
+  {
+    name: 'interval',
+    type: 'duration',
+    default: '0',
+    description: 'The interval at which the operation repeats. 0 means that it is not recurring.',
+  },
   {
     name: 'timeout',
     type: 'duration',
     default: '20s',
-    description: 'How long it may take before it counts as failed.',
+    description: 'The time after which the operation counts as failed.',
   },
   {
     name: 'on-fail',
     type: 'choice',
     values: ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'],
-    description:
-      'What follows when it fails. Without a word restart; for stop fence, or block when there is no fencing.',
+    description: 'The response to a failure. Default: restart; for stop, fence, or block if fencing is disabled.',
   },
   {
     name: 'role',
     type: 'choice',
     values: ['Stopped', 'Started', 'Unpromoted', 'Promoted'],
     valueAliases: { Slave: 'Unpromoted', Master: 'Promoted' },
-    description: 'Runs only where the resource has that role.',
+    description: 'Restricts the operation to instances in this role.',
   },
-  { name: 'enabled', type: 'boolean', default: 'true', description: 'Whether it runs at all.' },
+  { name: 'enabled', type: 'boolean', default: 'true', description: 'Whether the operation is enabled.' },
   {
     name: 'record-pending',
     isIgnored: true,
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
-    description: 'Whether the beginning of an operation is recorded, so that status can show what is under way.',
+    description: 'Whether the start of an operation is recorded, so that the status shows pending operations.',
   },
   {
     name: 'start-delay',
     type: 'duration',
     default: '0',
     status: 'deprecated',
-    description: 'How long to wait before it runs first.',
+    description: 'The delay before the operation first runs.',
   },
   {
     name: 'interval-origin',
     isIgnored: true,
     type: 'text',
-    description: 'A date from which intervals count, so that it runs at a certain hour.',
+    description: 'The date from which intervals are counted, so that the operation runs at a fixed time of day.',
   },
   {
     name: 'requires',
     type: 'choice',
     values: ['nothing', 'quorum', 'fencing', 'unfencing'],
     status: 'gone',
-    description: 'Has no effect on an operation any more: it is a meta attribute of the resource.',
+    description: 'Obsolete on an operation. Set it as a meta attribute of the resource instead.',
   },
-  { name: 'description', type: 'text', description: 'A note for people.' },
+  { name: 'description', type: 'text', description: 'A free-text description.' },
 ];

@@ -1,23 +1,31 @@
-/** One option of the cluster, of a resource or of an operation, as data: for policy, validation, completion and docs. */
+/**
+ * The type of one entry in the tables of cluster properties, meta attributes and operation options.
+ *
+ * The tables are the other files of this folder, and ../options.ts looks entries up. The scheduler, validation, the
+ * shell's completion and the reference page all work from these entries.
+ */
 export interface OptionDefinition {
-  /** The name that is written and shown: the one that 2.1 knows and every later version still reads. */
+  /** The main name, which is written and shown. Pacemaker 2.1 and all later versions accept it. */
   readonly name: string;
-  /** The name of 3.0, where that is another one; where both are given, it holds. */
+  /** The name in Pacemaker 3.0, if it differs. It takes precedence if both are set. */
   readonly newName?: string;
-  /** An older name for the same; holds only where no other is given. */
+  /** An older name. It applies only if no other name is set. */
   readonly oldName?: string;
   readonly type: 'boolean' | 'integer' | 'score' | 'duration' | 'choice' | 'percentage' | 'text';
-  /** What holds when nothing is said; absent where that is "nothing". */
+  /** The value that applies if the option is not set. It is absent if there is no fixed default. */
   readonly default?: string;
-  /** The words of a choice, and other words for the same. */
+  /** The values of a choice. `valueAliases` maps other spellings to them. */
   readonly values?: readonly string[];
   readonly valueAliases?: Readonly<Record<string, string>>;
-  /** The version of Pacemaker that brought it, where that matters to somebody who moves there. */
+  /** The version of Pacemaker that introduced the option, where that matters for a migration to Pacemaker. */
   readonly since?: string;
-  /** For options that only say what is so, and for those of the past. */
+  /**
+   * `informative`: the option only records a fact. `deprecated`: it should no longer be used. `gone`: Pacemaker has
+   * removed it.
+   */
   readonly status?: 'informative' | 'deprecated' | 'gone';
-  /** Pairbeat accepts the option and does nothing with it. `meaning` then describes its effect in Pacemaker. */
+  /** Set if Pairbeat accepts the option but does nothing with it. `description` then gives its effect in Pacemaker. */
   readonly isIgnored?: true;
-  /** One sentence, for a person who looks it up. */
+  /** The description for users. */
   readonly description: string;
 }

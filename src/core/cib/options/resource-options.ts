@@ -1,4 +1,9 @@
-/** Meta attributes of resources, and what a clone knows besides. Facts of Pacemaker 2.1 and 3.0; the words are ours. */
+/**
+ * The tables of meta attributes: those of every resource, and the additional ones of groups and of clones.
+ *
+ * Names, types and defaults are those of Pacemaker 2.1 and 3.0. The descriptions are shown to users in
+ * docs/reference/cluster-options.md and in warnings. option.ts explains the fields.
+ */
 import type { OptionDefinition } from './option.ts';
 
 export const resourceOptions: readonly OptionDefinition[] = [
@@ -6,14 +11,15 @@ export const resourceOptions: readonly OptionDefinition[] = [
     name: 'priority',
     type: 'score',
     default: '0',
-    description: 'When not everything can run, what has the higher priority runs.',
+    description: 'If not all resources can run, those with a higher priority are placed first.',
   },
   {
     name: 'critical',
     type: 'boolean',
     default: 'true',
     since: '2.1.0',
-    description: 'Whether the others of its colocations and its group move rather than let it stop.',
+    description:
+      'Whether the resources that it is colocated or grouped with move to another node so that it can keep running.',
   },
   {
     name: 'target-role',
@@ -21,164 +27,171 @@ export const resourceOptions: readonly OptionDefinition[] = [
     default: 'Started',
     values: ['Stopped', 'Started', 'Unpromoted', 'Promoted'],
     valueAliases: { Slave: 'Unpromoted', Master: 'Promoted' },
-    description: 'The state it is to be in, at the most.',
+    description: 'The highest role that the resource may have.',
   },
   {
     name: 'is-managed',
     type: 'boolean',
     default: 'true',
-    description: 'Whether it may be started and stopped; it is still monitored when not.',
+    description: 'Whether the cluster may start and stop the resource. An unmanaged resource is still monitored.',
   },
   {
     name: 'maintenance',
     type: 'boolean',
     default: 'false',
-    description: 'Hands off: neither started nor stopped nor monitored.',
+    description: 'Whether the resource is in maintenance mode, in which it is not started, stopped or monitored.',
   },
   {
     name: 'resource-stickiness',
     type: 'score',
     default: '0',
     description:
-      'Points for the node it runs on: only a place that is better by more is worth an interruption. Instances of clones have 1 unless told otherwise.',
+      'The score that is added to the node where the resource runs. It moves only to a node that scores higher. Default for clone instances: 1.',
   },
   {
     name: 'requires',
     type: 'choice',
     values: ['nothing', 'quorum', 'fencing', 'unfencing'],
     description:
-      'What must be so before it starts. Without a word: fencing with fencing enabled, quorum for fence devices and without.',
+      'The condition for starting the resource. Default: fencing; quorum for fence devices, and if fencing is disabled.',
   },
   {
     name: 'migration-threshold',
     type: 'score',
     default: 'INFINITY',
-    description: 'After how many failures on a node it must leave that node; 0: never.',
+    description: 'The number of failures on a node after which the resource is banned from it. 0 disables this.',
   },
   {
     name: 'failure-timeout',
     type: 'duration',
     default: '0',
-    description: 'After how long failures are forgotten; 0: never.',
+    description: 'The time after which failures expire. 0 means never.',
   },
   {
     name: 'multiple-active',
     type: 'choice',
     default: 'stop_start',
     values: ['block', 'stop_only', 'stop_start', 'stop_unexpected'],
-    description: 'What is done when it is found running on both nodes.',
+    description: 'The response when the resource is found running on both nodes.',
   },
   {
     name: 'allow-migrate',
     type: 'boolean',
-    description: 'Whether it can move while it runs. Its agent must know how.',
+    description: 'Whether the resource is moved by live migration. Its agent must support that.',
   },
   {
     name: 'allow-unhealthy-nodes',
     type: 'boolean',
     default: 'false',
     since: '2.1.3',
-    description: 'Whether it may run on a node whose health forbids it.',
+    description: 'Whether the resource may run on a node that its health attributes would exclude.',
   },
   {
     name: 'container-attribute-target',
     type: 'choice',
     default: '',
     values: ['host', ''],
-    description: 'For bundles: where attributes of a container belong.',
+    description: 'For bundles: whether node attributes are stored for the container or for its host.',
   },
-  { name: 'container', type: 'text', description: 'The resource that this one runs inside of.' },
-  { name: 'remote-node', type: 'text', description: 'Makes it a remote node of that name. There are none here.' },
-  { name: 'remote-addr', type: 'text', description: 'The address of that remote node.' },
-  { name: 'remote-port', type: 'integer', default: '3121', description: 'The port of that remote node.' },
+  { name: 'container', type: 'text', description: 'The resource that this resource runs inside.' },
+  {
+    name: 'remote-node',
+    type: 'text',
+    description: 'The name of the guest node that the resource provides. Pairbeat does not support guest nodes.',
+  },
+  { name: 'remote-addr', type: 'text', description: 'The address of the guest node.' },
+  { name: 'remote-port', type: 'integer', default: '3121', description: 'The port of the guest node.' },
   {
     name: 'remote-connect-timeout',
     type: 'duration',
     default: '60s',
-    description: 'How long connecting to it may take.',
+    description: 'The timeout for connecting to the guest node.',
   },
   {
     name: 'remote-allow-migrate',
     type: 'boolean',
     default: 'true',
-    description: 'Whether the connection to it may move.',
+    description: 'Whether the connection to the guest node may be migrated.',
   },
   {
     name: 'provides',
     type: 'text',
     status: 'gone',
-    description: 'Said that a fence device unfences; its agent says so itself now.',
+    description: 'Obsolete. A fence agent now declares unfencing in its meta-data.',
   },
-  { name: 'description', type: 'text', description: 'A note for people.' },
+  { name: 'description', type: 'text', description: 'A free-text description.' },
   {
     name: 'resource-failure-stickiness',
     type: 'score',
     status: 'gone',
-    description: 'Has no effect any more: see migration-threshold.',
+    description: 'Obsolete. Use migration-threshold instead.',
   },
 ];
 
-/** For groups only. */
+/** The meta attributes that only groups have. */
 export const groupOptions: readonly OptionDefinition[] = [
   {
     name: 'ordered',
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
-    description: 'Whether members start one after the other. For something else use a set in an order constraint.',
+    description: 'Whether the members start in order. Instead of false, use a resource set in a colocation constraint.',
   },
   {
     name: 'collocated',
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
-    description: 'Whether members run on the same node. For something else use a set in a colocation constraint.',
+    description:
+      'Whether the members run on the same node. Instead of false, use a resource set in an order constraint.',
   },
 ];
 
-/** For clones only. */
+/** The meta attributes that only clones have. */
 export const cloneOptions: readonly OptionDefinition[] = [
   {
     name: 'clone-max',
     type: 'integer',
-    description: 'How many instances run at the most; without a word one for each node.',
+    description: 'The maximum number of instances. Default: the number of nodes.',
   },
   {
     name: 'clone-min',
     type: 'integer',
     default: '0',
-    description: 'How many instances must run before what is ordered after the clone may start.',
+    description: 'The number of instances that must run before resources that are ordered after the clone may start.',
   },
   {
     name: 'clone-node-max',
     type: 'integer',
     default: '1',
-    description: 'How many instances of a unique clone may run on one node.',
+    description: 'The maximum number of instances of a globally unique clone on one node.',
   },
   {
     name: 'globally-unique',
     type: 'boolean',
     default: 'false',
     description:
-      'Whether each instance is something of its own, with a number. Without a word so where clone-node-max is above 1.',
+      'Whether the instances are distinct, each with its own number. The default is true if clone-node-max is above 1.',
   },
   {
     name: 'notify',
     type: 'boolean',
     default: 'false',
-    description: 'Whether every instance is told before and after something happens to another.',
+    description:
+      'Whether all instances are notified before and after an instance is started, stopped, promoted or demoted.',
   },
   {
     name: 'ordered',
     type: 'boolean',
     default: 'false',
-    description: 'Whether instances start one after the other.',
+    description: 'Whether the instances start one after another instead of in parallel.',
   },
   {
     name: 'interleave',
     type: 'boolean',
     default: 'false',
-    description: 'Whether an instance waits only for the instance beside it of the clone it depends on.',
+    description:
+      "Whether an instance that is ordered after another clone waits only for that clone's instance on the same node.",
   },
   {
     name: 'promotable',
@@ -193,7 +206,7 @@ export const cloneOptions: readonly OptionDefinition[] = [
     type: 'integer',
     default: '1',
     since: '2.0.0',
-    description: 'How many instances are promoted at the most.',
+    description: 'The maximum number of promoted instances.',
   },
   {
     name: 'promoted-node-max',
@@ -201,6 +214,6 @@ export const cloneOptions: readonly OptionDefinition[] = [
     type: 'integer',
     default: '1',
     since: '2.0.0',
-    description: 'How many instances are promoted on one node at the most.',
+    description: 'The maximum number of promoted instances on one node.',
   },
 ];

@@ -1,7 +1,10 @@
 /**
- * The peer's version becomes ours, if it follows what is current here. One that settles a divergence is accepted together with the
- * version that lost, and one on trial with the version before it: if that is only on the other node, a copy is fetched first, so that
- * either node can go back to it.
+ * The part of the configuration store that accepts a new version from the peer. store.ts calls it after each event.
+ *
+ * A version that has arrived completely is written to disk if it is based on this node's current version. Some versions
+ * need a second one to be stored with them: one that settles a divergence needs the version that lost, and a commit
+ * that awaits `crm confirm` needs the version before it. If only the peer has that version, a copy is fetched first, so
+ * that either node can go back to it.
  */
 import { pauseAfter } from '../../base/back-off.ts';
 import { fileOfVersion } from './history.ts';
@@ -15,12 +18,16 @@ import type { VersionEntry, VersionFile } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
 /**
- * A peer that cannot find the copy does not hold up the version. It answers each question with its head; one that it has not
- * answered does not count, nor one while the copy is arriving. A link that stays cut ends the wait with the membership.
+ * The number of answered requests for a copy after which the version is accepted without it, so that a peer that has
+ * lost the copy blocks nothing. The peer answers each request with its head. An unanswered request does not count, nor
+ * does one made while the copy is arriving. If the link stays down, the wait ends when the peer leaves the membership.
  */
 const copyAsksMax = 20;
 
-/** Begins the work, or asks for what it needs, or gives the version up. The caller has seen that nothing else is under way. */
+/**
+ * Starts writing the incoming version, requests the copy that it needs, or discards it. The caller ensures that no
+ * write job is running.
+ */
 export function acceptIfComplete(step: StoreStep): void {
   const { state } = step;
   const incoming = state.incoming.version;
@@ -42,7 +49,10 @@ function follows({ state }: StoreStep, { base }: Incoming, { entry }: VersionFil
   return base === currentDigest(state) && isAbove(entry.version, activeVersion(state)?.entry.version);
 }
 
-/** What must be put aside before this version is taken: what lost, or what comes back if nobody confirms it. */
+/**
+ * Returns the versions to keep before this one is written: the loser of a settlement, or the version to restore if a
+ * commit is not confirmed. Returns 'awaited' while the copy is being fetched.
+ */
 function neededVersion(
   step: StoreStep,
   incoming: Incoming,

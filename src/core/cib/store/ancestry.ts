@@ -1,7 +1,9 @@
 /**
- * How the histories of the two nodes lie to each other. A node knows the versions in its ring, what they were made from, and what
- * lost against them. If one node's current version is among what the other knows, that node is merely behind. If neither is, both
- * have committed without the other, and one of them must give way.
+ * Compares the version histories of the two nodes' configuration stores, and picks the winner if they have diverged.
+ *
+ * A node's head lists the versions that it knows: those in its ring of files, their parents, and those that lost a
+ * settlement. If one node knows the other's current version, the other is only behind. If neither does, both have
+ * committed during a partition, and divergence.ts keeps the version that `decideWinner` picks.
  */
 
 import { entriesOf, isRingFile, type StoredFiles } from './file-layout.ts';
@@ -9,10 +11,10 @@ import type { ChainLink, Head } from './messages.ts';
 import type { StoreState } from './state.ts';
 import type { Digest, PrecedenceFacts, Settlement, VersionEntry } from './version-file.ts';
 
-/** `same`: nothing to do. `ahead`: the peer is behind us. `behind`: we are. `apart`: each has what the other has not. */
+/** The position of this node's history relative to the peer's. `apart` means that the histories have diverged. */
 export type Relation = 'same' | 'ahead' | 'behind' | 'apart';
 
-/** Links in a head; the ring gives at most three for each of its files. */
+/** The maximum number of versions in a head. Each of the 64 files in the ring contributes at most three. */
 export const chainMax = 192;
 
 export function headOf(state: StoreState): Head {
@@ -49,7 +51,8 @@ function chainOf(files: StoredFiles, current: VersionEntry): readonly ChainLink[
     add(digest, alone);
     add(parent);
   }
-  // Last, because they end nothing: what spoke for this side in a split counts until the other side has the settlement.
+  // Losers come last, because they must not count as the common ancestor in `precedenceSince`. This side's facts from
+  // the partition count until the peer has the settlement.
   for (const { settled } of entries) if (settled !== undefined) add(settled.lost);
   return [...links.values()].slice(0, chainMax);
 }
@@ -60,8 +63,9 @@ export interface Decision {
 }
 
 /**
- * The coordinator decides, for both. Whoever fenced knows that the other one was off; who had quorum was meant to go on; who held
- * the resources ran by its configuration. The number of commits says nothing: a script on a cut-off node can make a hundred.
+ * Picks the side whose configuration survives. The criteria, in order: it fenced the other node, it had quorum, it ran
+ * more resources, it is the coordinator. The number of commits does not count, because a script on an isolated node can
+ * make any number.
  */
 export function decideWinner(state: StoreState, peer: Head): Decision {
   const own = headOf(state);
@@ -73,7 +77,10 @@ export function decideWinner(state: StoreState, peer: Head): Decision {
   return { winner: state.peer.isLocalCoordinator ? 'own' : 'peer', reason: 'leads' };
 }
 
-/** Everything that spoke for a side since the last version that both know. What lies before that was settled with it. */
+/**
+ * Merges the precedence facts of one side since the last version that both sides know. Earlier facts were settled with
+ * that version.
+ */
 function precedenceSince(side: Head, other: Head): PrecedenceFacts {
   const common = side.chain.findIndex(({ digest }) => hasInChain(other, digest));
   return side.chain

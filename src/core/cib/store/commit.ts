@@ -1,7 +1,9 @@
 /**
- * A commit asked for here or by the peer: checked against the current version, given its number, made durable, and then answered
- * once the peer has confirmed it, or with the reason why it is on this node only. A candidate made from an older version is
- * refused with what changed since; nothing is merged.
+ * The part of the configuration store that turns a commit request into a new version.
+ *
+ * A request from this node or from the peer is queued, checked against the current version, numbered and written to
+ * disk. It is answered when the peer has acknowledged the version, or with a notice of why only this node has it. A
+ * request that is based on an older version is refused with a list of the changes since then; nothing is merged.
  */
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { mergePrecedence, relationTo } from './ancestry.ts';
@@ -34,7 +36,7 @@ import { beginWriteJob } from './write-job.ts';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
-/** Versions in between that a refusal names, and what it may say of each. */
+/** The refusal of a stale commit lists this many newer versions, each with this many characters of changes. */
 const staleVersionsListedMax = 4;
 const staleChangesLengthMax = 300;
 
@@ -45,17 +47,22 @@ export function enqueue(step: StoreStep, candidate: Candidate, requester: Reques
   else state.waiting.push({ candidate, requester, answerByUs: nowUs + commitTimeUs });
 }
 
-/** Whether what the peer has is known and not in the way of a new version. */
+/**
+ * Returns whether a queued commit can start. With a peer in the cluster, its head must be known and must not conflict
+ * with a new version.
+ */
 export function mayCommit(state: StoreState): boolean {
   const { isMember, isLocalCoordinator: leads, head } = state.peer;
-  // The coordinator has the version that is missing here, and can make the next one.
+  // This node could not write the active version. The coordinator has it on disk, and can create the next one.
   if (state.unwritten !== undefined) return isMember && !leads;
   if (!isMember) return true;
   const relation = head === undefined ? 'apart' : relationTo(state, head);
   return relation === 'same' || (coordinates(state) && relation === 'ahead');
 }
 
-/** Whether the peer is asked to make the version. The caller has seen that `mayCommit` holds. */
+/**
+ * Returns whether the commit is proposed to the peer instead of being made here. The caller has checked `mayCommit`.
+ */
 export function isForPeer(state: StoreState, { isHandedBack }: QueuedCommit): boolean {
   const { isMember, isLocalCoordinator: leads, head } = state.peer;
   if (!isMember || leads) return false;
@@ -63,7 +70,7 @@ export function isForPeer(state: StoreState, { isHandedBack }: QueuedCommit): bo
   return isHandedBack !== true && head !== undefined && relationTo(state, head) === 'same';
 }
 
-/** The caller has seen that nothing else is under way. */
+/** Checks the commit and starts writing its version. The caller ensures that the store is idle. */
 export function beginCommit(step: StoreStep, { candidate, requester, answerByUs }: QueuedCommit): void {
   const { state } = step;
   const problem = rejectionReason(state, candidate);
@@ -75,7 +82,7 @@ export function beginCommit(step: StoreStep, { candidate, requester, answerByUs 
   beginWriteJob(step, { kind: 'commit', requester, answerByUs }, next.value);
 }
 
-/** The result, to whoever asked. */
+/** Sends the result of a commit to its requester, on this node or on the peer. */
 export function answer(step: StoreStep, requester: Requester | undefined, result: Result<Committed>): void {
   if (requester === undefined) return;
   if (requester.from === 'here') {
@@ -96,7 +103,7 @@ function rememberOutcome({ outcomes }: StoreState, request: Digest, outcome: Out
   if (outcomes.size > outcomesMax && oldest !== undefined) outcomes.delete(oldest);
 }
 
-/** Why this candidate cannot become a version, as far as this node knows. */
+/** Returns the reason why the candidate cannot become a version, or undefined if this node knows of none. */
 export function rejectionReason(state: StoreState, candidate: Candidate): Problem | undefined {
   const { condition } = state;
   const isUnusable = (condition === 'foreign' || condition === 'unreadable') && state.unwritten === undefined;
@@ -115,7 +122,7 @@ export function documentText({ document }: LoadedVersion): string {
   return decoder.decode(document);
 }
 
-/** A document as the file of a version; `entry` gets its digest from it. */
+/** Builds the version file for a document, and completes the entry with the document's digest. */
 export function buildVersionFile(document: string, entry: Omit<VersionEntry, 'digest'>, sha256: Sha256): LoadedVersion {
   const bytes = encoder.encode(document);
   const file = { document: bytes, entry: { ...entry, digest: sha256(bytes) } };
@@ -147,7 +154,10 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
   return success(buildVersionFile(document, entry, options.sha256));
 }
 
-/** Whatever follows a version on trial is on trial with it. */
+/**
+ * Returns the entry's fields about `crm confirm`. A commit that follows an unconfirmed one is unconfirmed too, and is
+ * reverted with it.
+ */
 function confirmationFields(
   { confirmWithinMs: trialMs, endsTrial, who }: Candidate,
   version: Version,
@@ -160,7 +170,10 @@ function confirmationFields(
   return { trial: { before, beforeVersion, version, withinMs: trialMs, who: sanitizeName(who) } };
 }
 
-/** A higher admin_epoch is a change, even alone. */
+/**
+ * Returns whether the candidate equals the current version. Raising admin_epoch, or ending a pending confirmation,
+ * counts as a change.
+ */
 function changesNothing({ document, endsTrial }: Candidate, current: LoadedVersion): boolean {
   if (endsTrial === true && current.entry.trial !== undefined) return false;
   if (readRootVersion(document)!.adminEpoch > current.entry.version.adminEpoch) return false;
@@ -174,7 +187,7 @@ function unchanged(state: StoreState, { entry: { version, digest } }: LoadedVers
   return { version, digest, where: 'here', notice: localOnlyNotice(isMember ? 'slow' : 'alone', '') };
 }
 
-/** The notice of a commit that is on this node only. */
+/** Returns the notice for a commit that only this node has stored. */
 export function localOnlyNotice(why: 'alone' | 'gone' | 'slow' | 'refused', detail: string): Problem {
   return { code: 'configuration-committed-here', fields: { why, detail } };
 }

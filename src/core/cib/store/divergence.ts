@@ -1,7 +1,11 @@
 /**
- * Both nodes committed while they did not see each other. Nothing is merged: two halves of different plans are a plan of nobody.
- * The coordinator fetches the other's current version, decides by what spoke for each side (ancestry.ts), and makes a new version
- * above both with the winner's content. The version that lost is kept on both nodes, reported, and can be committed again. (S13)
+ * The part of the configuration store that settles a divergence, in which both nodes committed while they could not
+ * reach each other.
+ *
+ * Nothing is merged, because a mixture of two configurations is one that no administrator intended. The coordinator
+ * fetches the peer's current version and picks the winner (ancestry.ts). It then commits the winner's content under a
+ * version number above both. The losing version is reported and kept on both nodes, so it can be committed again. This
+ * is part of S13 (no committed configuration is lost).
  */
 import type { Problem } from '../../base/result.ts';
 import { decideWinner, relationTo } from './ancestry.ts';
@@ -15,7 +19,7 @@ import { nextVersion, noVersion, versionText } from './version.ts';
 import type { Settlement, VersionEntry } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
-/** When the peer's version has come; the caller has seen that nothing else is under way. */
+/** Settles the divergence once the peer's version has arrived. The caller ensures that no write job is running. */
 export function settleIfComplete(step: StoreStep): void {
   const { state } = step;
   const bytes = state.incoming.copy?.completeFile;
@@ -39,7 +43,7 @@ function settle(step: StoreStep, bytes: Uint8Array): void {
   if (next !== undefined) beginWriteJob(step, { kind: 'settle' }, next, [lost]);
 }
 
-/** Both nodes say so, each once, when the settling version has become durable there. */
+/** Reports a settlement. Each node calls this once, when it has written the settling version to disk. */
 export function reportSettlement(step: StoreStep, { settled: buildSettlementVersion }: VersionEntry): void {
   if (buildSettlementVersion !== undefined) report(step, settlementProblem(buildSettlementVersion));
 }

@@ -1,13 +1,13 @@
 /**
- * Where the versions lie in the state directory. All of them are files of the same kind (version-file.ts):
+ * The names of the configuration store's files in the state directory, and the choice of the file to write next. Apart
+ * from the last, all have the format of version-file.ts:
+ *     cib.xml                      the current version, for users and other tools to read
+ *     cib-00.xml ... cib-63.xml    the ring of recent versions, including the current one
+ *     lost-00.xml ... lost-15.xml  versions that lost after a divergence, or that a commit may be reverted to
+ *     cib.xml.rejected             a cib.xml that another program wrote, saved before it was replaced
  *
- *     cib.xml                    the current version; what people and stock tools read
- *     cib-00.xml ... cib-63.xml  the last versions, the current one among them; a new one replaces the oldest
- *     lost-00.xml ... lost-15.xml  what lost when two histories had diverged, to go back to
- *     cib.xml.rejected           a cib.xml that this store did not write, kept for whoever did
- *
- * A version is committed once it lies in the ring; then it replaces cib.xml. So the current version is there twice, and one
- * rotten file loses nothing. The number of files is fixed, so that nothing has to be cleared away after a crash.
+ * A new version replaces the oldest file of the ring, and is committed from then on. It then also replaces cib.xml, so
+ * one damaged file loses nothing. The set of names is fixed, so there is nothing to clean up after a crash.
  */
 
 import { compareVersions, isAbove } from './version.ts';
@@ -17,20 +17,23 @@ export const currentFile = 'cib.xml';
 export const rejectedFile = 'cib.xml.rejected';
 export const ringFiles: readonly string[] = numbered('cib', 64);
 export const lostFiles: readonly string[] = numbered('lost', 16);
-/** In the order in which they are read at start. */
+/** All version files, in the order in which they are read at startup. */
 export const allFiles: readonly string[] = [...ringFiles, ...lostFiles, currentFile];
 
-/** The ring is emptied from its old end beyond this, but keeps the last few whatever their size. */
+/**
+ * Above this total size, the oldest files of the ring are removed. The newest `alwaysKept` files stay whatever their
+ * size.
+ */
 const ringBytesMax = 256 * 1024 * 1024;
 const alwaysKept = 4;
 
 export interface StoredFile {
   readonly entry: VersionEntry;
-  /** Of the file. */
+  /** The size of the file. */
   readonly bytes: number;
 }
 
-/** What is on the disk, by file name: `ringFiles` and `lostFiles` only. */
+/** The valid version files on disk, by name. It covers `ringFiles` and `lostFiles`, but not cib.xml. */
 export type StoredFiles = Map<string, StoredFile>;
 
 function numbered(name: string, count: number): readonly string[] {
@@ -45,7 +48,7 @@ export function isLostFile(name: string): boolean {
   return name.startsWith('lost-');
 }
 
-/** Newest first. */
+/** Returns the entries of the files that `belongs` selects, newest first. */
 export function entriesOf(files: StoredFiles, belongs: (name: string) => boolean): readonly VersionEntry[] {
   return [...files]
     .filter(([name]) => belongs(name))
@@ -53,7 +56,7 @@ export function entriesOf(files: StoredFiles, belongs: (name: string) => boolean
     .sort((left, right) => compareVersions(right.version, left.version));
 }
 
-/** An unused one, else the oldest; never one of `kept`. */
+/** Returns the file to write next: an unused name, or else the oldest version that is not in `kept`. */
 export function nextFile(files: StoredFiles, names: readonly string[], kept: readonly Digest[]): string {
   const free = names.find((name) => !files.has(name));
   if (free !== undefined) return free;
@@ -69,7 +72,7 @@ export function fileOf(files: StoredFiles, digest: Digest, belongs: (name: strin
   return undefined;
 }
 
-/** The oldest of the ring that should go because all of it takes too much; never one of `kept`. */
+/** Returns the oldest file of the ring that is not in `kept`, if the ring exceeds its size limit. */
 export function surplusFile(files: StoredFiles, kept: readonly Digest[]): string | undefined {
   const ring = [...files].filter(([name]) => isRingFile(name));
   const bytes = ring.reduce((sum, [, stored]) => sum + stored.bytes, 0);

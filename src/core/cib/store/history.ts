@@ -1,4 +1,10 @@
-/** The history as somebody reads it: which versions can be gone back to, who made them, and what became of them. */
+/**
+ * Read access to the history of the configuration store: lists the versions on disk, and prepares an earlier one for a
+ * new commit.
+ *
+ * Going back never rewinds the history. The old content is committed again as a new version, for example when a commit
+ * is not confirmed in time.
+ */
 
 import { entriesOf, fileOf, isLostFile, isRingFile } from './file-layout.ts';
 import type { Candidate, StoreState } from './state.ts';
@@ -8,11 +14,11 @@ import type { Digest, Sha256, VersionEntry, VersionFile } from './version-file.t
 
 export interface KnownVersion {
   readonly entry: VersionEntry;
-  /** `lost`: it gave way when two histories had diverged. */
+  /** `lost` marks a version in one of the `lost-NN.xml` files, such as the loser of a divergence. */
   readonly place: 'current' | 'earlier' | 'lost';
 }
 
-/** Newest first. */
+/** Returns the versions of the ring, newest first, followed by the lost ones. */
 export function versionsOf(state: StoreState): readonly KnownVersion[] {
   const lost = entriesOf(state.files, isLostFile);
   const ring = entriesOf(state.files, isRingFile).filter(({ digest }) => !lost.some((item) => item.digest === digest));
@@ -23,18 +29,18 @@ export function versionsOf(state: StoreState): readonly KnownVersion[] {
   ];
 }
 
-/** Name of the file that has it; `undefined`: this node does not have it (any more). */
+/** Returns the name of the file with this version, or undefined if this node does not have it. */
 export function fileOfVersion({ files }: StoreState, digest: Digest): string | undefined {
   return fileOf(files, digest, isLostFile) ?? fileOf(files, digest, isRingFile);
 }
 
-/** What the file holds, if it is still that version. */
+/** Decodes a file if it is valid and still holds the version with this digest. */
 export function readVersion(bytes: Uint8Array, digest: Digest, sha256: Sha256): VersionFile | undefined {
   const file = verifiedVersion(bytes, sha256);
   return file?.entry.digest === digest ? file : undefined;
 }
 
-/** The content of an earlier or lost version, as a commit that follows the current one. */
+/** Returns a commit that restores the content of an earlier or lost version on top of the active one. */
 export function candidateFromVersion(
   { document }: VersionFile,
   state: StoreState,

@@ -1,6 +1,8 @@
 /**
- * What changed from one document to the next, in lines that a person reads. Both are printed one element per line, so lines are
- * the unit; a line that only moved is no difference. The version in the root element always changes and is left out.
+ * Computes the short list of changed lines that the configuration store records with each version.
+ *
+ * Both documents have one XML element per line, so comparing lines needs no parsing. A line that only moved is not a
+ * difference. The version numbers in the root element always change, and are left out.
  */
 import { withoutSecretValues } from '../secret.ts';
 import { withoutRootVersion } from './root-element.ts';
@@ -10,8 +12,8 @@ const linesMax = 40;
 const lineLength = 200;
 
 /**
- * `- ` before what went, `+ ` before what came, in the order of the documents; at most 40 lines, the last says how many more.
- * Told to everybody whose own commit comes too late, so without passwords.
+ * Returns the removed lines (`- `) and then the added lines (`+ `), at most 40 in all. Secrets are masked, because the
+ * lines are shown to any user whose commit is refused as stale.
  */
 export function lineDifference(before: string, after: string): readonly string[] {
   const [left, right] = differingParts(withoutRootVersion(before), withoutRootVersion(after));
@@ -22,7 +24,7 @@ export function lineDifference(before: string, after: string): readonly string[]
   return bounded([...removed, ...added]);
 }
 
-/** Whole lines between what both begin and what both end with: usually a few out of many thousands. */
+/** Cuts off the lines that both documents begin and end with. Usually only a few of many thousand lines remain. */
 function differingParts(before: string, after: string): readonly [string, string] {
   const shorter = Math.min(before.length, after.length);
   let start = 0;
@@ -46,7 +48,7 @@ function linesOf(part: string): readonly string[] {
     .filter((line) => line !== '');
 }
 
-/** Lines of `lines` that `others` has not, each as often as it is missing there. */
+/** Returns the lines that `others` lacks. A repeated line is returned as often as it is missing there. */
 function without(lines: readonly string[], others: readonly string[]): readonly string[] {
   const left = new Map<string, number>();
   for (const line of others) left.set(line, (left.get(line) ?? 0) + 1);

@@ -1,25 +1,27 @@
 /**
- * What the files in the state directory amount to, at start. Each is looked at once and only the newest document is kept. The
- * current version is the newest of the ring that verifies (or cib.xml, if that is newer: then its file in the ring has rotted).
- * A file that does not verify is reported and never counts as empty; what it may have hidden makes the next version skip numbers,
- * so that no number ever stands for two configurations.
+ * Determines the state of the configuration store from the files in the state directory, when the planner starts.
+ *
+ * The caller passes in each file once, and only the newest document is kept in memory. The current version is the
+ * newest valid file of the ring, or cib.xml if that is newer, which means that its copy in the ring is damaged. A
+ * damaged file is reported and never treated as empty. It may have held a newer version, so the next commit skips
+ * version numbers, and no number is ever used for two configurations.
  */
 import type { Problem } from '../../base/result.ts';
 import { currentFile, isRingFile, type StoredFiles } from './file-layout.ts';
 import { isAbove, versionText } from './version.ts';
 import { decodeVersionFile, type Sha256, type VersionFile } from './version-file.ts';
 
-/** What reading one file gave. `unreadable`: the disk failed. */
+/** The result of reading one file. `unreadable` means an I/O error. */
 export type FileContent = Uint8Array | 'missing' | 'unreadable';
 
 /**
- * `empty`: this node never had a configuration. `foreign`: only a cib.xml that another program wrote, to be adopted by a commit.
- * `unreadable`: there were versions and none of them verifies.
+ * `empty`: this node never had a configuration. `foreign`: there is only a cib.xml from another program, which a commit
+ * must adopt. `unreadable`: there are version files, but none is valid.
  */
 export type Condition = 'loaded' | 'empty' | 'foreign' | 'unreadable';
 
 export interface LoadedVersion extends VersionFile {
-  /** Of the file: the same on both nodes. */
+  /** The whole version file, which is identical on both nodes. */
   readonly bytes: Uint8Array;
 }
 
@@ -27,11 +29,11 @@ export interface Loaded {
   readonly condition: Condition;
   readonly files: StoredFiles;
   readonly current: LoadedVersion | undefined;
-  /** A cib.xml that does not verify. */
+  /** The contents of cib.xml, if it is not a valid version file. */
   readonly rejected: Uint8Array | undefined;
-  /** cib.xml is not the current version. */
+  /** Whether cib.xml differs from the current version. */
   readonly isCurrentFileStale: boolean;
-  /** Versions that may have existed in files that do not verify. */
+  /** The number of damaged files in the ring, each of which may have held a version. */
   readonly skipped: number;
   readonly problems: readonly Problem[];
 }

@@ -1,41 +1,50 @@
 /**
- * What two stores say to each other. Every message carries all that it needs to be understood alone: nothing depends on the
- * order in which they come, and each may be lost or come twice. wire.ts gives them the form of a Heartbeat message.
+ * The messages that the configuration stores of the two nodes exchange.
+ *
+ * Each message is self-contained, so any of them may be lost, repeated or reordered. Nodes compare their histories with
+ * `head`, transfer version files with `offer`, `part`, `ask` and `want`, and report results with `accepted`, `refused`
+ * and `outcome`. wire.ts encodes the messages for the cluster links.
  */
 
 import type { Version } from './version.ts';
 import type { Digest, PrecedenceFacts } from './version-file.ts';
 
-/** One version that a node knows, with what spoke for the node when it made it alone. */
+/**
+ * One version that a node knows. `alone` has the node's precedence facts if it committed that version without its peer.
+ */
 export interface ChainLink {
   readonly digest: Digest;
   readonly alone?: PrecedenceFacts;
 }
 
-/** Where a node stands. */
+/** A summary of a node's version history. */
 export interface Head {
-  /** `undefined`: it has no configuration that verifies. */
+  /** The current version, or undefined if the node has no valid configuration. */
   readonly current: { readonly version: Version; readonly digest: Digest } | undefined;
-  /** The current version and all that it knows to lie before it, newest first. */
+  /** The current version and its known ancestors, newest first. */
   readonly chain: readonly ChainLink[];
-  /** What spoke for it since it last agreed with its peer. */
+  /** The node's precedence facts since it was last in sync with its peer. */
   readonly apart: PrecedenceFacts;
 }
 
-/** Why a file is sent: as the new version; as the request for one; as a copy that was asked for. */
+/**
+ * The reason for sending a file: it is a new version, a request to commit it, or a copy that the receiver asked for.
+ */
 export type Purpose = 'version' | 'proposal' | 'copy';
 
 export type StoreMessage =
   | { readonly kind: 'head'; readonly head: Head; readonly wantsAnswer: boolean }
-  /** A file of that digest and size can be had. The first part comes with it: most configurations are no larger. */
+  /**
+   * Announces a file by digest and size. It includes the first part, which is the whole file for most configurations.
+   */
   | {
       readonly kind: 'offer';
       readonly purpose: Purpose;
       readonly file: Digest;
       readonly bytes: number;
-      /** Of the version in it. */
+      /** The digest of the version in the file. */
       readonly digest: Digest;
-      /** The receiver's version that it follows, as far as the sender knows. */
+      /** The receiver's current version, as far as the sender knows. */
       readonly base: Digest;
       readonly sum: string;
       readonly data: Uint8Array;
@@ -48,13 +57,13 @@ export type StoreMessage =
       readonly data: Uint8Array;
     }
   | { readonly kind: 'ask'; readonly file: Digest; readonly from: number; readonly to: number }
-  /** Offer me the file of this version. */
+  /** Asks the peer to offer the file of this version. */
   | { readonly kind: 'want'; readonly digest: Digest }
-  /** This version is durable here. */
+  /** The sender has this version on disk. */
   | { readonly kind: 'accepted'; readonly digest: Digest }
-  /** This version is not taken. */
+  /** The sender could not store this version. */
   | { readonly kind: 'refused'; readonly digest: Digest; readonly code: string; readonly reason: string }
-  /** What became of a proposal. */
+  /** The result of a proposed commit. */
   | { readonly kind: 'outcome'; readonly request: Digest; readonly outcome: Outcome };
 
 export type Outcome =

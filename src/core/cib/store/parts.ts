@@ -1,20 +1,26 @@
 /**
- * A version file on its way to the other node: cut into numbered parts, each with a digest of its own, so that one that was
- * spoilt or left out is asked for alone. Parts may come in any order and more than once. What is not whole has no effect.
+ * Splits a version file of the configuration store into parts for transfer to the peer, and reassembles it there.
+ *
+ * Each part has a number and a checksum, so a damaged or lost part can be requested by itself. Parts may arrive in any
+ * order and more than once. A file is used only when it is complete and matches its digest. transfer.ts sends and
+ * requests the parts.
  */
 import { type Digest, entryBytesMax, type Sha256 } from './version-file.ts';
 
-/** Together with field names, base64 (the classic form) and the transport's own fields well below 60,000 bytes. */
+/**
+ * The size of a part. With base64 encoding, field names and the transport's fields, a message stays well below 60,000
+ * bytes.
+ */
 export const partBytes = 32 * 1024;
-/** Parts that are sent at one request, so that they fit into a receive buffer. */
+/** The number of parts that are sent for one request. They must fit into the socket's receive buffer. */
 export const windowParts = 4;
-/** A configuration with 5,000 primitives takes about 5 MiB. */
+/** The maximum size of a CIB. A configuration with 5,000 primitives takes about 5 MiB. */
 export const documentBytesMax = 16 * 1024 * 1024;
 export const fileBytesMax = documentBytesMax + entryBytesMax;
 const sumDigits = 16;
 
 export interface Part {
-  /** From 1. */
+  /** Counted from 1. */
   readonly number: number;
   readonly sum: string;
   readonly bytes: Uint8Array;
@@ -29,7 +35,7 @@ export function cutPart(file: Uint8Array, number: number, sha256: Sha256): Part 
   return { number, sum: sumOf(bytes, sha256), bytes };
 }
 
-/** What has come of one file. Its size was promised beforehand, so it cannot grow beyond that. */
+/** The parts of one file that have arrived. The size was announced in the offer, which bounds the memory used. */
 export interface Reassembly {
   readonly file: Digest;
   readonly bytes: number;
@@ -37,14 +43,14 @@ export interface Reassembly {
   missing: number;
 }
 
-/** `undefined`: larger than anything this store keeps, or nothing. */
+/** Returns undefined if the announced size is zero or above the limit. */
 export function beginReassembly(file: Digest, bytes: number): Reassembly | undefined {
   if (!Number.isSafeInteger(bytes) || bytes < 1 || bytes > fileBytesMax) return undefined;
   const count = partsOf(bytes);
   return { file, bytes, parts: Array.from({ length: count }, () => undefined), missing: count };
 }
 
-/** `false`: not a part of this file, spoilt, or here already. */
+/** Stores a part. Returns false if it does not belong to this file, is damaged, or has already arrived. */
 export function addPart(reassembly: Reassembly, part: Part, sha256: Sha256): boolean {
   const { parts } = reassembly;
   const index = part.number - 1;
@@ -56,14 +62,17 @@ export function addPart(reassembly: Reassembly, part: Part, sha256: Sha256): boo
   return true;
 }
 
-/** The first part that is missing, and the last of those to ask for with it. */
+/**
+ * Returns the range of parts to request next, beginning with the first missing one. Returns undefined if none is
+ * missing.
+ */
 export function missingWindow({ parts }: Reassembly): { readonly from: number; readonly to: number } | undefined {
   const first = parts.indexOf(undefined);
   if (first < 0) return undefined;
   return { from: first + 1, to: Math.min(first + windowParts, parts.length) };
 }
 
-/** `undefined`: not whole, or whole and yet not what was promised. */
+/** Returns the file, or undefined if parts are missing or it does not match the announced digest. */
 export function assemble({ file, bytes, parts, missing }: Reassembly, sha256: Sha256): Uint8Array | undefined {
   if (missing > 0) return undefined;
   const whole = new Uint8Array(bytes);

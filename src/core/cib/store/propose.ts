@@ -1,7 +1,11 @@
 /**
- * A commit asked for on the node that does not coordinate. Its document goes to the coordinator as a file like a version's; the
- * version that comes back names the request. Whoever has that version durable knows that both nodes have. A request may arrive
- * twice and is carried out once: its digest is in the version. A request that the coordinator cannot write is committed here.
+ * The part of the configuration store that forwards a commit to the coordinator, the node that creates all versions
+ * while both are members.
+ *
+ * The other node sends the document as a proposal, in the format of a version file. The coordinator commits it and
+ * sends back a version that names the request's digest. So a request that arrives twice is committed once, and a
+ * requester that has stored that version knows that both nodes have it. If the coordinator cannot write to its disk,
+ * the requester commits locally.
  */
 import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { failure, success } from '../../base/result.ts';
@@ -41,7 +45,7 @@ export function propose(step: StoreStep, { candidate, requester, answerByUs }: Q
     when: sanitizeName(candidate.when),
     tool: sanitizeName(candidate.tool),
     node: sanitizeName(node),
-    // Makes each request another one, also where somebody asks for the same again.
+    // This makes each request's digest unique, even if the same document is committed twice.
     difference: [`${requester.id} ${nowUs}`],
     ...requestedConfirmation(state, candidate),
   };
@@ -50,7 +54,7 @@ export function propose(step: StoreStep, { candidate, requester, answerByUs }: Q
   state.proposal = { id: requester.id, candidate, request, answerByUs, offerAtUs: nowUs + offerAgainUs };
 }
 
-/** The offer may have been lost, and the outcome too. */
+/** Repeats the offer when it is due, because the offer or its outcome may have been lost. */
 export function proposeAgain(step: StoreStep): void {
   const { state, nowUs } = step;
   const { proposal } = state;
@@ -59,7 +63,7 @@ export function proposeAgain(step: StoreStep): void {
   resendOffer(step, 'proposal');
 }
 
-/** When the coordinator has the whole request of its peer. */
+/** On the coordinator, queues the peer's proposal once all its parts have arrived. */
 export function handleProposalIfComplete(step: StoreStep): void {
   const { incoming } = step.state;
   const { proposal } = incoming;
@@ -84,7 +88,10 @@ function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
   enqueue(step, { document, parent, who, when, tool, ...confirmation }, { from: 'peer', request, node });
 }
 
-/** The coordinator makes the trial itself; of this one it takes the time. */
+/**
+ * Returns the proposal's fields about `crm confirm`. The coordinator uses only the time from them, and fills in the
+ * versions itself.
+ */
 function requestedConfirmation(
   state: StoreState,
   { confirmWithinMs: trialMs, endsTrial, who }: QueuedCommit['candidate'],
@@ -96,7 +103,10 @@ function requestedConfirmation(
   return { trial: { before: digest, beforeVersion: version, version, withinMs: trialMs, who: sanitizeName(who) } };
 }
 
-/** The coordinator made the version durable before it sent it, and it is active here now. */
+/**
+ * Answers the local requester when its proposed version has become active here. The coordinator wrote it to disk before
+ * sending it.
+ */
 export function onOwnRequestAccepted(step: StoreStep, { request, version, digest }: VersionEntry): void {
   const { proposal } = step.state;
   if (proposal === undefined || proposal.request !== request) return;
@@ -130,10 +140,10 @@ export function onOutcome(step: StoreStep, request: Digest, outcome: Outcome): v
     endProposal(state);
     answer(step, requester, success(committed(state, outcome.version, outcome.digest)));
   }
-  // Else the version itself is still on its way.
+  // Otherwise the commit succeeded, but its version has not arrived yet.
 }
 
-/** Nobody here can say what became of it. */
+/** Ends the proposal with the answer that its outcome is unknown. */
 export function giveUpProposal(step: StoreStep): void {
   const { state } = step;
   const { proposal } = state;
@@ -147,7 +157,7 @@ function endProposal(state: StoreState): void {
   delete state.outgoing.proposal;
 }
 
-/** Made before this process began. */
+/** Looks for the request in the stored versions, in case it was committed before this process started. */
 function writtenOutcome({ files }: StoreState, request: Digest): Outcome | undefined {
   const entry = entriesOf(files, isRingFile).find((item) => item.request === request);
   return entry === undefined ? undefined : { ok: true, version: entry.version, digest: entry.digest };

@@ -1,27 +1,33 @@
 /**
- * Reads and writes the version in the root element of a CIB and leaves every other byte alone. A commit of a configuration with
- * thousands of resources then costs no second parse and no second print, and what the store keeps is what it was given.
+ * Reads and rewrites the version attributes (admin_epoch, epoch, num_updates) in the `<cib>` tag of a document, without
+ * parsing the rest.
+ *
+ * The configuration store uses this to number a commit. Every other byte stays unchanged, so the store keeps exactly
+ * what it was given, and a large configuration is not parsed and printed a second time.
  */
 import { type Version, versionOf } from './version.ts';
 
 interface RootAttribute {
   readonly name: string;
-  /** With the blanks before it. */
+  /** The offset of the white space before the attribute's name. */
   readonly from: number;
-  /** Between the quotes. */
+  /** The offsets of the value, without its quotes. */
   readonly start: number;
   readonly end: number;
 }
 
 interface RootElement {
-  /** Behind `<cib`. */
+  /** The offset after `<cib`. */
   readonly nameEnd: number;
   readonly attributes: readonly RootAttribute[];
 }
 
 const versionNames: readonly string[] = ['admin_epoch', 'epoch', 'num_updates'];
 
-/** `undefined`: no `<cib>` there, or a version in it that is no number. A missing attribute counts as 0, as in Pacemaker. */
+/**
+ * Returns undefined if the document has no `<cib>` root, or a version attribute is not a number. A missing attribute
+ * counts as 0, as in Pacemaker.
+ */
 export function readRootVersion(document: string): Version | undefined {
   const root = findRoot(document);
   if (root === undefined) return undefined;
@@ -32,7 +38,7 @@ export function readRootVersion(document: string): Version | undefined {
   return versionOf(adminEpoch!, epoch!, numUpdates!);
 }
 
-/** The caller has seen that `readRootVersion` finds one. */
+/** Returns the document with this version. The caller has checked it with `readRootVersion`. */
 export function withRootVersion(document: string, version: Version): string {
   const root = findRoot(document);
   if (root === undefined) return document;
@@ -80,7 +86,10 @@ function findRoot(document: string): RootElement | undefined {
   return close.test(document) ? { nameEnd, attributes } : undefined;
 }
 
-/** Behind the declaration, comments and blanks. A document type is refused: nothing in a CIB needs one. */
+/**
+ * Returns the offset after the XML declaration, comments and white space. A DOCTYPE is not skipped, so a document that
+ * has one is rejected.
+ */
 function startOfRoot(document: string): number {
   let at = document.charCodeAt(0) === 0xfeff ? 1 : 0;
   for (;;) {

@@ -1,11 +1,14 @@
 /**
- * The configuration store of one node as a machine: events in, effects out, nothing else. It keeps the current version in memory,
- * knows the files on its disk, takes commits one after the other, and keeps its peer equal while that is a member.
+ * The state, events and effects of the configuration store, which keeps the versions of the CIB on disk and equal on
+ * both nodes.
  *
- * A commit goes the same way on every path: the file is written to the ring, then as cib.xml (one `Work`), and only then sent.
- * While both nodes are members one of them, the coordinator, makes all versions; the other one proposes. So a version has one
- * parent and one successor as long as the nodes see each other; what they do apart is settled when they meet (divergence.ts).
- * While the coordinator cannot write, its peer makes the versions (unwritten.ts).
+ * The store is a pure state machine that runs in the planner process; store.ts is its entry point. It handles one
+ * commit at a time. A new version is written to the ring of files and then to cib.xml (one `WriteJob`), and only then
+ * sent to the peer.
+ *
+ * While both nodes are members, one of them, the coordinator, creates all versions, and the other sends it proposals,
+ * so the history is linear. Commits made during a partition are settled when the nodes meet again (divergence.ts).
+ * While the coordinator cannot write to its disk, its peer creates the versions (unwritten.ts).
  */
 import type { Problem, Result } from '../../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -16,70 +19,78 @@ import type { Reassembly } from './parts.ts';
 import type { Numbering, Version } from './version.ts';
 import { type Digest, noPrecedence, type PrecedenceFacts, type Sha256, type VersionEntry } from './version-file.ts';
 
-/** What somebody wants to become the configuration. */
+/** A document that a user or tool wants to commit. */
 export interface Candidate {
-  /** A whole CIB, its status section empty. Its version is replaced, unless its admin_epoch is higher than the current one. */
+  /**
+   * A whole CIB without node status. Its version numbers are replaced, unless its admin_epoch is higher than the
+   * current one.
+   */
   readonly document: string;
-  /** Digest of the version that it was made from; `''` for the first one. */
+  /** The digest of the version that it is based on, or the empty string for the first version. */
   readonly parent: Digest;
   readonly who: string;
-  /** Wall clock, for people. */
+  /** The wall-clock time, for display only. */
   readonly when: string;
   readonly tool: string;
-  /** Take it although this node's own configuration is of unknown origin or unreadable: then it replaces that. */
+  /** If true, the candidate may replace a local configuration that is foreign or unreadable. */
   readonly adopts?: boolean;
-  /** As the first version it has the number that it says itself: of the same file, both nodes make the same version. */
+  /**
+   * If true and this is the first version, it keeps the document's own number. Both nodes then create the same version
+   * from the same file.
+   */
   readonly keepsVersion?: boolean;
-  /** For now: taken back after so long unless somebody confirms it. */
+  /** If set, the commit is reverted after this time unless it is confirmed. */
   readonly confirmWithinMs?: number;
-  /** Confirms what is on trial, or takes it back. */
+  /** Set if this commit confirms or reverts a commit that awaits confirmation. */
   readonly endsTrial?: true;
 }
 
 export interface Committed {
   readonly version: Version;
   readonly digest: Digest;
-  /** `both`: durable on both nodes. `here`, `peer`: on that node only; `notice` says why. */
+  /** The nodes that have the version on disk. For `here` and `peer`, `notice` gives the reason. */
   readonly where: 'both' | 'here' | 'peer';
   readonly notice?: Problem;
 }
 
 export type StoreEvent =
   | { readonly type: 'commit'; readonly id: number; readonly candidate: Candidate }
-  /** The outcome of a `replace` or `remove`. */
+  /** The result of a `replace` or `remove` effect. */
   | { readonly type: 'written'; readonly id: number; readonly result: Result<void> }
-  /** The peer became a member, perhaps again and as another incarnation, or is none any more. `leads`: this node coordinates. */
+  /**
+   * The peer has joined, perhaps as a new incarnation, or has left. `leads` is true if this node is the coordinator.
+   */
   | { readonly type: 'peer'; readonly isMember: boolean; readonly leads: boolean }
-  /** What speaks for this node now. */
+  /** This node's current precedence facts. */
   | { readonly type: 'standing'; readonly standing: PrecedenceFacts }
   | { readonly type: 'message'; readonly message: StoreMessage }
-  /** What a `read` gave; `undefined`: nothing, or not to be read. */
+  /** The result of a `read` effect. `bytes` is undefined if the file is missing or unreadable. */
   | { readonly type: 'read'; readonly digest: Digest; readonly bytes: Uint8Array | undefined }
-  /** `dueUs` has come. */
+  /** The time that `dueUs` returned has come. */
   | { readonly type: 'tick' };
 
 export type StoreEffect =
-  /** Old or new after any crash; answered by `written` only once it is durable. One at a time. */
+  /** Replace a file atomically, and send `written` once it is durable. Only one write is in progress at a time. */
   | { readonly type: 'replace'; readonly id: number; readonly name: string; readonly bytes: Uint8Array }
   | { readonly type: 'remove'; readonly id: number; readonly name: string }
-  /** The file of that version, for the peer; answered by `read`. */
+  /** Read the file of this version for the peer, and send `read`. */
   | { readonly type: 'read'; readonly name: string; readonly digest: Digest }
   | { readonly type: 'send'; readonly message: StoreMessage }
   | { readonly type: 'answer'; readonly id: number; readonly result: Result<Committed> }
-  /** This is the configuration from now on; it is durable here. */
+  /** This version is now active, and is on this node's disk. */
   | { readonly type: 'changed'; readonly version: Version; readonly digest: Digest; readonly document: Uint8Array }
-  /** This is the configuration from now on; it is durable on the peer only. `changed` follows when it has been written here. */
+  /** This version is now active, but is only on the peer's disk. `changed` follows when it has been written here. */
   | { readonly type: 'unwritten'; readonly version: Version; readonly digest: Digest; readonly document: Uint8Array }
   | { readonly type: 'report'; readonly problem: Problem };
 
 export interface StoreOptions {
   readonly node: string;
-  /** 0 on one of the two nodes and 1 on the other, always the same: the parity of the epochs that it makes. */
+  /** The parity of the epochs that this node creates. It is always 0 on one node and 1 on the other. */
   readonly parity: 0 | 1;
   readonly sha256: Sha256;
 }
 
-/** Who waits for a commit: somebody here, or the peer that proposed it. */
+/** The party that waits for the result of a commit: a local client, or the peer that proposed it. */
 export type Requester =
   | { readonly from: 'here'; readonly id: number }
   | { readonly from: 'peer'; readonly request: Digest; readonly node: string };
@@ -88,11 +99,11 @@ export interface QueuedCommit {
   readonly candidate: Candidate;
   readonly requester: Requester;
   readonly answerByUs: Microseconds;
-  /** The coordinator could not write this commit, so this node makes the version. */
+  /** Set if the coordinator could not write this commit, so this node creates the version. */
   readonly isHandedBack?: true;
 }
 
-/** A commit that is durable here and waits for the peer. */
+/** A commit that is on this node's disk and waits for the peer's acknowledgement. */
 export interface UnacknowledgedCommit {
   readonly requester: Requester | undefined;
   readonly version: Version;
@@ -102,11 +113,11 @@ export interface UnacknowledgedCommit {
 
 export interface Write {
   readonly name: string;
-  /** `undefined`: the file is removed. */
+  /** The new contents, or undefined to remove the file. */
   readonly bytes: Uint8Array | undefined;
-  /** What is in it then, for the files that the shelf knows. */
+  /** The entry of the version in the file, for the files that `StoredFiles` tracks. */
   readonly entry: VersionEntry | undefined;
-  /** Without it the work fails; else its failure is only reported. */
+  /** If true, a failure of this write fails the job. Otherwise it is only reported. */
   readonly isRequired: boolean;
 }
 
@@ -117,26 +128,26 @@ export type JobPurpose =
   | { readonly kind: 'settle' }
   | { readonly kind: 'repair' };
 
-/** Files that are written one after the other; nothing else is begun meanwhile. */
+/** The sequence of writes that stores one version. No other job starts until it has ended. */
 export interface WriteJob {
   readonly purpose: JobPurpose;
-  /** What the current version is afterwards. */
+  /** The version that is current after the job. */
   readonly next: LoadedVersion;
-  /** Versions that are kept to go back to. */
+  /** Other versions to store with it, so that a user can go back to them. */
   readonly versionsToKeep: readonly LoadedVersion[];
   readonly writes: Write[];
   at: number;
-  /** Of the effect that is under way. */
+  /** The ID of the effect in progress. */
   id: number;
-  /** The write that failed, while its file is taken away again. */
+  /** The problem of a failed write. It is set while that file is being removed again. */
   failed: Problem | undefined;
 }
 
-/** A version of the peer that is active here although it could not be written. */
+/** A version from the peer that is active on this node although it could not be written to disk. */
 export interface Unwritten {
   readonly version: LoadedVersion;
   readonly versionsToKeep: readonly LoadedVersion[];
-  /** Why the last write failed. */
+  /** The reason why the last write failed. */
   readonly problem: Problem;
   readonly delayUs: Microseconds;
   readonly retryAtUs: Microseconds;
@@ -154,18 +165,21 @@ export interface Incoming {
   readonly digest: Digest;
   base: Digest;
   asked: number;
-  /** Up to this part all are on their way. */
+  /** The number of the last part that has been requested. */
   windowEnd: number;
   askAtUs: Microseconds;
-  /** Once it is whole, while something else is waited for. */
+  /** The file, once all its parts have arrived. It stays here while it waits for a write job or a copy. */
   completeFile: Uint8Array | undefined;
-  /** The peer's last head when a copy was asked for; each that arrives is another object. */
+  /**
+   * The peer's head at the last request for a copy. Each head that arrives is a new object, so a different one means
+   * that the peer has answered.
+   */
   headWhenAsked?: Head | undefined;
-  /** Requests for the copy since the peer last answered one. */
+  /** The number of requests for the copy since the peer last answered. */
   copyRequests?: number;
 }
 
-/** A commit that the peer was asked to make. */
+/** A commit that this node has asked the coordinator to make. */
 export interface Proposal {
   readonly id: number;
   readonly candidate: Candidate;
@@ -176,25 +190,25 @@ export interface Proposal {
 
 export interface Peer {
   isMember: boolean;
-  /** This node is the coordinator: it makes the versions while both are members. */
+  /** Whether this node is the coordinator, which creates the versions while both nodes are members. */
   isLocalCoordinator: boolean;
   head: Head | undefined;
-  /** The last refusal, until it accepts. */
+  /** The peer's last refusal to store a version. It is cleared when the peer accepts one. */
   refusal: Problem | undefined;
 }
 
 export interface StoreState {
   readonly options: StoreOptions;
   condition: Condition;
-  /** The newest version that is durable here. */
+  /** The newest version on this node's disk. */
   current: LoadedVersion | undefined;
   unwritten?: Unwritten | undefined;
   readonly files: StoredFiles;
-  /** Versions above the current one that may have existed. */
+  /** The number of versions above the current one that may have existed, in damaged files or failed writes. */
   skipped: number;
   rejected: Uint8Array | undefined;
   peer: Peer;
-  /** The version that the peer was last known to have on its disk; it outlasts the membership. */
+  /** The last version that the peer was known to have on disk. It is kept when the peer leaves. */
   lastAtPeer: Digest;
   currentPrecedence: PrecedenceFacts;
   precedenceSinceSync: PrecedenceFacts;
@@ -202,30 +216,34 @@ export interface StoreState {
   job: WriteJob | undefined;
   unacknowledged: UnacknowledgedCommit | undefined;
   proposal: Proposal | undefined;
-  /** Of the peer's last requests: one that comes again is answered, not carried out. */
+  /**
+   * The results of the peer's recent proposals. A repeated proposal gets the same answer, and is not committed again.
+   */
   readonly outcomes: Map<Digest, Outcome>;
   outgoing: { [purpose in Purpose]?: Outgoing };
   incoming: { [purpose in Purpose]?: Incoming };
-  /** Version of which the peer was asked for a copy: to settle with, or because it lost and is not here. */
+  /**
+   * The version of which a copy was requested from the peer, to settle a divergence or to keep it with a new version.
+   */
   wanted: Digest | undefined;
   nextId: number;
-  /** Sync is tried again then, while the peers differ. */
+  /** The time of the next attempt to synchronize, while the nodes differ. */
   retryAtUs: Microseconds;
   tries: number;
-  /** Parts sent in the second that began then. */
+  /** The number of parts sent in the second that began at `sinceUs`, for the rate limit. */
   sent: { sinceUs: Microseconds; parts: number };
 }
 
-/** One event being handled. */
+/** The context for handling one event: the state, the time, and the effects so far. */
 export interface StoreStep {
   readonly state: StoreState;
   readonly nowUs: Microseconds;
   readonly effects: StoreEffect[];
 }
 
-/** For a commit to become durable, or to be refused. */
+/** The time within which a commit must be written or refused. */
 export const commitTimeUs = 30 * usPerSecond;
-/** For the peer to confirm what is durable here. */
+/** The time for which a written commit waits for the peer's acknowledgement. */
 export const acknowledgeTimeUs = 5 * usPerSecond;
 export const waitingMax = 8;
 export const outcomesMax = 32;
@@ -266,7 +284,9 @@ export function currentDigest(state: StoreState): Digest {
   return state.current?.entry.digest ?? '';
 }
 
-/** The version by which this node runs, and which tools read and change. */
+/**
+ * Returns the version that this node runs by, and that tools read and change. It may not be on this node's disk yet.
+ */
 export function activeVersion({
   current,
   unwritten,
@@ -278,7 +298,10 @@ export function activeDigest(state: StoreState): Digest {
   return activeVersion(state)?.entry.digest ?? '';
 }
 
-/** Whether this node makes the versions that bring the nodes together: as the coordinator, or for one that cannot write. */
+/**
+ * Returns whether this node creates the versions that bring the nodes into sync. That is the coordinator, or its peer
+ * if the coordinator cannot write.
+ */
 export function coordinates({ peer, unwritten }: StoreState): boolean {
   return unwritten === undefined && (peer.isLocalCoordinator || peer.refusal !== undefined);
 }
@@ -287,7 +310,7 @@ export function numberingOf({ options, skipped }: StoreState): Numbering {
   return { parity: options.parity, skipped };
 }
 
-/** To a member only. */
+/** Sends a message to the peer, if it is a member. */
 export function send({ state, effects }: StoreStep, message: StoreMessage): void {
   if (state.peer.isMember) effects.push({ type: 'send', message });
 }

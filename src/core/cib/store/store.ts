@@ -1,7 +1,11 @@
 /**
- * The configuration store: `createStore` from what the disk holds, then one `stepStore` for each event. See state.ts for events and
- * effects, and docs/internals/configuration-store.md for what is promised. The caller carries out effects in their order, tells the outcome of
- * each write, delivers messages between members, and sends `tick` when `dueUs` has come.
+ * The entry point of the configuration store, the pure state machine that keeps the versions of the CIB on the disks of
+ * both nodes.
+ *
+ * The caller (src/io/files/configuration-store.ts, in the planner) calls `createStore` with the files found at startup,
+ * and then `stepStore` for each event. It must execute the effects in order, report the result of each write, deliver
+ * the peer's messages, and send `tick` at the time that `dueUs` returns. state.ts defines the events and effects, and
+ * docs/internals/configuration-store.md the guarantees.
  */
 import { failure, type Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
@@ -64,7 +68,7 @@ export function stepStore(state: StoreState, event: StoreEvent, nowUs: Microseco
   return step.effects;
 }
 
-/** When the next `tick` is due; infinity: never. */
+/** Returns the time at which the next `tick` is due, or infinity if none is. */
 export function dueUs(state: StoreState): Microseconds {
   const { peer, retryAtUs, unacknowledged: unconfirmed, unwritten, proposal, incoming, waiting, job: work } = state;
   return Math.min(
@@ -78,7 +82,8 @@ export function dueUs(state: StoreState): Microseconds {
     ...purposes.map((purpose) => {
       const item = incoming[purpose];
       if (item === undefined) return never;
-      // A whole version may wait for the copy of another one; all others wait for work to end.
+      // A complete version may still be requesting the copy of another one. Any other complete file only waits for the
+      // write job to end.
       const isAsking = item.completeFile === undefined || (purpose === 'version' && work === undefined);
       return isAsking ? item.askAtUs : never;
     }),
@@ -124,7 +129,7 @@ function onMessage(step: StoreStep, message: StoreMessage): void {
     case 'ask':
       return onAsk(step, message.file, message.from, message.to);
     case 'want':
-      // Whoever settles must not decide about a version that is not current any more.
+      // Send the head too, so that the peer does not settle a divergence against a version that is no longer current.
       if (message.digest !== currentDigest(step.state)) sendHead(step, false);
       return onWant(step, message.digest);
     case 'accepted':
@@ -140,7 +145,8 @@ function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind:
   const { state } = step;
   const { purpose, digest, base } = message;
   if (purpose === 'version') {
-    // Not what is only known to have come before, or to have lost: of that, no file need be here.
+    // Acknowledge only a version that is in the ring. One that is merely known as an ancestor or a loser may have no
+    // file here.
     if (fileOf(state.files, digest, isRingFile) !== undefined) return send(step, { kind: 'accepted', digest });
     if (digest === state.unwritten?.version.entry.digest) return catchUpNow(step);
     if (base !== currentDigest(state)) return sendHead(step, true);
@@ -174,7 +180,7 @@ function onTick(step: StoreStep): void {
   if (nowUs >= state.retryAtUs) synchronize(step, true);
 }
 
-/** Begins what can be begun: one thing at a time, the peer's version before anything of our own. */
+/** Starts the next job if the store is idle. A version from the peer goes before local commits. */
 function startNextJob(step: StoreStep): void {
   const { state } = step;
   handleProposalIfComplete(step);
@@ -235,7 +241,10 @@ function onCommitDone(
   answer(step, requester, { ok: true, value: { version, digest, where: 'here', notice } });
 }
 
-/** Another version became current before the peer had confirmed this one: it follows it, or went before it in a settlement. */
+/**
+ * Answers a commit that the peer had not yet acknowledged when another version became current. That version is its
+ * child, or a settlement.
+ */
 function endUnacknowledged(step: StoreStep, { parent, settled }: VersionEntry): void {
   const { state } = step;
   const { unacknowledged: unconfirmed } = state;
@@ -260,7 +269,9 @@ function onAcceptDone(step: StoreStep, entry: VersionEntry): void {
   synchronize(step, false);
 }
 
-/** The peer may have made further versions meanwhile, so nothing is committed here before it has said where it stands. */
+/**
+ * The peer may have created more versions meanwhile, so forget its head. No commit starts until it has sent a new one.
+ */
 function onCaughtUp(step: StoreStep): void {
   step.state.peer.head = undefined;
   synchronize(step, true);
@@ -283,7 +294,7 @@ function onJobFailed(
   report(step, problem);
   if (purpose.kind === 'commit')
     answer(step, purpose.requester, isUncertain ? failure('configuration-outcome-unknown') : { ok: false, problem });
-  // The peer settles instead.
+  // Tell the peer that this node cannot write, so that the peer settles the divergence.
   const peerSide = state.peer.head?.current?.digest;
   if (purpose.kind === 'settle' && peerSide !== undefined) refuse(step, peerSide, problem);
 }

@@ -1,7 +1,10 @@
 /**
- * Keeps the two nodes equal while both are members. Each says where it stands when they meet and whenever they differ; who is
- * ahead offers its current version, and it is offered again until it is confirmed, quickly at first, then every ten seconds: a peer
- * with a full disk must not be flooded.
+ * The part of the configuration store that keeps both nodes on the same version while they are members.
+ *
+ * The nodes exchange heads (summaries of their histories) when they meet and whenever they differ. The node that is
+ * ahead offers its current version until the peer acknowledges it. It retries quickly at first and then every ten
+ * seconds, so that a peer with a full disk is not flooded. If the histories have diverged, the coordinator requests the
+ * peer's version for divergence.ts.
  */
 import { headOf, mergePrecedence, relationTo } from './ancestry.ts';
 import { answer, localOnlyNotice } from './commit.ts';
@@ -35,7 +38,7 @@ export function onPeer(step: StoreStep, { isMember, leads }: StoreEvent & { read
 export function onHead(step: StoreStep, head: Head, wantsAnswer: boolean): void {
   const { state } = step;
   if (!state.peer.isMember) return;
-  // A peer with another version has written it: its disk works again.
+  // A peer that reports a different version has written it, so its disk works again.
   if (head.current?.digest !== state.peer.head?.current?.digest) state.peer.refusal = undefined;
   state.peer.head = head;
   state.lastAtPeer = head.current?.digest ?? '';
@@ -44,7 +47,10 @@ export function onHead(step: StoreStep, head: Head, wantsAnswer: boolean): void 
   else synchronize(step, false);
 }
 
-/** What the peer needs to be told now. `isRetry`: also what it was told before. */
+/**
+ * Sends whatever brings the nodes closer: an offer, a request or the head.
+ * @param isRetry - if true, a message is sent even if it was sent before.
+ */
 export function synchronize(step: StoreStep, isRetry: boolean): void {
   const { state } = step;
   const { isMember, head } = state.peer;
@@ -61,7 +67,7 @@ export function sendHead(step: StoreStep, wantsAnswer: boolean): void {
   send(step, { kind: 'head', head: headOf(step.state), wantsAnswer });
 }
 
-/** The peer has this version durable; every version that this node knows lies before its own or is its own. */
+/** Handles the news that the peer has this version on disk. If it is the current version, the nodes are in sync. */
 export function onAccepted(step: StoreStep, digest: Digest): void {
   const { state } = step;
   const { unacknowledged: unconfirmed, peer } = state;
@@ -93,7 +99,7 @@ export function onRefused(step: StoreStep, digest: Digest, code: string, reason:
   answer(step, requester, { ok: true, value: { version, digest, where: 'here', notice } });
 }
 
-/** What spoke for this node counts from the moment in which the nodes no longer agree. */
+/** Records this node's precedence facts. They accumulate only while the nodes are not in sync. */
 export function onPrecedenceFacts(step: StoreStep, { standing }: StoreEvent & { readonly type: 'standing' }): void {
   const { state } = step;
   state.currentPrecedence = standing;
@@ -143,7 +149,7 @@ function offerCurrent(step: StoreStep, base: Digest, isRetry: boolean): void {
   if (version?.digest !== current.entry.digest || version.base !== base) offer(step, 'version', current, base);
   else if (isRetry) {
     resendOffer(step, 'version');
-    // If it has moved meanwhile, `base` is wrong and it will say so.
+    // If the peer's version has changed meanwhile, `base` is wrong. Its answer to the head will show that.
     sendHead(step, true);
   }
 }

@@ -1,7 +1,10 @@
 /**
- * Files on their way between the nodes. The sender offers one and pushes the first parts; the receiver asks for the rest, window
- * by window, and again for what did not come. A small configuration takes two messages and an answer. One file for each purpose
- * at a time, each way, so that a peer cannot make this node keep more than that; a receiver that gets nothing gives up.
+ * The part of the configuration store that transfers version files between the nodes, in the parts that parts.ts
+ * defines.
+ *
+ * The sender offers a file and sends its first window of parts. The receiver requests the remaining windows one by one,
+ * and requests lost parts again. It gives up if nothing more arrives. There is at most one transfer for each purpose
+ * and direction, which bounds the memory that a peer can make this node use.
  */
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
@@ -27,12 +30,15 @@ type Offer = StoreMessage & { readonly kind: 'offer' };
 export const purposes: readonly Purpose[] = ['version', 'proposal', 'copy'];
 const askAgainUs = 150 * usPerMs;
 export const requestBackOff: BackOff = { firstUs: askAgainUs, longestUs: 4 * askAgainUs, doublesEvery: 10 };
-/** Without a new part in between. */
+/** The number of requests without a new part after which a transfer is abandoned. */
 const asksMax = 40;
-/** 32 MiB a second. */
+/** The rate limit for sending, which equals 32 MiB per second. */
 const partsPerSecond = 1024;
 
-/** Of the current version at once; of an older one when it has been read. */
+/**
+ * Handles the peer's request for a copy. The current version is offered at once, and an older one after it has been
+ * read from disk.
+ */
 export function onWant(step: StoreStep, digest: Digest): void {
   const { state, effects } = step;
   const name = fileOfVersion(state, digest);
@@ -46,7 +52,7 @@ export function onRead(step: StoreStep, digest: Digest, bytes: Uint8Array | unde
   if (bytes !== undefined && file !== undefined) offer(step, 'copy', { ...file, bytes }, '');
 }
 
-/** Answers the digest of the file. */
+/** Starts sending a version file, and returns the digest of the file. */
 export function offer(step: StoreStep, purpose: Purpose, { bytes, entry }: LoadedVersion, base: Digest): Digest {
   const file = step.state.options.sha256(bytes);
   step.state.outgoing[purpose] = { file, bytes, digest: entry.digest, base };
@@ -68,7 +74,7 @@ export function onAsk(step: StoreStep, file: Digest, from: number, to: number): 
   if (outgoing !== undefined && from >= 1) sendParts(step, outgoing, from, Math.min(to, from + windowParts - 1));
 }
 
-/** The caller has seen that the file is wanted. */
+/** Starts or continues receiving an offered file. The caller has checked that the file is wanted. */
 export function onOffer(step: StoreStep, message: Offer): void {
   prepareIncoming(step, message);
   onPart(step, message.file, { number: 1, sum: message.sum, bytes: message.data });
@@ -102,7 +108,7 @@ export function onPart(step: StoreStep, file: Digest, part: Part): void {
   } else if (window.from > incoming.windowEnd) requestNextWindow(step, incoming);
 }
 
-/** What did not come is asked for again. */
+/** Requests the missing parts of each transfer whose timeout has expired. */
 export function requestMissingParts(step: StoreStep): void {
   const { state, nowUs } = step;
   for (const purpose of purposes) {

@@ -1,7 +1,9 @@
 /**
- * A version of the peer that this node cannot write to its disk. It is durable on the peer, so this node uses it from memory: two nodes
- * with different configurations would start and move nothing. It is never confirmed to the peer and no version is made from it here
- * before it is on this disk. The write is retried with a growing delay, also after the peer has gone.
+ * The part of the configuration store that handles a version from the peer that this node cannot write to its disk.
+ *
+ * The peer has the version on disk, so this node uses it from memory; otherwise the nodes would have different
+ * configurations, and no resource would start or move. Until the write succeeds, this node neither acknowledges the
+ * version nor creates a version based on it. The write is retried with a growing delay, even after the peer has left.
  */
 import type { Problem } from '../../base/result.ts';
 import type { LoadedVersion } from './load.ts';
@@ -10,12 +12,12 @@ import { versionText } from './version.ts';
 import type { Digest } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
-/** The problems with which a write fails. */
+/** Returns whether a problem code describes a failed write. */
 export function isDiskProblem(code: string): boolean {
   return code.startsWith('disk-') || code.startsWith('file-');
 }
 
-/** The write of the peer's version `next` has failed, for the first time or again. */
+/** Activates the peer's version `next` from memory after its write has failed, and schedules the next attempt. */
 export function keepUnwritten(
   step: StoreStep,
   next: LoadedVersion,
@@ -37,17 +39,19 @@ export function keepUnwritten(
   refuse(step, digest, problem);
 }
 
-/** Tells the peer that its version is not durable here. */
+/** Tells the peer that this node could not store its version. */
 export function refuse(step: StoreStep, digest: Digest, { code, fields }: Problem): void {
   send(step, { kind: 'refused', digest, code, reason: String(fields['file'] ?? '') });
 }
 
-/** The peer offers the version again and waits for the outcome. The file is here already. */
+/** Makes the retry due at once, because the peer has offered the version again and waits for the result. */
 export function catchUpNow({ state, nowUs }: StoreStep): void {
   if (state.unwritten !== undefined) state.unwritten = { ...state.unwritten, retryAtUs: nowUs };
 }
 
-/** Retries the write when its time has come, and at once for a commit that waits. The caller has seen that no work is under way. */
+/**
+ * Retries the write if it is due, or if a commit is waiting for it. The caller ensures that no write job is running.
+ */
 export function catchUpIfDue(step: StoreStep, isWaitedFor: boolean): void {
   const { unwritten } = step.state;
   if (unwritten === undefined || (step.nowUs < unwritten.retryAtUs && !isWaitedFor)) return;

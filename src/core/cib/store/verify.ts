@@ -1,16 +1,21 @@
-/** What a version file must be before it is written down, whoever sent it. */
+/**
+ * Checks a version file of the configuration store before it is used, whether it came from the peer or from disk.
+ *
+ * version-file.ts verifies the checksums. This file also checks the document: its size, its encoding, and that its
+ * `<cib>` element has the same version number as the file's entry.
+ */
 import { decodeText } from '../../transport/codec/bytes.ts';
 import { documentBytesMax } from './parts.ts';
 import { readRootVersion } from './root-element.ts';
 import { versionText } from './version.ts';
 import { decodeVersionFile, type Sha256, type VersionFile } from './version-file.ts';
 
-/** `undefined`: no UTF-8. */
+/** Returns the document's text, or undefined if it is not valid UTF-8. */
 export function decodeDocument(document: Uint8Array): string | undefined {
   return decodeText(document, 0, document.length);
 }
 
-/** The document says the same version of itself as the entry, fits, and is what the entry's digest says. */
+/** Returns the decoded file if it passes all checks. */
 export function verifiedVersion(bytes: Uint8Array, sha256: Sha256): VersionFile | undefined {
   const file = decodeVersionFile(bytes, sha256);
   if (file === undefined || file.document.length > documentBytesMax) return undefined;

@@ -1,48 +1,55 @@
 /**
- * One committed version as one file: the document, byte for byte, and behind it a comment that says which version it is, who
- * made it from what, and what changed, with a digest of the document and a checksum of its own. So the file is a plain CIB for
- * every tool that reads XML, is the same on both nodes, and shows by itself whether it is whole. It is either written completely
- * or not there: no second file has to agree with it.
+ * The file format of the configuration store: encodes and decodes one committed version of the CIB.
  *
+ * A version file is the document, byte for byte, followed by an XML comment with the version's entry as JSON and a
+ * checksum. The entry holds the version number, the document's digest, the parent version, the author and the changes.
+ * So the file is a valid CIB for any XML tool, is identical on both nodes, and can be verified without a second file.
+ * The field names of the entry are stored on disk and must not change.
  *     <cib ...> ... </cib>
  *     <!-- pairbeat {"version":"0.18.0","digest":"...","parent":"...","who":"root","when":"...", ...} 0f3a... -->
  */
 import { decodeText, hasTextAt } from '../../transport/codec/bytes.ts';
 import { parseVersion, type Version, versionText } from './version.ts';
 
-/** SHA-256 in lower-case hexadecimal; the core imports no hash. */
+/** Computes SHA-256 in lower-case hexadecimal. It is passed in because the core imports no crypto library. */
 export type Sha256 = (bytes: Uint8Array) => string;
 
-/** Of a document with its version in it; identifies a version. `''`: none. */
+/** The SHA-256 of a document, including its version numbers. It identifies a version. The empty string means none. */
 export type Digest = string;
 
-/** What spoke for a node while it was apart from its peer. It decides which of two diverged histories goes on. */
+/** The facts about a node's time without its peer that decide which of two diverged histories wins. */
 export interface PrecedenceFacts {
-  /** It fenced the other one, successfully. */
+  /** Whether the node successfully fenced its peer. */
   readonly fenced: boolean;
   readonly quorum: boolean;
-  /** Number of resources that ran there. */
+  /** The number of resources that ran on the node. */
   readonly held: number;
 }
 
-/** What was decided when two histories had diverged. */
+/** The outcome of a divergence: which version won, which lost, and why. */
 export interface Settlement {
   readonly winner: Digest;
   readonly winnerVersion: Version;
   readonly lost: Digest;
   readonly lostVersion: Version;
-  /** The first of these in which the two sides differed; `leads`: in none, so the coordinator's side goes on. */
+  /**
+   * The first precedence fact in which the sides differed. `leads` means that none did, so the coordinator's version
+   * won.
+   */
   readonly reason: 'fenced' | 'quorum' | 'held' | 'leads';
 }
 
-/** A change for now: unless somebody confirms it in time it is taken back, with all that followed it. */
+/** A commit made with `--confirm`. Unless it is confirmed in time, it is reverted together with all later commits. */
 export interface PendingConfirmation {
-  /** The version that comes back then. */
+  /** The version to restore. */
   readonly before: Digest;
   readonly beforeVersion: Version;
-  /** The version that has set the time; those that follow it keep that. */
+  /** The version that set the deadline. Later versions keep it. */
   readonly version: Version;
-  /** Counted by each node from when it got that version: machines do not share a clock. */
+  /**
+   * The time allowed for the confirmation. Each node counts it from when it received that version, because the nodes
+   * share no clock.
+   */
   readonly withinMs: number;
   readonly who: string;
 }
@@ -50,23 +57,23 @@ export interface PendingConfirmation {
 export interface VersionEntry {
   readonly version: Version;
   readonly digest: Digest;
-  /** The version that it was made from. */
+  /** The version that this one is based on. */
   readonly parent: Digest;
   readonly who: string;
-  /** For people: as the caller's wall clock said. */
+  /** The committer's wall-clock time, for display only. */
   readonly when: string;
   readonly tool: string;
-  /** Name of the node on which it was asked for. */
+  /** The node on which the commit was requested. */
   readonly node: string;
-  /** Readable lines, `-` before what went and `+` before what came. */
+  /** The changed lines: `-` for a removed one and `+` for an added one. */
   readonly difference: readonly string[];
-  /** Of a commit that the other node asked for: the digest of its request. */
+  /** The digest of the peer's request, if the peer proposed this commit. */
   readonly request?: Digest;
-  /** Of a commit made while the peer was no member. */
+  /** The node's precedence facts, if the commit was made while the peer was not a member. */
   readonly alone?: PrecedenceFacts;
   readonly settled?: Settlement;
   readonly trial?: PendingConfirmation;
-  /** It confirms what was on trial, or takes it back. */
+  /** Set if this version confirms or reverts the commit that `trial` described in its parent. */
   readonly endsTrial?: true;
 }
 
@@ -75,7 +82,7 @@ export interface VersionFile {
   readonly entry: VersionEntry;
 }
 
-/** What an entry may take in a file, comment marks included. */
+/** The maximum size of an entry in a file, including the comment delimiters. */
 export const entryBytesMax = 64 * 1024;
 const nameLength = 128;
 const digestPattern = /^[0-9a-f]{64}$/;
@@ -95,7 +102,7 @@ export function encodeVersionFile({ document, entry }: VersionFile, sha256: Sha2
   return bytes;
 }
 
-/** `undefined`: torn, changed, or never made by this store. */
+/** Returns undefined if the file is incomplete, was modified, or was not written by this store. */
 export function decodeVersionFile(bytes: Uint8Array, sha256: Sha256): VersionFile | undefined {
   const start = startOfTrailer(bytes);
   if (start === undefined) return undefined;
@@ -107,17 +114,20 @@ export function decodeVersionFile(bytes: Uint8Array, sha256: Sha256): VersionFil
   return entry === undefined || sha256(document) !== entry.digest ? undefined : { document, entry };
 }
 
-/** Whether it bears a version's comment, be that sound or not: then this store wrote it, and something happened to it since. */
+/**
+ * Returns whether the file has an entry comment, valid or not. If so, this store wrote it, even if it was modified
+ * afterwards.
+ */
 export function hasEntry(bytes: Uint8Array): boolean {
   return startOfTrailer(bytes) !== undefined;
 }
 
-/** Texts from outside, cut to what an entry may keep. */
+/** Sanitizes a name from outside, such as a user or tool, for an entry. */
 export function sanitizeName(text: string): string {
   return sanitizeText(text, nameLength);
 }
 
-/** One line, without what XML does not allow in a comment. */
+/** Returns the text as one line of at most `length` characters, without the characters that XML cannot hold. */
 export function sanitizeText(text: string, length: number): string {
   return text.replace(/[\u0000-\u001f\u007f\ufffe\uffff]+|[\ud800-\udfff]/g, ' ').slice(0, length);
 }
@@ -128,7 +138,7 @@ function startOfTrailer(bytes: Uint8Array): number | undefined {
   return undefined;
 }
 
-/** Two hyphens would end the comment. */
+/** Encodes an entry as JSON. Double hyphens are escaped, because an XML comment cannot contain them. */
 function entryJson(entry: VersionEntry): string {
   const { alone, settled, trial, ...plain } = entry;
   const written = {
@@ -163,7 +173,7 @@ function checksum(json: string, sha256: Sha256): string {
 
 type UnknownObject = Readonly<Record<string, unknown>>;
 
-/** Of a peer that has the key but no sense, too. */
+/** Parses an entry and checks every field, because even an authenticated peer may send an invalid one. */
 function entryFromJson(json: string): VersionEntry | undefined {
   const raw = parseObject(json);
   if (raw === undefined) return undefined;

@@ -1,8 +1,10 @@
 /**
- * The version of a committed configuration, as Pacemaker writes it into the root element of a CIB. The store owns it: a commit
- * raises `epoch` by one and sets `num_updates` to 0. An administrator who wants one configuration to outrank another raises
- * `admin_epoch`; then the document's own epoch stands. `num_updates` counts changes of the status section, which lives in memory
- * and is never committed, so every version that this store makes has 0 there.
+ * The version numbers of a CIB, `admin_epoch.epoch.num_updates`, and the rule by which the configuration store numbers
+ * a commit.
+ *
+ * A commit raises `epoch` to the next number of this node's parity. An administrator who wants one configuration to
+ * outrank another raises `admin_epoch`; the new epoch then starts from the document's own. In Pacemaker, `num_updates`
+ * counts changes of the status section. The status is never committed here, so it is always 0 in a stored version.
  */
 export interface Version {
   readonly adminEpoch: number;
@@ -12,10 +14,10 @@ export interface Version {
 
 export const noVersion: Version = { adminEpoch: 0, epoch: 0, numUpdates: 0 };
 
-/** Pacemaker keeps each part in a signed integer of 32 bits. */
+/** Pacemaker stores each of the three numbers in a signed 32-bit integer. */
 const partMax = 2147483647;
 
-/** Negative, zero, positive, as a sort wants it. */
+/** Returns a negative number, zero or a positive number, as `sort` expects. */
 export function compareVersions(left: Version, right: Version): number {
   return left.adminEpoch - right.adminEpoch || left.epoch - right.epoch || left.numUpdates - right.numUpdates;
 }
@@ -24,7 +26,7 @@ export function isAbove(version: Version, other: Version | undefined): boolean {
   return other === undefined || compareVersions(version, other) > 0;
 }
 
-/** `0.18.0` */
+/** Formats a version, such as `0.18.0`. */
 export function versionText(version: Version | undefined): string {
   const { adminEpoch, epoch, numUpdates } = version ?? noVersion;
   return `${adminEpoch}.${epoch}.${numUpdates}`;
@@ -35,7 +37,7 @@ export function parseVersion(text: string): Version | undefined {
   return match === null ? undefined : versionOf(match[1]!, match[2]!, match[3]!);
 }
 
-/** From the three attributes as written. `undefined`: one of them is no number that Pacemaker could keep. */
+/** Parses the three attributes. Returns undefined if one of them is not a number within Pacemaker's range. */
 export function versionOf(adminEpoch: string, epoch: string, numUpdates: string): Version | undefined {
   const parts = [adminEpoch, epoch, numUpdates].map((part) => (/^\d{1,10}$/.test(part) ? Number(part) : partMax + 1));
   if (parts.some((part) => part > partMax)) return undefined;
@@ -43,13 +45,20 @@ export function versionOf(adminEpoch: string, epoch: string, numUpdates: string)
 }
 
 export interface Numbering {
-  /** Each of the two nodes makes epochs of one parity only, so that no number stands for two versions, whatever they do apart. */
+  /**
+   * One node creates only even epochs and the other only odd ones, so commits during a partition never get the same
+   * number.
+   */
   readonly parity: 0 | 1;
-  /** Versions of this node that may exist although nobody can read them any more: as many numbers are left out. */
+  /** The number of versions that this node may have created but can no longer read. Their numbers are skipped. */
   readonly skipped: number;
 }
 
-/** The version of a new commit, above everything in `below`. `wished`: what the document says of itself. `undefined`: no number is left. */
+/**
+ * Returns the version for a new commit, which is higher than all of `below`. Returns undefined if the numbers are
+ * exhausted.
+ * @param requestedVersion - the version in the committed document.
+ */
 export function nextVersion(
   below: readonly Version[],
   requestedVersion: Version,

@@ -1,6 +1,9 @@
 /**
- * The store's messages as messages of the cluster: one type for each kind, its fields with the names of docs/internals/wire-protocol.md.
- * The transport has verified who sent them; still nothing is believed that is not of the expected form and size.
+ * Converts the messages of the configuration store (messages.ts) to and from cluster messages, which are lists of named
+ * fields.
+ *
+ * Each kind has its own message type, such as `pbcibhead`; docs/internals/wire-protocol.md lists the fields. The
+ * transport has authenticated the sender, but the decoder still checks the form and size of every field.
  */
 import { parseDecimalNumber } from '../../transport/codec/bytes.ts';
 import { bytesOf, type Field, type Message, textOf } from '../../transport/codec/message.ts';
@@ -44,7 +47,7 @@ export function toMessage(message: StoreMessage): Message {
   }
 }
 
-/** `undefined`: none of the store's, or nonsense. */
+/** Returns undefined if the message is not one of the store's, or is invalid. */
 export function fromMessage(message: Message): StoreMessage | undefined {
   const text = (name: string): string => textOf(message, name) ?? '';
   const digest = text('digest');
@@ -112,7 +115,7 @@ function dataOf(message: Message): Uint8Array | undefined {
   return data !== undefined && data.length <= partBytes ? data : undefined;
 }
 
-/** `digest` or `digest:standing`, with blanks between them. */
+/** Encodes a head. The chain is a space-separated list of `digest` or `digest:precedence`. */
 function headFields({ current, chain, apart }: Head): Readonly<Record<string, string>> {
   return {
     version: current === undefined ? '' : versionText(current.version),
@@ -145,7 +148,7 @@ function chainFrom(text: string): readonly ChainLink[] | undefined {
   return read.every((link) => link !== undefined) ? (read as ChainLink[]) : undefined;
 }
 
-/** `f1q0h3`: fenced the other one, no quorum, three resources. */
+/** Encodes precedence facts. `f1q0h3` means: fenced the peer, had no quorum, ran three resources. */
 function precedenceText({ fenced, quorum, held }: PrecedenceFacts): string {
   return `f${fenced ? 1 : 0}q${quorum ? 1 : 0}h${held}`;
 }

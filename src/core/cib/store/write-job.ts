@@ -1,7 +1,10 @@
 /**
- * One version becomes durable: what must be kept aside first, then its file in the ring, then cib.xml. Only when all that is done
- * is it the current one, is anybody told, or is anything else begun. A ring file that could not be written is taken away again, so
- * that what was refused does not come back after a restart; where even that fails, the answer says that nobody can know.
+ * The part of the configuration store that writes one version to disk, as a job of several file writes.
+ *
+ * The job first writes any versions that must be kept, then the new file in the ring, and then cib.xml. Only after that
+ * does the version become current, and no other job starts before. If the ring file cannot be written, it is removed
+ * again, so that a refused commit does not reappear after a restart. If that fails too, the result is reported as
+ * uncertain.
  */
 import type { Problem } from '../../base/result.ts';
 import {
@@ -27,12 +30,15 @@ import {
   type WriteJob,
 } from './state.ts';
 
-/** How it ended. `uncertain`: it failed, and yet the version may be there after a restart. */
+/** The result of a job. `isUncertain` means that it failed, but the version may still be on disk after a restart. */
 export type JobResult =
   | { readonly ok: true }
   | { readonly ok: false; readonly problem: Problem; readonly isUncertain: boolean };
 
-/** `aside`: versions that lose to this one and are kept to go back to. */
+/**
+ * Starts writing the version `next`.
+ * @param versionsToKeep - versions that are saved as `lost-NN.xml` first, so that a user can go back to them.
+ */
 export function beginWriteJob(
   step: StoreStep,
   purpose: JobPurpose,
@@ -49,7 +55,7 @@ export function beginWriteJob(
   ]);
 }
 
-/** What a start found wrong with the files of the current version. */
+/** Starts rewriting the files of the current version that were missing or damaged at startup. */
 export function beginRepair(step: StoreStep, current: LoadedVersion): void {
   const { state } = step;
   const isInRing = fileOf(state.files, current.entry.digest, isRingFile) !== undefined;
@@ -61,7 +67,7 @@ export function beginRepair(step: StoreStep, current: LoadedVersion): void {
   ]);
 }
 
-/** The work that is over, with its result; `undefined` while it goes on. */
+/** Handles the result of one write. Returns the job and its result if the job has ended, and undefined otherwise. */
 export function onWritten(step: StoreStep, id: number, failed: Problem | undefined): [WriteJob, JobResult] | undefined {
   const { job: work, options } = step.state;
   if (work === undefined || work.id !== id) return undefined;
@@ -109,7 +115,7 @@ function afterRequiredWriteFailed(
   if (problem.fields['unchanged'] === true) return { ok: false, problem, isUncertain: false };
   state.files.delete(write.name);
   if (!isRingFile(write.name)) return { ok: false, problem, isUncertain: false };
-  // Its number may have been used, whatever happens now.
+  // The version may have reached the disk, so its number must not be used again.
   state.skipped += 1;
   work.failed = problem;
   emit(step, work, { name: write.name, bytes: undefined });
@@ -127,8 +133,9 @@ function recordWrite({ files }: StoreState, { name, bytes, entry }: Write): void
 }
 
 /**
- * The current version, the one that comes back if nobody confirms it, and the one at which the peer stands. Without that last one, a
- * peer that is merely far behind would look as if it had committed alone, and its old version could win the settlement.
+ * Returns the versions that must stay in the ring: the current and the new one, the one to restore if a commit is not
+ * confirmed, and the peer's. Without the peer's, a peer that is only far behind would seem to have diverged, and its
+ * old version could win.
  */
 function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly string[] {
   const lastShared = entriesOf(state.files, isRingFile).find(({ alone }) => alone === undefined);
@@ -136,13 +143,16 @@ function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly
   return [currentDigest(state), entry.digest, entry.trial?.before ?? '', ...atPeer];
 }
 
-/** Nothing more is tried on a disk that has just failed. */
+/**
+ * Returns a write that removes the oldest file if the ring is too large. It is skipped if the last write has just
+ * failed.
+ */
 function surplusRemoval(state: StoreState, next: LoadedVersion, problem: Problem | undefined): readonly Write[] {
   const name = problem === undefined ? surplusFile(state.files, protectedDigests(state, next)) : undefined;
   return name === undefined ? [] : [{ name, bytes: undefined, entry: undefined, isRequired: false }];
 }
 
-/** Somebody else's cib.xml is kept before it is replaced, or it is not replaced. */
+/** Returns a write that saves a cib.xml from another program. If it fails, cib.xml is not replaced. */
 function rejectedWrite({ rejected }: StoreState): readonly Write[] {
   return rejected === undefined ? [] : [{ name: rejectedFile, bytes: rejected, entry: undefined, isRequired: true }];
 }

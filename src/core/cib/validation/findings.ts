@@ -1,6 +1,9 @@
 /**
- * What validation has to say: a `Problem` with its place. An error is something the cluster would do wrong or Pacemaker
- * would refuse; a warning is something that is kept and has no effect here, or surely not the one that was meant.
+ * The findings of CIB validation, and the collector that the checks report them to.
+ *
+ * A finding is a `Problem` with a severity and a position. An error is something that Pacemaker would reject or that
+ * would make the cluster misbehave. A warning is a setting that is kept, but has no effect or probably not the intended
+ * one. The texts for the problem codes are in src/messages.
  */
 import type { Problem } from '../../base/result.ts';
 import type { RawElement } from '../model.ts';
@@ -9,22 +12,22 @@ import { commentName, type XmlElement } from '../xml/tree.ts';
 
 export interface CibFinding extends Problem {
   readonly severity: 'error' | 'warning';
-  /** Pacemaker's schema does not allow it: its tools would refuse the configuration. */
+  /** Whether Pacemaker's schema forbids this, so that Pacemaker's tools would reject the configuration. */
   readonly againstSchema: boolean;
-  /** Present when the configuration came from a text. Both are in `fields` too, for the words. */
+  /** The position, if the CIB was parsed from a text. Both numbers are also in `fields`, for the message. */
   readonly line?: number;
   readonly column?: number;
-  /** Of the element in question, or of the nearest one around it that has an id. */
+  /** The ID of the element, or of the nearest enclosing element that has one. */
   readonly id?: string;
 }
 
-/** A damaged file of thousands of lines must not drown the first, telling findings. */
+/** The limit on findings, so that the first ones are not buried under thousands of follow-up errors. */
 export const maxCibFindings = 200;
 
 export interface FindingTarget {
   readonly element: RawElement;
   readonly attribute?: string;
-  /** For what has no id of its own. */
+  /** The ID of the enclosing element, used if this element has none. */
   readonly owner?: string | undefined;
 }
 
@@ -79,7 +82,7 @@ export class Findings {
     });
   }
 
-  /** Undefined when the configuration came from no text. */
+  /** Returns the element's line, or undefined if the CIB was not parsed from a text. */
   lineOf(element: RawElement): number | undefined {
     return this.placeOf({ element })?.line;
   }
@@ -92,7 +95,7 @@ export class Findings {
   }
 }
 
-/** `<primitive id="vip">`, or with the id of what is around it where it has none of its own. */
+/** Names an element in a message: `<primitive id="vip">`, or `<op> of vip` if it has no ID. */
 function shownElement({ element, owner }: FindingTarget): string {
   const { id, name } = { id: element.attributes['id'], name: element.name };
   if (name === commentName) return 'a comment';

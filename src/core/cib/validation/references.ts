@@ -1,4 +1,10 @@
-/** Ids are given once, and every id that is used is given to something of the right kind. */
+/**
+ * The second pass of CIB validation (validate.ts): checks IDs and the references to them.
+ *
+ * Every ID must be unique, and every reference must name an element of the right kind. The IDs and references were
+ * collected by structure.ts. This file also warns about unknown node names in location constraints and fencing levels,
+ * and about unknown fence devices.
+ */
 import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
 import type { Findings } from './findings.ts';
@@ -12,7 +18,7 @@ export function checkReferences(root: RawElement, idUsage: IdUsage, findings: Fi
     else reportRepeated(found, first.element, findings);
   }
   for (const reference of idUsage.references) {
-    // Looking for the nearest of thousands of ids is only worth it for a finding that will be shown.
+    // Stop at the limit, because searching thousands of IDs for a suggestion is expensive.
     if (findings.full) return;
     checkReference(reference, definitions, findings);
   }
@@ -25,7 +31,10 @@ function reportRepeated(found: IdOccurrence, first: RawElement, findings: Findin
   findings.error('cib-id-repeated', found, fields);
 }
 
-/** Kinds of elements that a reference may mean, by element and attribute; what is not listed may be anything. */
+/**
+ * The kinds of elements that a reference may name, by element and attribute. A reference that is not listed may name
+ * any element.
+ */
 const allowedTargets: Readonly<Record<string, { readonly kinds: readonly string[]; readonly description: string }>> = {
   'primitive template': { kinds: ['template'], description: 'a template' },
   'role id': { kinds: ['acl_role'], description: 'an ACL role' },
@@ -82,13 +91,15 @@ function checkReference(
   findings.error('cib-reference-missing', reference, { ...fields, ...(nearest === undefined ? {} : { nearest }) });
 }
 
-/** The rest cannot be near; keeps a misspelt id among thousands cheap. */
+/**
+ * Returns the IDs whose length is close enough for a suggestion. This keeps the search among thousands of IDs cheap.
+ */
 function similarLength(text: string, known: readonly string[]): readonly string[] {
   const limit = Math.max(1, Math.floor(text.length / 3));
   return known.filter((candidate) => Math.abs(candidate.length - text.length) <= limit);
 }
 
-/** Nodes are called by name; a name that no node has is allowed, and mostly a mistake. */
+/** Warns about node names that are not in `<nodes>`. They are valid, but usually a typing error. */
 function checkNodes(root: RawElement, findings: Findings): void {
   const configuration = childrenOf([root], 'configuration');
   const names = childrenOf(childrenOf(configuration, 'nodes'), 'node').map(
@@ -128,7 +139,7 @@ function checkDevices(configuration: readonly RawElement[], findings: Findings):
   }
 }
 
-/** Fence devices, and primitives of a template, which may be some. */
+/** Collects the IDs of fence devices, and of primitives that use a template, which may be fence devices. */
 function collectDevices(elements: readonly RawElement[], devices: Set<string>): void {
   for (const { name, attributes, children } of elements) {
     const { class: agentClass, template, id } = attributes;

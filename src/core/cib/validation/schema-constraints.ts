@@ -1,4 +1,9 @@
-/** Schema of `<constraints>`. */
+/**
+ * The schema of a CIB's `<constraints>` section, as a table of element types.
+ *
+ * It lists the attributes and children of location, colocation, order and ticket constraints, and of resource sets.
+ * schema.ts explains the fields of an entry, and structure.ts validates a document against the table.
+ */
 import type { ElementType, ValueType } from './schema.ts';
 import { roleType } from './schema-sections.ts';
 

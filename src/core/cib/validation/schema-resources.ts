@@ -1,4 +1,9 @@
-/** Schema of `<resources>`. */
+/**
+ * The schema of a CIB's `<resources>` section, as a table of element types.
+ *
+ * It lists the attributes and children of primitives, templates, groups, clones, operations and bundles. schema.ts
+ * explains the fields of an entry, and structure.ts validates a document against the table.
+ */
 import type { RawElement } from '../model.ts';
 import type { CustomViolation, ElementType } from './schema.ts';
 import { roleType } from './schema-sections.ts';
@@ -12,7 +17,7 @@ const agent = {
 } as const;
 const agentParts = { ...sets, utilization: ['nvset', 'any'], operations: ['operations', 'optional'] } as const;
 
-/** A provider belongs to class ocf, and to no other. */
+/** Checks that a provider is given for the class ocf, and for no other class. */
 function provider({ attributes }: RawElement): readonly CustomViolation[] {
   const { class: agentClass } = attributes;
   const given = attributes['provider'] !== undefined;

@@ -1,4 +1,9 @@
-/** Schema of everything but resources and constraints: sections, nodes, sets of pairs, rules, fencing, tags, ACLs, alerts. */
+/**
+ * The schema of a CIB apart from resources and constraints, as a table of element types.
+ *
+ * It covers the root and its sections, nodes, attribute sets, rules, the fencing topology, tags, ACLs and alerts.
+ * schema.ts explains the fields of an entry, and structure.ts validates a document against the table.
+ */
 import type { RawElement } from '../model.ts';
 import type { CustomViolation, ElementType, ValueType } from './schema.ts';
 
@@ -6,7 +11,7 @@ export const roleType: ValueType = { choices: ['Stopped', 'Started', 'Promoted',
 
 const described = { id: 'id', description: 'text' } as const;
 
-/** A set of name-value pairs whose rule is of that type. */
+/** Returns the type of an attribute set. `rule` names the type of its optional rule. */
 function nvSet(rule: string): ElementType {
   return {
     attributes: { id: 'id', 'id-ref': 'idref', score: 'score' },
@@ -53,7 +58,7 @@ const dateParts = {
   moon: 'text',
 } as const;
 
-/** Which attributes and child go with which operation of a date expression. */
+/** Checks that a date expression has exactly the attributes and the child that its operation needs. */
 function dateExpression(element: RawElement): readonly CustomViolation[] {
   const { operation, start, end } = element.attributes;
   const found: CustomViolation[] = [];
@@ -85,7 +90,7 @@ export const sectionTypes: Readonly<Record<string, ElementType>> = {
     attributes: {
       'validate-with': {
         pattern: /^(none|transitional-0\.6|pacemaker-(next|\d+\.\d+))$/,
-        expected: 'pacemaker-3.9 or the like',
+        expected: 'a schema name such as pacemaker-3.9',
       },
       admin_epoch: 'natural',
       epoch: 'natural',
@@ -177,7 +182,7 @@ export const sectionTypes: Readonly<Record<string, ElementType>> = {
       'target-attribute': 'text',
       'target-value': 'text',
       index: 'positive',
-      devices: { pattern: /^[\w.-]+(,[\w.-]+)*$/, expected: 'ids of fence devices with commas between them' },
+      devices: { pattern: /^[\w.-]+(,[\w.-]+)*$/, expected: 'IDs of fence devices, separated by commas' },
     },
     required: ['id', 'index', 'devices'],
     exactlyOne: [[['target'], ['target-pattern'], ['target-attribute', 'target-value']]],

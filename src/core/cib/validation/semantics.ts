@@ -1,4 +1,10 @@
-/** What the schema allows and nobody means: unknown options, values that will not be understood, things said twice. */
+/**
+ * The third pass of CIB validation (validate.ts): finds what the schema allows but is probably a mistake.
+ *
+ * It reports unknown and obsolete options, option values that cannot be parsed, duplicate operations, constraints
+ * between a resource and itself, invalid roles in rules, and bundles. Most findings are warnings. The known options are
+ * in ../options.ts.
+ */
 import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
 import type { OptionDefinition } from '../options/option.ts';
@@ -24,7 +30,10 @@ function visit(element: RawElement, ancestors: readonly RawElement[], findings: 
   for (const child of element.children) visit(child, within, findings);
 }
 
-/** Which options a pair can be, by the set it is in and what that belongs to. */
+/**
+ * Returns the table of options that applies to a pair, from its set and the set's owner. Returns undefined for
+ * free-form sets such as parameters.
+ */
 function scopeOf(set: RawElement | undefined, owner: RawElement | undefined): OptionScope | undefined {
   if (set?.name === 'cluster_property_set') return 'cluster';
   if (set?.name !== 'meta_attributes') return undefined;
@@ -56,7 +65,7 @@ function checkPair(element: RawElement, ancestors: readonly RawElement[], findin
   const option = optionNamed(scope, name);
   const refused = isRejectedBySchema(scope, name, value);
   if (option === undefined) {
-    // Other sets of properties are where agents keep what they need to know of the cluster.
+    // Agents store their own data in other property sets, so any name is valid there.
     if (scope === 'cluster' && set?.attributes['id'] !== 'cib-bootstrap-options' && !refused) return;
     const nearest = nearestWord(name, knownNames[scope]);
     const fields = { option: name, ...ownerIn(subject), ...(nearest === undefined ? {} : { nearest }) };
@@ -69,10 +78,13 @@ function checkPair(element: RawElement, ancestors: readonly RawElement[], findin
   }
 }
 
-/** Whose option it is: without a line a name such as target-role says little. Sets of the cluster have no owner. */
+/**
+ * Returns the field that names the option's owner, because a name such as target-role occurs many times. Cluster
+ * properties have no owner.
+ */
 const ownerIn = ({ owner }: FindingTarget): { readonly owner?: string } => (owner === undefined ? {} : { owner });
 
-/** Names and values that the schema itself refuses: what Pacemaker 2 no longer reads. */
+/** Returns whether Pacemaker's schema itself rejects this option, as it does for those that Pacemaker 2 removed. */
 function isRejectedBySchema(scope: OptionScope, name: string, value: string | undefined): boolean {
   if (scope === 'operation') return name === 'requires';
   if (scope === 'resource') return /^isolation(-host|-instance|-wrapper)?$/.test(name);
@@ -166,7 +178,7 @@ function expectedFor(option: OptionDefinition): string {
   }
 }
 
-/** Two operations of one name, interval and role: which of them runs is nobody's choice. */
+/** Warns about two operations with the same name, interval and role, of which only one takes effect. */
 function checkDuplicateOperations(operations: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
   const seen = new Set<string>();
   for (const element of operations.children) {
@@ -183,7 +195,7 @@ function checkDuplicateOperations(operations: RawElement, ancestors: readonly Ra
   }
 }
 
-/** The schema lets a rule have any role; one that does not exist makes the constraint void. */
+/** Checks the role of a rule. The schema accepts any text, but an unknown role disables the constraint. */
 function checkRole(element: RawElement, findings: Findings): void {
   const { role } = element.attributes;
   if (role === undefined || parseRole(role) !== undefined) return;

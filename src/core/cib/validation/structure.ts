@@ -1,6 +1,8 @@
 /**
- * Walks a tree along the schema: unknown and misplaced elements and attributes, what is missing, what excludes another,
- * values of the wrong type. Notes on its way who has which id and who refers to whom.
+ * The first pass of CIB validation (validate.ts): checks the element tree against the tables of schema.ts.
+ *
+ * It reports elements and attributes that are unknown, misplaced or missing, combinations that exclude each other, and
+ * values of the wrong type. It also collects all IDs and references for the second pass, references.ts.
  */
 import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
@@ -17,12 +19,12 @@ export interface IdOccurrence {
 }
 
 export interface IdUsage {
-  /** Elements that have an id, and those that refer to one, in the order of the document. */
+  /** The attributes that define an ID and those that refer to one, in document order. */
   readonly ids: IdOccurrence[];
   readonly references: IdOccurrence[];
 }
 
-/** @param versioned - whether `<cib>` itself is looked at, or only what is in it. */
+/** @param versioned - if false, the attributes of `<cib>` itself are not checked. */
 export function checkStructure(root: RawElement, findings: Findings, versioned: boolean): IdUsage {
   const idUsage: IdUsage = { ids: [], references: [] };
   const context: Context = { findings, survey: idUsage };
@@ -81,7 +83,7 @@ function checkAttributes(
   }
 }
 
-/** What excludes or needs another. */
+/** Checks the attributes and children that exclude or require each other. */
 function checkCombinations(type: ElementType, subject: FindingTarget, findings: Findings): void {
   const { element } = subject;
   const has = (name: string) => isPresent(element, name);
@@ -177,7 +179,7 @@ function reportUnexpectedChild(
   );
 }
 
-/** Elements that have a place somewhere. */
+/** The names of all elements that the schema allows somewhere. */
 const allElementNames = new Set(Object.values(schema).flatMap(({ children }) => Object.keys(children ?? {})));
 
 function nearestField(text: string, known: readonly string[]): { readonly nearest?: string } {

@@ -1,8 +1,13 @@
-/** Whether a value of an XML attribute is of its type, in the strict words of the schema, and what was expected. */
+/**
+ * Checks the value of an XML attribute against its type in the CIB schema, and describes the type for error messages.
+ *
+ * structure.ts uses it for every attribute. The schema is stricter than the parsers of ../values.ts: for example, a
+ * boolean attribute must be true, false, 0 or 1, while an nvpair may also say yes or on.
+ */
 import { isWellFormedId } from '../ids.ts';
 import type { ValueType } from './schema.ts';
 
-/** White space around numbers and words is allowed there. */
+/** Returns whether the value has this type. The schema allows white space around numbers and keywords. */
 export function isOfType(type: ValueType, value: string): boolean {
   if (type === 'text') return true;
   const text = value.trim();
@@ -37,11 +42,11 @@ export function choicesOf(type: ValueType): readonly string[] {
 
 const expected: Readonly<Record<Extract<ValueType, string>, string>> = {
   text: 'any text',
-  id: 'an id: a letter or _ first, then letters, digits, dots, _ and -',
-  idref: 'an id: a letter or _ first, then letters, digits, dots, _ and -',
+  id: 'an ID: a letter or _, followed by letters, digits, dots, _ and -',
+  idref: 'an ID: a letter or _, followed by letters, digits, dots, _ and -',
   boolean: 'true or false',
   integer: 'a whole number',
-  natural: 'a whole number from 0 on',
-  positive: 'a whole number from 1 on',
+  natural: 'a whole number of at least 0',
+  positive: 'a whole number of at least 1',
   score: 'a whole number, INFINITY or -INFINITY',
 };

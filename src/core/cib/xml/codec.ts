@@ -1,44 +1,53 @@
 /**
- * How an element of the tree becomes an object of the model and back, said once for both directions: a table of
- * attributes and their fields, and a list of slots for the children. The order of both is the order in which a new
- * element is written. What finds no field goes to `rest`: unknown attributes, unknown children with their place, and the
- * order of the known children where it is not the usual one. So an element comes out with all that it came in with.
+ * Builds codecs, which convert between an XML element of the CIB and an object of the typed model, from one description
+ * for both directions.
+ *
+ * The description (`Shape`) maps attributes to fields, and has a `Slot` for each kind of child (see slots.ts). A new
+ * element is written in the order of that description. Whatever has no field is stored in the object's `rest`: unknown
+ * attributes, unknown children with their positions, and an unusual order of known children. So encoding a decoded
+ * element loses nothing.
  */
 import type { Attributes, RawElement, Rest } from '../model.ts';
 import { noChildren } from './tree.ts';
 
 export interface Codec<Value> {
-  /** @returns undefined when what the type must have is missing; the caller keeps the element as it is, then. */
+  /** @returns undefined if a required field is missing. The caller then keeps the element as an unknown child. */
   decode(element: RawElement): Value | undefined;
   encode(value: Value): RawElement;
 }
 
-/** An object of the model while it is being made or read, by field name. */
+/** The fields of a model object while it is decoded or encoded. */
 export type Fields = Record<string, unknown>;
 
-/** A place for child elements of certain names. */
+/** Describes how the child elements with certain names are stored in the parent's fields. */
 export interface Slot {
   readonly names: readonly string[];
-  /** Fields that exist even where no child is there, and what is in them then. */
+  /** The values of the slot's fields when there is no such child. */
   readonly initial?: Readonly<Fields>;
-  /** @returns whether the child is now in the fields. */
+  /** Stores a child in the fields, and returns whether it could. */
   decodeChild(child: RawElement, fields: Fields): boolean;
-  /** @param rest - that of the element whose child this is. */
+  /**
+   * Returns the children that the fields describe.
+   * @param rest - the `rest` of the parent element.
+   */
   encodeChildren(fields: Fields, rest: Rest | undefined): readonly RawElement[];
-  /** An element that stands once and holds others: written when there is something in it, or where it stood though empty. */
+  /**
+   * Marks a child that occurs once and contains others. It is written if it is not empty, or if the original document
+   * had it.
+   */
   readonly wrapper?: boolean;
-  /** A wrapper that a new document has even when there is nothing in it. */
+  /** Marks a wrapper that a new document has even when it is empty. */
   readonly always?: boolean;
 }
 
 export interface Shape {
-  /** Constant fields of the type, such as `kind`. */
+  /** The constant fields of the type, such as `kind`. */
   readonly constant?: Readonly<Fields>;
-  /** Attribute name to field name. */
+  /** Maps attribute names to field names. */
   readonly attributes: Readonly<Record<string, string>>;
-  /** Fields without which the element is not one of this type. */
+  /** The fields without which decoding fails. */
   readonly required?: readonly string[];
-  /** The field that takes the attributes which have no field of their own, or (`whole`) every attribute. */
+  /** The field that receives the attributes without a field of their own, or all attributes if `whole` is true. */
   readonly others?: { readonly field: string; readonly whole: boolean };
   readonly slots: readonly Slot[];
 }
@@ -57,7 +66,7 @@ export function codec<Value>(name: string, shape: Shape): Codec<Value> {
   };
 }
 
-/** A shape prepared for use: which field an attribute has, which slot a child has. */
+/** A shape with lookup tables for the field of an attribute and the slot of a child. */
 export interface Layout {
   readonly initial: Readonly<Fields>;
   readonly fieldOf: ReadonlyMap<string, string>;
@@ -65,7 +74,7 @@ export interface Layout {
   readonly others: { readonly field: string; readonly whole: boolean } | undefined;
   readonly slots: readonly Slot[];
   readonly slotOf: ReadonlyMap<string, number>;
-  /** How many sections are written even when there is nothing in them. */
+  /** The number of slots that are written even when they are empty. */
   readonly always: number;
 }
 
@@ -97,7 +106,7 @@ export function decodeInto(fields: Fields, element: RawElement, layout: Layout):
   fields['rest'] = rest;
 }
 
-/** @returns the attributes that have no place in the fields. */
+/** @returns the attributes that no field has received. */
 function decodeAttributes(fields: Fields, attributes: Attributes, layout: Layout): Attributes | undefined {
   const { others, fieldOf } = layout;
   if (others?.whole === true) {
@@ -123,7 +132,10 @@ function decodeAttributes(fields: Fields, attributes: Attributes, layout: Layout
   return undefined;
 }
 
-/** @returns the part of `rest` that is about children, when there is any. */
+/**
+ * @returns the unknown children and the order of the known ones, for `rest`, or undefined if there is nothing to
+ * record.
+ */
 function decodeChildren(
   fields: Fields,
   element: RawElement,
@@ -135,7 +147,7 @@ function decodeChildren(
   let isDefaultOrder = true;
   let last = -1;
   let always = 0;
-  // One bit for each wrapper that has been met.
+  // A bit for each wrapper slot that has been filled. A second wrapper of that name is kept as an unknown child.
   let wrappers = 0;
   for (let index = 0; index < children.length; index += 1) {
     const child = children[index]!;
@@ -194,7 +206,7 @@ function encodeAttributes(fields: Fields, rest: Rest | undefined, layout: Layout
   return attributes;
 }
 
-/** The attributes as they were read, unless a field says otherwise now. */
+/** Returns the attributes as they were read, with the values of fields that have changed since. */
 function encodeWhole(fields: Fields, others: string, layout: Layout): Attributes {
   const known = fields[others] as Attributes;
   const changed = layout.attributes.filter(
@@ -213,7 +225,7 @@ function encodeChildren(fields: Fields, rest: Rest | undefined, layout: Layout):
   return rest?.children === undefined ? children : withUnknownChildren(children, rest.children);
 }
 
-/** Kept children stand at their index among all, or at the end when there are no longer as many before them. */
+/** Inserts the unknown children at their original positions, or at the end if there are now fewer children. */
 function withUnknownChildren(
   known: readonly RawElement[],
   unknownChildren: NonNullable<Rest['children']>,
@@ -239,7 +251,7 @@ function inDefaultOrder(fields: Fields, rest: Rest | undefined, slots: readonly 
   return children;
 }
 
-/** Children as they once stood; what has come since goes to the end, what has gone leaves no gap. */
+/** Returns the children in their recorded order. New children are appended, and removed ones are skipped. */
 function inRecordedOrder(fields: Fields, rest: Rest, order: readonly string[], layout: Layout): RawElement[] {
   const given = layout.slots.map((slot) => slot.encodeChildren(fields, rest));
   const taken = given.map(() => 0);

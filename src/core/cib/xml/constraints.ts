@@ -1,4 +1,9 @@
-/** `<constraints>` and the sets of resources in them. */
+/**
+ * The codecs between the XML of a CIB's `<constraints>` section and the typed model.
+ *
+ * Each codec maps the XML attributes of one kind of constraint, or of a resource set, to the fields of its type in
+ * ../model.ts. codec.ts explains the tables, and document.ts uses `constraintSlots` for the section.
+ */
 import type {
   ColocationConstraint,
   Constraint,

@@ -1,4 +1,10 @@
-/** `<cib>`, `<configuration>` and its sections. */
+/**
+ * The codec between a whole CIB document and the typed model, which ../xml.ts uses to parse and print.
+ *
+ * It defines `<cib>`, `<configuration>`, nodes, fencing levels and tags, and takes the other sections from the
+ * neighbouring files. The order of the slots is the order of the sections in a new document. ACLs and alerts are kept
+ * as plain elements. codec.ts explains the tables.
+ */
 import type { Cib, Configuration, FencingLevel, NodeDefinition, Tag } from '../model.ts';
 import { codec, type Slot } from './codec.ts';
 import { constraintSlots } from './constraints.ts';

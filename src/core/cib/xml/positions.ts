@@ -1,6 +1,11 @@
-/** From a place in the text to the line and column that an editor shows. Counted only when an error needs it. */
+/**
+ * Converts an offset in an XML text to the line and column that an editor shows.
+ *
+ * The XML reader records only the offset of each element. The reader's errors and the findings of CIB validation
+ * convert it here, so lines are counted only when there is something to report.
+ */
 export interface LineAndColumn {
-  /** Both count from 1; a column is a character of the string. */
+  /** Both count from 1. A column is one UTF-16 code unit. */
   readonly line: number;
   readonly column: number;
 }
@@ -13,7 +18,7 @@ export function lineAndColumn(text: string, offset: number): LineAndColumn {
   return { line, column: before.length - lineStart + 1 };
 }
 
-/** The same for many places of one text: the lines are counted once. */
+/** Converts many offsets of one text, and scans the text only once. */
 export class LineIndex {
   readonly text: string;
   private readonly starts: number[] = [0];
@@ -36,8 +41,8 @@ export class LineIndex {
 }
 
 /**
- * Where the name of an attribute stands in the start tag that begins at `elementOffset`; the tag itself when it is not
- * there. The text is one that has been read, so the tag is well-formed.
+ * Returns the offset of an attribute's name in the start tag at `elementOffset`, or the offset of the tag if it has no
+ * such attribute. The text has been parsed before, so the tag is well-formed.
  */
 export function attributeOffset(text: string, elementOffset: number, name: string): number {
   const attribute = /\s+([^\s=]+)\s*=\s*(?:"[^"]*"|'[^']*')/y;

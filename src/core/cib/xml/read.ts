@@ -1,8 +1,9 @@
 /**
- * Text to element tree: the part of XML 1.0 that a CIB is written in. Elements, attributes, comments, the five named
- * entities, character references and the XML declaration are read; DOCTYPE (and with it every entity that could grow or
- * reach a file), CDATA, processing instructions and text other than white space are refused. Size, depth and counts are
- * bounded. The first fault ends the reading: what follows broken XML is guesswork.
+ * A parser for the subset of XML 1.0 that a CIB uses. It turns a text into an element tree (tree.ts).
+ *
+ * It reads elements, attributes, comments, the five predefined entities, character references and the XML declaration.
+ * It rejects text content, CDATA, processing instructions and DOCTYPE, so no entity can expand or read a file. Size,
+ * depth and counts are limited. Parsing stops at the first error.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { lineAndColumn } from './positions.ts';
@@ -16,7 +17,7 @@ export const xmlLimits = {
   nameCharacters: 256,
 } as const;
 
-/** @returns `cib-xml-malformed` with line, column and what was wrong, or `cib-xml-too-large`. */
+/** @returns on failure, `cib-xml-malformed` with the line, column and cause, or `cib-xml-too-large`. */
 export function readXml(text: string): Result<XmlDocument> {
   if (text.length > xmlLimits.characters) {
     return failure('cib-xml-too-large', { characters: text.length, limit: xmlLimits.characters });
@@ -35,7 +36,7 @@ interface OpenElement {
   children: XmlElement[] | undefined;
 }
 
-/** What files are decoded from before they come here (core/config/syntax/decode-text.ts). */
+/** The encodings that `readText` (decode-text.ts) has already decoded when a file's text arrives here. */
 const supportedEncodings = /^(utf-?8|utf-?16(le|be)?|us-ascii|iso-8859-1|latin-?1|windows-1252)$/i;
 
 const tab = 9;
@@ -54,7 +55,9 @@ const question = 63;
 
 const noAttributes: Record<string, string> = Object.freeze({}) as Record<string, string>;
 
-/** One pass over the text. A method that fails notes the fault and returns undefined or false; nothing is thrown. */
+/**
+ * Parses a text in one pass. A method that fails records the error and returns undefined or false; nothing is thrown.
+ */
 class Reader {
   fault = '';
   faultOffset = 0;
@@ -77,7 +80,7 @@ class Reader {
     const epilog = this.comments();
     if (epilog === undefined) return undefined;
     if (this.position < this.text.length) {
-      return this.fail(`nothing but comments may follow </${root.name}>`);
+      return this.fail(`only comments may follow </${root.name}>`);
     }
     return { root, prolog, epilog };
   }
@@ -85,7 +88,7 @@ class Reader {
   private declaration(): boolean {
     if (!/^<\?xml[ \t\r\n]/.test(this.text.slice(this.position, this.position + 6))) return true;
     const end = this.text.indexOf('?>', this.position);
-    if (end < 0) return this.failed('the XML declaration has no ?>');
+    if (end < 0) return this.failed('the XML declaration does not end with ?>');
     const declared = /encoding\s*=\s*["']([^"']*)["']/.exec(this.text.slice(this.position, end))?.[1];
     if (declared !== undefined && !supportedEncodings.test(declared)) {
       return this.failed(`the encoding is ${declared}; save the file as UTF-8`);
@@ -94,7 +97,7 @@ class Reader {
     return true;
   }
 
-  /** Comments and white space up to the next thing that is neither. */
+  /** Skips white space and comments, and returns the comments. */
   private comments(): string[] | undefined {
     const found: string[] = [];
     for (;;) {
@@ -106,7 +109,7 @@ class Reader {
     }
   }
 
-  /** One element with everything in it. An explicit stack, so that depth costs no call stack. */
+  /** Reads the root element and its descendants. It uses an explicit stack instead of recursion. */
   private tree(): XmlElement | undefined {
     const { text } = this;
     const stack: OpenElement[] = [];
@@ -117,7 +120,7 @@ class Reader {
         const open = stack.at(-1);
         return this.fail(open === undefined ? 'there is no element' : `<${open.name}> is not closed`, open?.offset);
       }
-      if (text.charCodeAt(at) !== lessThan) return this.fail('text where only elements may stand');
+      if (text.charCodeAt(at) !== lessThan) return this.fail('text is not allowed between elements');
       const next = text.charCodeAt(at + 1);
       if (next === slash) {
         const closed = this.closingTag(stack);
@@ -136,22 +139,22 @@ class Reader {
     const at = this.position;
     this.position += 2;
     const name = this.name();
-    if (name === undefined) return this.fail('</ is followed by no name', at);
+    if (name === undefined) return this.fail('</ is not followed by a name', at);
     this.skipSpace();
-    if (this.text.charCodeAt(this.position) !== greaterThan) return this.fail(`</${name} is not ended by >`);
+    if (this.text.charCodeAt(this.position) !== greaterThan) return this.fail(`</${name} does not end with >`);
     this.position += 1;
     const element = stack.pop();
-    if (element === undefined) return this.fail(`</${name}> closes nothing`, at);
-    if (element.name !== name) return this.fail(`</${name}> where </${element.name}> should stand`, at);
+    if (element === undefined) return this.fail(`</${name}> has no opening tag`, at);
+    if (element.name !== name) return this.fail(`expected </${element.name}>, but found </${name}>`, at);
     return finish(element, stack);
   }
 
-  /** @returns `open` when children follow, the element when it closed itself. */
+  /** @returns the marker `open` if children follow, or the element if the tag closes itself. */
   private openingTag(stack: OpenElement[]): XmlElement | undefined {
     const offset = this.position;
     this.position += 1;
     const name = this.name();
-    if (name === undefined) return this.fail('< is followed by no name', offset);
+    if (name === undefined) return this.fail('< is not followed by a name', offset);
     this.elements += 1;
     if (this.elements > xmlLimits.elements) return this.fail(`more than ${xmlLimits.elements} elements`, offset);
     if (stack.length >= xmlLimits.depth) return this.fail(`elements nested deeper than ${xmlLimits.depth}`, offset);
@@ -168,7 +171,7 @@ class Reader {
     return open;
   }
 
-  /** Stops before `>` or `/`. */
+  /** Reads the attributes of a start tag, and stops before `>` or `/`. */
   private attributes(element: string): Record<string, string> | undefined {
     const { text } = this;
     const expected = this.attributeNamesOf(element);
@@ -181,7 +184,7 @@ class Reader {
       if (code === greaterThan || code === slash) return found;
       const at = this.position;
       const name = this.expectedName(expected, count) ?? this.name();
-      if (name === undefined) return this.fail(`in <${element}> an attribute, > or /> should stand here`);
+      if (name === undefined) return this.fail(`expected an attribute, > or /> in <${element}>`);
       if (before === at) return this.fail(`white space is missing before ${name}`, at);
       if (!this.equalsSign()) return this.fail(`${name} has no ="value"`, at);
       const value = this.quoted(name);
@@ -199,7 +202,10 @@ class Reader {
     }
   }
 
-  /** Elements of one name mostly have the same attributes in the same order: those of the last one are tried first. */
+  /**
+   * Returns the attribute names of the previous element with this name. They usually repeat, so trying them first saves
+   * scanning and allocation.
+   */
   private attributeNamesOf(element: string): string[] {
     const known = this.attributeNames.get(element);
     if (known !== undefined) return known;
@@ -234,13 +240,16 @@ class Reader {
     const raw = text.slice(start, end < 0 ? text.length : end);
     const isPlain = !needsUnescaping.test(raw);
     if (!isPlain && raw.includes('<'))
-      return this.fail(`the value of ${name} holds <, which is written &lt;`, start + raw.indexOf('<'));
+      return this.fail(`the value of ${name} contains <; write &lt; instead`, start + raw.indexOf('<'));
     if (end < 0) return this.fail(`the value of ${name} has no closing quote`, start - 1);
     this.position = end + 1;
     return isPlain ? raw : this.unescaped(raw, start);
   }
 
-  /** Entities and character references replaced, line ends and tabs made spaces, as XML 1.0 says of attribute values. */
+  /**
+   * Replaces entities and character references, and turns line ends and tabs into spaces, as XML 1.0 requires for
+   * attribute values.
+   */
   private unescaped(raw: string, start: number): string | undefined {
     let value = '';
     for (let at = 0; at < raw.length; at += 1) {
@@ -249,7 +258,7 @@ class Reader {
         const end = raw.indexOf(';', at);
         const character = end < 0 ? undefined : resolveReference(raw.slice(at + 1, end));
         if (character === undefined)
-          return this.fail('& begins no entity that is known; write &amp; for &', start + at);
+          return this.fail('unknown entity or invalid character reference; write &amp; for &', start + at);
         value += character;
         at = end;
       } else if (code === tab || code === lineFeed) {
@@ -258,7 +267,7 @@ class Reader {
         if (raw.charCodeAt(at + 1) === lineFeed) at += 1;
         value += ' ';
       } else if (code < space) {
-        return this.fail('a control character', start + at);
+        return this.fail('a control character is not allowed in a value', start + at);
       } else {
         value += raw[at];
       }
@@ -272,7 +281,7 @@ class Reader {
     if (!this.text.startsWith('<!--', offset)) return this.failed(unsupportedMarkupText(this.text, offset));
     const text = this.comment();
     if (text === undefined) return false;
-    if (parent === undefined) return this.failed('a comment out of place', offset);
+    if (parent === undefined) return this.failed('a comment is not allowed here', offset);
     parent.children ??= [];
     parent.children.push({ name: commentName, attributes: noAttributes, children: noChildren, text, offset });
     return true;
@@ -281,11 +290,11 @@ class Reader {
   private comment(): string | undefined {
     const start = this.position + 4;
     const end = this.text.indexOf('--', start);
-    if (end < 0) return this.fail('a comment without -->');
-    if (this.text.charCodeAt(end + 2) !== greaterThan) return this.fail('-- within a comment', end);
+    if (end < 0) return this.fail('the comment does not end with -->');
+    if (this.text.charCodeAt(end + 2) !== greaterThan) return this.fail('-- is not allowed in a comment', end);
     this.position = end + 3;
     const text = this.text.slice(start, end).replace(/\r\n?/g, '\n');
-    return illegal.test(text) ? this.fail('a control character in a comment', start) : text;
+    return illegal.test(text) ? this.fail('a control character is not allowed in a comment', start) : text;
   }
 
   private name(): string | undefined {
@@ -321,7 +330,7 @@ class Reader {
   }
 }
 
-/** What `openingTag` returns for an element whose children follow. */
+/** The marker that `openingTag` returns for an element whose children follow. */
 const open: XmlElement = { name: '', attributes: noAttributes, children: noChildren, offset: -1 };
 
 function finish(element: OpenElement, stack: readonly OpenElement[]): XmlElement {
@@ -336,15 +345,17 @@ function finish(element: OpenElement, stack: readonly OpenElement[]): XmlElement
 }
 
 function unsupportedMarkupText(text: string, offset: number): string {
-  if (text.startsWith('<!DOCTYPE', offset)) return 'a DOCTYPE, which is never read';
-  if (text.startsWith('<![CDATA[', offset)) return 'CDATA, which a CIB does not have';
-  return text.charCodeAt(offset + 1) === question ? 'a processing instruction' : '<! begins no comment';
+  if (text.startsWith('<!DOCTYPE', offset)) return 'a DOCTYPE is not supported';
+  if (text.startsWith('<![CDATA[', offset)) return 'CDATA is not supported';
+  return text.charCodeAt(offset + 1) === question
+    ? 'a processing instruction is not supported'
+    : '<! does not begin a comment';
 }
 
-// Characters that XML 1.0 has no way to carry.
+// The characters that XML 1.0 cannot hold.
 const illegal = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/;
 
-/** What an attribute's value does not simply mean itself by. */
+/** Matches an attribute value that cannot be used literally. */
 const needsUnescaping = /[&<\u0000-\u001f]/;
 
 const namedEntities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };

@@ -1,4 +1,10 @@
-/** `<resources>`: primitives, groups, clones, bundles and templates. */
+/**
+ * The codecs between the XML of a CIB's `<resources>` section and the typed model.
+ *
+ * Each codec maps the attributes and children of a primitive, template, group, clone or operation to the fields of its
+ * type in ../model.ts. `<master>` is decoded as a clone, and a bundle is kept as a plain element. codec.ts explains the
+ * tables, and document.ts uses `resourceSlots` for the section.
+ */
 import type { Bundle, Clone, Group, Operation, Primitive, ResourceDefinition, Template } from '../model.ts';
 import { type Codec, codec, type Slot } from './codec.ts';
 import { nvSets } from './rules.ts';

@@ -1,4 +1,10 @@
-/** Rules and sets of name-value pairs: what nearly every other element is made of. */
+/**
+ * The codecs between XML and the typed model for the rules and attribute sets of a CIB.
+ *
+ * Attribute sets (`instance_attributes`, `meta_attributes` and others) occur in nearly every section, and a rule can
+ * make a set or a constraint conditional. The other codecs of this folder use the slots that this file exports.
+ * codec.ts explains the tables.
+ */
 import type {
   AttributeExpression,
   DateExpression,
@@ -53,7 +59,7 @@ const elementOfKind = {
   operation: 'op_expression',
 } as const;
 
-/** A rule holds rules: the inner ones are read by the codec that is just being made. */
+/** Rules can be nested. This codec defers the reference to `ruleCodec`, which is not yet defined here. */
 const innerRule: Codec<Rule> = {
   decode: (element) => ruleCodec.decode(element),
   encode: (rule) => ruleCodec.encode(rule),
@@ -90,7 +96,7 @@ const pairCodec = codec<NvPair>('nvpair', {
   slots: [],
 });
 
-/** Sets of that element name, in the field. */
+/** Returns a slot that stores the attribute sets with this element name in `field`. */
 export function nvSets(name: string, field: string): Slot {
   return many<NvSet>(
     name,
@@ -102,7 +108,7 @@ export function nvSets(name: string, field: string): Slot {
   );
 }
 
-/** `<lifetime>`: rules that say while a constraint holds. Absent is not the same as empty. */
+/** The slot for the `<lifetime>` of a constraint. It distinguishes a missing element from an empty one. */
 export const lifetime: Slot = {
   names: ['lifetime'],
   decodeChild(child, fields) {

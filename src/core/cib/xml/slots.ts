@@ -1,11 +1,17 @@
-/** The kinds of places that child elements have in an object of the model (see `codec.ts`). */
+/**
+ * The kinds of slots from which the codecs of the CIB model are built.
+ *
+ * A slot describes how child elements with certain names are stored in the fields of a model object, and how they are
+ * written again: as a list, a single value, a list of IDs or a plain element. codec.ts defines the `Slot` interface and
+ * uses it.
+ */
 import type { RawElement, Rest } from '../model.ts';
 import { type Codec, decodeInto, encodeFrom, type Fields, layoutOf, type Shape, type Slot } from './codec.ts';
 import { newElement, noChildren } from './tree.ts';
 
 type Codecs<Value> = Readonly<Record<string, Codec<Value>>>;
 
-/** In every object that has nothing in that list; never added to. */
+/** The empty list that all objects share. `addTo` replaces it instead of changing it. */
 const emptyList: readonly unknown[] = Object.freeze([]);
 
 function addTo(fields: Fields, field: string, value: unknown): void {
@@ -14,12 +20,12 @@ function addTo(fields: Fields, field: string, value: unknown): void {
   else list.push(value);
 }
 
-/** Any number of children of one name, in a list that is always there. */
+/** Any number of children with one name, stored in a list that always exists. */
 export function many<Value>(name: string, field: string, codec: Codec<Value>): Slot {
   return manyOf({ [name]: codec }, field, () => name);
 }
 
-/** Children of several names in one list; `nameOf` says which name a value is written with. */
+/** Children with several names, stored in one list. `nameOf` returns the element name for a value. */
 export function manyOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (value: Value) => string): Slot {
   return {
     names: Object.keys(codecs),
@@ -37,7 +43,7 @@ export function manyOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (val
   };
 }
 
-/** At most one child; a second one is kept as it is. */
+/** At most one child. A second one is kept as an unknown child. */
 export function oneOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (value: Value) => string): Slot {
   return {
     names: Object.keys(codecs),
@@ -55,7 +61,7 @@ export function oneOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (valu
   };
 }
 
-/** Children that are nothing but a reference, `<resource_ref id="web"/>`: a list of the ids. */
+/** Children that are only a reference, such as `<resource_ref id="web"/>`, stored as a list of IDs. */
 export function references(name: string, field: string): Slot {
   return {
     names: [name],
@@ -70,7 +76,7 @@ export function references(name: string, field: string): Slot {
   };
 }
 
-/** A child of which only the attributes matter, in a field of its own. */
+/** A child without children, of which only the attributes are stored. */
 export function attributesOf(name: string, field: string): Slot {
   return {
     names: [name],
@@ -86,7 +92,7 @@ export function attributesOf(name: string, field: string): Slot {
   };
 }
 
-/** An element that the model keeps whole, in a field of its own. */
+/** A child that is stored as a plain element. */
 export function whole(name: string, field: string): Slot {
   return {
     names: [name],
@@ -100,8 +106,8 @@ export function whole(name: string, field: string): Slot {
 }
 
 /**
- * An element that only wraps (`<operations>`, `<lrm>`, a section): what it holds are fields of the object around it, and
- * what else it carries is `rest.within` of that object.
+ * A child that only wraps others, such as `<operations>`, `<lrm>` or a section. Its contents become fields of the
+ * parent's object, and its unknown parts go into that object's `rest.within`.
  */
 export function wrapper(name: string, shape: Shape, always = false): Slot {
   const layout = layoutOf(shape);
@@ -123,7 +129,7 @@ export function wrapper(name: string, shape: Shape, always = false): Slot {
   };
 }
 
-/** An element that is an object of the model and is in the model even when it is not in the document. */
+/** A child that becomes a model object of its own. The object exists, empty, even if the document lacks the element. */
 export function section<Value>(name: string, field: string, codec: Codec<Value>): Slot {
   return {
     names: [name],

@@ -1,4 +1,10 @@
-/** `<status>`: what each node was last known to be, and what ran on it. Three quarters of a large CIB. */
+/**
+ * The codecs between the XML of a CIB's `<status>` section and the typed model.
+ *
+ * The status holds the last known state of each node, its transient attributes, the operation history of each resource,
+ * and the tickets. It makes up about three quarters of a large CIB, so its elements keep their XML attributes as they
+ * were read instead of copying them into fields. codec.ts explains the tables.
+ */
 import type { NodeState, RecordedOperation, ResourceHistory, Status, TicketState } from '../model.ts';
 import { codec } from './codec.ts';
 import { nvSets } from './rules.ts';

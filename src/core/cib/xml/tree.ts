@@ -1,23 +1,25 @@
 /**
- * The element tree between XML text and the model: what `read.ts` makes of a text and what `write.ts` prints. An element
- * of a text knows where it began; line and column are worked out only when somebody asks (`positions.ts`).
+ * The XML element tree that lies between the text of a CIB and its typed model.
+ *
+ * read.ts produces it, write.ts prints it, and the codecs convert it to and from the model. A parsed element has its
+ * offset in the text; positions.ts computes the line and column only when an error needs them.
  */
 import type { RawElement } from '../model.ts';
 
 export interface XmlElement extends RawElement {
   readonly children: readonly XmlElement[];
-  /** Where `<` stood in the text, counted in characters of the string; -1 for an element that comes from no text. */
+  /** The index of the element's `<` in the text, or -1 if the element was not parsed from a text. */
   readonly offset: number;
 }
 
-/** What stood in a document: its one element, and the comments before and after it. */
+/** A parsed document: its root element, and the comments before and after it. */
 export interface XmlDocument {
   readonly root: XmlElement;
   readonly prolog: readonly string[];
   readonly epilog: readonly string[];
 }
 
-/** `RawElement.name` of a comment. No element can be called so. */
+/** The `name` of a comment in the tree. It is not a valid element name. */
 export const commentName = '#comment';
 
 export const noChildren: readonly never[] = Object.freeze([]);

@@ -1,7 +1,9 @@
 /**
- * Element tree to text, in the layout that Pacemaker's tools write: two spaces a level, attributes in the order given,
- * an element without children closed in its own tag. The result can always be read back: what XML cannot carry (control
- * characters, half a surrogate pair) becomes the replacement character.
+ * Prints an XML element tree in the layout of Pacemaker's tools: one element per line, two spaces of indentation, and
+ * attributes in their given order.
+ *
+ * The result can always be parsed again. For that, characters that XML cannot hold are replaced with U+FFFD; commands
+ * that change a CIB refuse them beforehand (../characters.ts).
  */
 import type { RawElement } from '../model.ts';
 import { commentName } from './tree.ts';
@@ -53,7 +55,7 @@ const references: Readonly<Record<string, string>> = {
   '\r': '&#13;',
 };
 
-/** `--` may not stand in a comment, nor `-` at its end. */
+/** Prints a comment. XML allows neither `--` inside it nor `-` at its end, so spaces are inserted. */
 function comment(text: string): string {
   return `<!--${replaceIllegalCharacters(text).replace(/\r\n?/g, '\n').replace(/--/g, '- -').replace(/--/g, '- -').replace(/-$/, '- ')}-->`;
 }
