@@ -1,12 +1,12 @@
 /**
- * Whether an address ever left a host. The kernel tells of each removal, so that a test need not conclude it from a gap
- * in the answers, which a busy machine makes as well.
+ * Detects whether an address was ever removed from a lab host, from the kernel's notifications. A gap in the replies
+ * could not show that, because a busy machine causes gaps too.
  */
 import { eventually } from './expect.ts';
 import type { Host } from './host.ts';
 import { seedAddress } from './seed.ts';
 
-/** Answers a question: the kernel's lines about removals of the address since now. */
+/** Starts watching, and returns a function that lists the kernel's removal notifications so far. */
 export async function watchRemovals(host: Host, address = seedAddress): Promise<() => string[]> {
   const monitor = await host.spawn(['ip', '-oneline', 'monitor', 'address']);
   const trial = '127.0.0.9/32';

@@ -1,4 +1,7 @@
-/** Resources that somebody else wrote: an OCF agent in shell, an R1 script, arguments, and a script that hangs. */
+/**
+ * Lab tests of third-party resources: an OCF agent in shell, a Heartbeat (R1) script with arguments, and a script that
+ * hangs.
+ */
 import { existsSync } from 'node:fs';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
 import { seedHosts } from './lab.ts';
@@ -6,7 +9,7 @@ import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 import { seedAddress } from './seed.ts';
 
-/** Stateless OCF agent: keeps a state file named by a parameter, as the stock Dummy does. */
+/** An OCF agent that only keeps a state file named by a parameter, like the stock Dummy. */
 const ocfAgent = `#!/bin/sh
 : "\${OCF_RESKEY_state:=/run/ocf-\${OCF_RESOURCE_INSTANCE:-none}}"
 meta() {
@@ -65,7 +68,7 @@ export const agentTests: readonly LabTest[] = [
     await probe.steady({ owner: 'node1' });
     const files = ['/run/arguments-first-second', '/run/noted-state'];
     await eventually('node1 runs all of it', () => files.every((file) => existsSync(node1.path(file))), Boolean);
-    // The last file is there before its agent has ended, and a group that is starting is not handed over.
+    // The last file appears before its agent exits, and a starting group cannot be handed over.
     await pair.settled();
     expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await probe.steady({ owner: 'node2' });

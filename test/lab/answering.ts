@@ -1,8 +1,11 @@
-/** The measuring programs' side of the conversation: questions on stdin, answers on stdout, one JSON object a line. */
+/**
+ * The protocol of the lab's measuring programs, on their side: requests on stdin and answers on stdout, one JSON object
+ * per line.
+ */
 import { readSync, writeSync } from 'node:fs';
 import type { MeasuringQuery } from './measuring.ts';
 
-/** Answers a function to call whenever stdin is readable. The program ends with its stdin. */
+/** Returns a function to call whenever stdin is readable. The program exits when stdin ends. */
 export function createQuestionReader(answer: (query: MeasuringQuery) => unknown): () => void {
   let text = '';
   const buffer = Buffer.alloc(65_536);

@@ -1,4 +1,7 @@
-/** Attributes of nodes in crm mode: those of pingd move a resource, and agents keep their own without starting a program. */
+/**
+ * Lab tests of node attributes in crm mode: pingd's attribute moves a resource, and agents set attributes without
+ * starting Node.js.
+ */
 import { readFileSync } from 'node:fs';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -6,7 +9,7 @@ import { seedHosts } from './lab.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 
-/** The client of the lab answers pings; the ping nodes of the seed are outside of every lab. */
+/** The lab's client answers pings. The ping nodes of the seed configuration are unreachable in the lab. */
 const gateway = '192.168.1.200';
 
 const leavesWithoutGateway = `<constraints>
@@ -16,7 +19,7 @@ const leavesWithoutGateway = `<constraints>
   </rule></rsc_location>
 </constraints>`;
 
-/** Calls what stock agents call, half of it by name and half in HA_SBIN_DIR. */
+/** An agent that runs the same commands as stock agents, half of them from the PATH and half from HA_SBIN_DIR. */
 const agent = `#!/bin/sh
 own="told-$OCF_RESOURCE_INSTANCE"
 case "$1" in
@@ -51,29 +54,32 @@ export const attributeTests: readonly LabTest[] = [
     expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
   }),
 
-  labTest('attributes: our agent pingd, as a clone, counts the machines that each node reaches', async (context) => {
-    const { pair, node1, node2 } = await openScene(context, { start: false, extra: ['crm respawn'] });
-    const parameters = Object.entries({
-      host_list: `${gateway} 192.168.1.99`,
-      multiplier: '100',
-      dampen: '1s',
-      timeout: '1',
-    })
-      .map(([name, value]) => `<nvpair id="p-${name}" name="${name}" value="${value}"/>`)
-      .join('');
-    const agent = `<clone id="reach"><primitive id="p" class="ocf" provider="pairbeat" type="pingd">
+  labTest(
+    'attributes: the built-in pingd agent, as a clone, counts the hosts that each node reaches',
+    async (context) => {
+      const { pair, node1, node2 } = await openScene(context, { start: false, extra: ['crm respawn'] });
+      const parameters = Object.entries({
+        host_list: `${gateway} 192.168.1.99`,
+        multiplier: '100',
+        dampen: '1s',
+        timeout: '1',
+      })
+        .map(([name, value]) => `<nvpair id="p-${name}" name="${name}" value="${value}"/>`)
+        .join('');
+      const agent = `<clone id="reach"><primitive id="p" class="ocf" provider="pairbeat" type="pingd">
       <instance_attributes id="p-a">${parameters}</instance_attributes></primitive></clone>`;
-    for (const host of [node1, node2]) writeCib(host, cib().replace(/<group[\s\S]*<\/group>/, agent));
-    await pair.startBoth();
-    // One of the two addresses is nobody's.
-    await eventually(
-      'both nodes reach one machine',
-      async () => (await pair.run(node1, 'attrd_updater', '-n', 'pingd', '-Q', '-A')).stdout,
-      (text) => [node1, node2].every(({ name }) => text.includes(`name="pingd" host="${name}" value="100"`)),
-    );
-  }),
+      for (const host of [node1, node2]) writeCib(host, cib().replace(/<group[\s\S]*<\/group>/, agent));
+      await pair.startBoth();
+      // One of the two addresses does not exist.
+      await eventually(
+        'both nodes reach one machine',
+        async () => (await pair.run(node1, 'attrd_updater', '-n', 'pingd', '-Q', '-A')).stdout,
+        (text) => [node1, node2].every(({ name }) => text.includes(`name="pingd" host="${name}" value="100"`)),
+      );
+    },
+  ),
 
-  labTest('attributes: agents set, read and remove theirs through the shell alone', async (context) => {
+  labTest('attributes: agents set, read and delete attributes with shell code alone', async (context) => {
     const { pair, node1, node2 } = await openScene(context, {
       start: false,
       extra: ['crm respawn'],
@@ -93,7 +99,7 @@ export const attributeTests: readonly LabTest[] = [
     expectEqual(score.stdout, '5\n', 'its promotion score');
     await pair.run(node1, 'crm_standby', '-N', home, '-l', 'reboot', '-v', 'on');
     const other = home === 'node1' ? 'node2' : 'node1';
-    // Attributes travel in messages of their own: the one that goes may be heard of after the one that comes.
+    // Attributes travel in separate messages, so a deletion may arrive after a later update.
     await eventually(
       'it moves with its attributes, and nothing is left behind',
       told,

@@ -1,4 +1,7 @@
-/** The chaos lab in small: its observer sees what it must see, and a few seconds of faults leave the pair whole. */
+/**
+ * A short form of the chaos test. It checks that the observer detects what it must, and that the pair recovers from a
+ * few seconds of faults.
+ */
 import { existsSync } from 'node:fs';
 import { groups, nodeNames } from '../chaos/configuration.ts';
 import type { Episode, PlannedFault } from '../chaos/plan.ts';
@@ -8,26 +11,27 @@ import { openWorld } from '../chaos/world.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
 import { type LabTest, labTest } from './runner.ts';
 
-/** What the short round plays: a daemon that stands still on a bad network, and a split that a fence device ends. */
+/** The faults of the short round: a daemon that stalls on a bad network, and a partition that fencing ends. */
 const episodes: readonly Episode[] = [
   { faults: [fault('daemon stopped', 'node1', 0, 200), fault('relay reorders', 'node2', 100, 700)], calmMs: 100 },
   { faults: [fault('every link cut', 'node2', 0, 1200)], calmMs: 100 },
 ];
 
 export const chaosTests: readonly LabTest[] = [
-  labTest('chaos: the observer sees two holders of an address and of a lock, and who has none', async () => {
+  labTest('chaos: the observer detects two holders of an address or a lock, and no holder', async () => {
     const world = await openWorld({ protection: 'none', seed: 1 });
     try {
       const [{ address, service }] = groups as [(typeof groups)[number]];
       for (const name of nodeNames) world.supervisors.get(name)!.holdDaemon();
       const hosts = nodeNames.map((name) => world.lab.host(name));
-      // A machine runs before it has its devices. The file is written after the boot, as the watcher is told of the machine.
+      // A machine runs before it has its devices. The file is written after the boot, when the watcher learns of the
+      // machine.
       await eventually(
         'both machines have booted',
         () => hosts.every((host) => host.running && existsSync(host.path('/run/chaos-boot'))),
         Boolean,
       );
-      // It answers in order: after this it watches both.
+      // The watcher answers in order, so after this call it watches both hosts.
       await world.watcher.holders();
       for (const host of hosts) {
         await host.exec(['/etc/ha.d/resource.d/writer', service, 'stop']);
@@ -59,7 +63,7 @@ export const chaosTests: readonly LabTest[] = [
     }
   }),
 
-  labTest('chaos: a few seconds of faults leave a pair that is whole, and nothing behind', async (context) => {
+  labTest('chaos: the pair recovers from a few seconds of faults, and nothing is left behind', async (context) => {
     const lines: string[] = [];
     const round = await playRound({
       protection: 'fence',

@@ -1,4 +1,4 @@
-/** Crm mode: what agents can say and do beside starting and stopping, and clones whose instances differ. */
+/** Lab tests in crm mode of parameter reloads, degraded resources and globally unique clones. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusReport } from '../../src/protocol/status.ts';
@@ -20,11 +20,11 @@ import { openScene, type Scene } from './scene.ts';
 
 const address = '192.168.1.100';
 const few = clientAddresses.slice(0, 40);
-/** A change on one node reaches the other one under a good key only. */
+/** A commit reaches the peer only with a strong key. */
 const authkeys = 'auth 1\n1 sha256 8b1f0c5d9e7a4b3c2d1e0f9a8b7c6d5e\n';
 
 export const cloneKindTests: readonly LabTest[] = [
-  labTest('crm mode: an agent takes in what it can while it runs, and is restarted for the rest', async (context) => {
+  labTest('crm mode: a reloadable parameter is reloaded, and any other restarts the resource', async (context) => {
     const scene = await open(context, noted({ level: '1', place: 'here' }), true);
     const { node1, node2 } = scene;
     const home = await eventually(
@@ -43,7 +43,7 @@ export const cloneKindTests: readonly LabTest[] = [
     expectEqual(later().slice(1), ['stop behind', 'stop noted', 'start noted', 'start behind'], 'calls of a restart');
   }),
 
-  labTest('crm mode: what is degraded goes on running, and status and crm_mon say so', async (context) => {
+  labTest('crm mode: a degraded resource keeps running, and status and crm_mon report it', async (context) => {
     const scene = await open(context, noted({ level: '1', place: 'here' }), true);
     const { pair, node1, node2 } = scene;
     const home = await eventually(
@@ -74,7 +74,7 @@ export const cloneKindTests: readonly LabTest[] = [
     expectEqual(callsOf(home!).length, calls, 'calls that change something');
   }),
 
-  labTest('crm mode: of instances that differ one is promoted, on whichever node', async (context) => {
+  labTest('crm mode: one instance of a globally unique clone is promoted, on either node', async (context) => {
     const scene = await open(context, differing);
     const { pair, node1, node2 } = scene;
     const promoted = async (host: Host): Promise<string> =>
@@ -106,34 +106,31 @@ export const cloneKindTests: readonly LabTest[] = [
     );
   }),
 
-  labTest(
-    'crm mode: a clone of IPaddr2 whose instances differ is one address that both nodes answer',
-    async (context) => {
-      const scene = await open(context, shared);
-      const { lab, node1, node2 } = scene;
-      await giveAddresses(lab.client, few);
-      const sharesOn = (host: Host): Promise<string> =>
-        host.exec(program('pairbeat', 'shares', address)).then(({ stdout }) => stdout.trim());
-      const bothSay = async (): Promise<string> => [await sharesOn(node1), await sharesOn(node2)].sort().join(' ');
-      await eventually('each node has a share', bothSay, (words) => words === '1 2');
-      await serve(lab.hosts, address);
-      await knowEachOther(lab.hosts);
-      const report = await startLoad(lab.client, address, 100, few).end();
-      expectOnce(report, 'at rest');
-      const counts = halves(report);
-      context.note(`${counts['node1']} and ${counts['node2']} of ${few.length} clients`);
-      const [dying, survivor] = (await sharesOn(node1)) === '1' ? [node1, node2] : [node2, node1];
-      dying.crash();
-      await eventually(
-        'the survivor has both shares',
-        () => sharesOn(survivor),
-        (words) => words === '1,2',
-      );
-      const after = await startLoad(lab.client, address, 100, few).end();
-      expectOnce(after, 'after the death of the one that was asked for the address');
-      expectEqual(halves(after), { [survivor.name]: few.length }, 'clients by server');
-    },
-  ),
+  labTest('crm mode: a globally unique clone of IPaddr2 is one address that both nodes answer', async (context) => {
+    const scene = await open(context, shared);
+    const { lab, node1, node2 } = scene;
+    await giveAddresses(lab.client, few);
+    const sharesOn = (host: Host): Promise<string> =>
+      host.exec(program('pairbeat', 'shares', address)).then(({ stdout }) => stdout.trim());
+    const bothSay = async (): Promise<string> => [await sharesOn(node1), await sharesOn(node2)].sort().join(' ');
+    await eventually('each node has a share', bothSay, (words) => words === '1 2');
+    await serve(lab.hosts, address);
+    await knowEachOther(lab.hosts);
+    const report = await startLoad(lab.client, address, 100, few).end();
+    expectOnce(report, 'at rest');
+    const counts = halves(report);
+    context.note(`${counts['node1']} and ${counts['node2']} of ${few.length} clients`);
+    const [dying, survivor] = (await sharesOn(node1)) === '1' ? [node1, node2] : [node2, node1];
+    dying.crash();
+    await eventually(
+      'the survivor has both shares',
+      () => sharesOn(survivor),
+      (words) => words === '1,2',
+    );
+    const after = await startLoad(lab.client, address, 100, few).end();
+    expectOnce(after, 'after the death of the one that was asked for the address');
+    expectEqual(halves(after), { [survivor.name]: few.length }, 'clients by server');
+  }),
 
   labTest('crm mode: unique_clone_address gives each instance of IPaddr2 an address of its own', async (context) => {
     const { node1, node2 } = await open(context, apart);
@@ -153,7 +150,7 @@ export const cloneKindTests: readonly LabTest[] = [
   }),
 ];
 
-/** What changes something, in its order. */
+/** Returns the agent calls that change something, in order. */
 function callsOf(host: Host): string[] {
   const file = host.path('/run/calls');
   return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
@@ -240,7 +237,7 @@ function writeCib(host: Host, resources: string): void {
   writeFileSync(join(directory, 'cib.xml'), cib(resources), { mode: 0o600 });
 }
 
-/** Writes down what it is called for. `level` it takes in while it runs, `place` it does not. */
+/** An agent that logs its calls. Its parameter `level` is reloadable, and `place` is not. */
 const agent = `#!/bin/sh
 name=$OCF_RESOURCE_INSTANCE
 state=/run/noted-$name

@@ -1,4 +1,7 @@
-/** Crm mode with a promotable clone of the stock agent `ocf:pacemaker:Stateful`, and an address that goes with the role. */
+/**
+ * Lab tests in crm mode with a promotable clone of the stock agent `ocf:pacemaker:Stateful`, and an address that is
+ * colocated with the Promoted role.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from './expect.ts';
@@ -9,7 +12,7 @@ import { openScene, type Scene } from './scene.ts';
 import { seedAddress } from './seed.ts';
 
 export const cloneTests: readonly LabTest[] = [
-  labTest('crm mode: one of two instances is promoted, and the address goes with it', async (context) => {
+  labTest('crm mode: one of two instances is promoted, and the address follows it', async (context) => {
     const scene = await openCloneScene(context);
     const { pair, node1, node2, probe } = scene;
     await eventually(
@@ -36,19 +39,19 @@ export const cloneTests: readonly LabTest[] = [
     expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
   }),
 
-  labTest('crm mode: scores of the agents decide who is promoted, and never are two', async (context) => {
+  labTest('crm mode: promotion scores decide which instance is promoted, and never are both', async (context) => {
     const scene = await openCloneScene(context, cib(undefined));
     const { pair, node1, node2 } = scene;
     const twice = watchRoles(scene);
     const isOne = (words: string): boolean => words === 'Promoted Unpromoted' || words === 'Unpromoted Promoted';
     for (let round = 0; round < 3; round++) {
       await eventually('one is promoted', () => roles(scene), isOne);
-      // A start writes its state first and its score last, over the one that is set here.
+      // A start writes its state first and its score last, which would overwrite the score set here.
       await pair.settled();
       const [home, other] = roleOn(node1) === 'Promoted' ? [node1, node2] : [node2, node1];
       const score = ['-N', other.name, '-l', 'reboot', '-n', 'master-db', '-v', '1000'];
       expectEqual((await other.exec([command('crm_attribute'), ...score])).code, 0, 'exit code of crm_attribute');
-      // In the middle of it the agent loses its state, or the host its processes.
+      // During the move, the agent loses its state or the host loses its processes.
       if (round === 1) await home.exec(['rm', '-f', '/run/db.state']);
       if (round === 2) for (const { pid, argv } of home.processes()) if (isHost(argv)) sendSignal(pid, 'SIGKILL');
       await eventually(
@@ -65,11 +68,11 @@ export const cloneTests: readonly LabTest[] = [
 const command = (name: string): string => join(import.meta.dirname, '..', '..', 'commands', name);
 const isHost = (argv: readonly string[]): boolean => argv.some((word) => word.endsWith('/agent-host.js'));
 
-/** Answers how often both called themselves promoted. */
+/** Returns a function that reports how often both instances were promoted at once. */
 function watchRoles(scene: Scene): () => number {
   let count = 0;
   const timer = setInterval(() => {
-    // node1 once more: the role may have moved between the first two looks.
+    // Read node1 again, because the role may have moved between the first two reads.
     if (roles(scene) === 'Promoted Promoted' && roleOn(scene.node1) === 'Promoted') count++;
   }, 20);
   return () => {
@@ -78,7 +81,7 @@ function watchRoles(scene: Scene): () => number {
   };
 }
 
-/** What the agent has written down of itself. */
+/** Returns the role in the agent's state file. */
 function roleOn(host: Host): string {
   if (!host.running) return 'off';
   try {
@@ -130,7 +133,7 @@ ${preferred === undefined ? '' : preference(preferred)}
 </cib>
 `;
 
-/** Both may be promoted, this one rather. */
+/** Returns a constraint that allows both nodes to be promoted and prefers one. */
 const preference = (preferred: string): string => `      <rsc_location id="l1" rsc="ms">
         <rule id="l1-r" role="Promoted" score="100">
           <expression id="l1-e" attribute="#uname" operation="eq" value="${preferred}"/>

@@ -1,4 +1,4 @@
-/** The configuration of crm mode on two real nodes: changed while it runs, during a cut, and while planners die. */
+/** Lab tests of CIB commits on two real nodes: on a running pair, during a partition, and while planners are killed. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { cib, homeOf, killPlanner, writeCib } from './crm.lab.test.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -8,7 +8,7 @@ import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
 
 export const configurationTests: readonly LabTest[] = [
-  labTest('configuration: a commit on either node is in force on both', async (context) => {
+  labTest('configuration: a commit on either node is active on both', async (context) => {
     const scene = await openEmptyScene(context);
     const { node1, node2 } = scene;
     expectEqual(await change(node1, withDummy('one')), 'committed', 'the first commit');
@@ -19,30 +19,33 @@ export const configurationTests: readonly LabTest[] = [
     await inForce(scene, 'two');
   }),
 
-  labTest('configuration: a commit is refused under a key that anybody could forge', async (context) => {
+  labTest('configuration: a commit is refused with a key that can be forged', async (context) => {
     const { node1, node2 } = await openEmptyScene(context, 'auth 1\n1 crc\n');
     expectEqual(await change(node1, withDummy('one')), 'configuration-weak-key', 'the commit');
     for (const host of [node1, node2]) expectEqual(await resourcesOf(host), '', `${host.name} has`);
   }),
 
-  labTest('configuration: what both have committed during a cut is settled, and nothing is lost', async (context) => {
-    const scene = await openEmptyScene(context);
-    const { node1, node2 } = scene;
-    expectEqual(await change(node1, withDummy('one')), 'committed', 'before the cut');
-    await inForce(scene, 'one');
-    node1.isolate(false);
-    const isAlone = async (host: Host): Promise<boolean> => (await change(host, withDummy(host.name))) === 'here';
-    for (const host of [node1, node2]) await eventually(`${host.name} commits alone`, () => isAlone(host), Boolean);
-    node1.isolate(true);
-    await eventually(
-      'both have the same, and it is one of the two',
-      async () => [await resourcesOf(node1), await resourcesOf(node2)],
-      ([one, two]) => one === two && (one === 'one node1' || one === 'one node2'),
-    );
-    expectEqual(await change(node2, withDummy('two')), 'committed', 'after the cut');
-  }),
+  labTest(
+    'configuration: commits on both nodes during a partition are reconciled, and none is lost',
+    async (context) => {
+      const scene = await openEmptyScene(context);
+      const { node1, node2 } = scene;
+      expectEqual(await change(node1, withDummy('one')), 'committed', 'before the cut');
+      await inForce(scene, 'one');
+      node1.isolate(false);
+      const isAlone = async (host: Host): Promise<boolean> => (await change(host, withDummy(host.name))) === 'here';
+      for (const host of [node1, node2]) await eventually(`${host.name} commits alone`, () => isAlone(host), Boolean);
+      node1.isolate(true);
+      await eventually(
+        'both have the same, and it is one of the two',
+        async () => [await resourcesOf(node1), await resourcesOf(node2)],
+        ([one, two]) => one === two && (one === 'one node1' || one === 'one node2'),
+      );
+      expectEqual(await change(node2, withDummy('two')), 'committed', 'after the cut');
+    },
+  ),
 
-  labTest('configuration: planners die while commits go on, and no committed version is lost', async (context) => {
+  labTest('configuration: planners die during commits, and no committed version is lost', async (context) => {
     const scene = await openEmptyScene(context);
     const { node1, node2 } = scene;
     const answers: string[] = [];
@@ -51,7 +54,7 @@ export const configurationTests: readonly LabTest[] = [
       const name = `d${number}`;
       const [asked, other] = number % 2 === 0 ? [node1, node2] : [node2, node1];
       const answer = change(asked, withDummy(name));
-      // Each time at another step: while it is read, written, sent, confirmed.
+      // Vary the delay, so that the kill hits the read, the write, the transfer or the acknowledgement.
       await delay(15 * number);
       if (number % 3 === 1) killPlanner(asked);
       if (number % 3 === 2) killPlanner(other);
@@ -66,45 +69,48 @@ export const configurationTests: readonly LabTest[] = [
     expectEqual(missing, [], 'committed and gone');
   }),
 
-  labTest('configuration: commits go on while the node that runs the service crashes and returns', async (context) => {
-    const scene = await openScene(context, { start: false, extra: ['crm respawn'], authkeys: strongKey });
-    const { pair, probe } = scene;
-    for (const host of [scene.node1, scene.node2]) writeCib(host, cib());
-    await pair.startBoth();
-    const { home, other } = await homeOf(scene);
-    let last = 0;
-    let commits = 0;
-    let isOver = false;
-    const committing = (async () => {
-      for (let count = 1; !isOver; count += 1) {
-        const answer = await change(other, withOption('count', count));
-        if (answer === 'committed' || answer === 'here') [last, commits] = [count, commits + 1];
-        await delay(200);
-      }
-    })();
-    const goOn = (when: string): Promise<number> => {
-      const before = commits;
-      return eventually(
-        `commits go on ${when}`,
-        () => commits,
-        (now) => now >= before + 2,
-      );
-    };
-    await goOn('before the crash');
-    home.crash();
-    await probe.steady({ owner: other.name });
-    await goOn('while a node is away');
-    await home.boot();
-    await pair.start(home);
-    await pair.settled();
-    await goOn('when it is back');
-    isOver = true;
-    await committing;
-    const countOn = async (host: Host): Promise<number> => optionIn((await readFrom(host))?.text ?? '', 'count');
-    const counts = async (): Promise<number[]> => [await countOn(home), await countOn(other)];
-    await eventually('both nodes have the last one', counts, ([one, two]) => one === two && one === last);
-    expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
-  }),
+  labTest(
+    'configuration: commits continue while the node that runs the service crashes and returns',
+    async (context) => {
+      const scene = await openScene(context, { start: false, extra: ['crm respawn'], authkeys: strongKey });
+      const { pair, probe } = scene;
+      for (const host of [scene.node1, scene.node2]) writeCib(host, cib());
+      await pair.startBoth();
+      const { home, other } = await homeOf(scene);
+      let last = 0;
+      let commits = 0;
+      let isOver = false;
+      const committing = (async () => {
+        for (let count = 1; !isOver; count += 1) {
+          const answer = await change(other, withOption('count', count));
+          if (answer === 'committed' || answer === 'here') [last, commits] = [count, commits + 1];
+          await delay(200);
+        }
+      })();
+      const goOn = (when: string): Promise<number> => {
+        const before = commits;
+        return eventually(
+          `commits go on ${when}`,
+          () => commits,
+          (now) => now >= before + 2,
+        );
+      };
+      await goOn('before the crash');
+      home.crash();
+      await probe.steady({ owner: other.name });
+      await goOn('while a node is away');
+      await home.boot();
+      await pair.start(home);
+      await pair.settled();
+      await goOn('when it is back');
+      isOver = true;
+      await committing;
+      const countOn = async (host: Host): Promise<number> => optionIn((await readFrom(host))?.text ?? '', 'count');
+      const counts = async (): Promise<number[]> => [await countOn(home), await countOn(other)];
+      await eventually('both nodes have the last one', counts, ([one, two]) => one === two && one === last);
+      expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
+    },
+  ),
 ];
 
 const dummy = (id: string): string => `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"/>`;
@@ -126,7 +132,7 @@ async function resourcesOf(host: Host): Promise<string> {
   return [...(read?.text ?? '').matchAll(/<primitive id="([^"]+)"/g)].map(([, id]) => id).join(' ');
 }
 
-/** The daemon goes by it too. */
+/** Waits until the daemon uses the configuration too. */
 async function inForce({ pair, node1, node2 }: Scene, resources: string): Promise<void> {
   for (const host of [node1, node2]) {
     const goesBy = async (): Promise<string> =>

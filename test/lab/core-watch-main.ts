@@ -1,13 +1,13 @@
 /**
- * Says when one core of this machine stood still: sleeps five milliseconds at a time on that core, above everything else,
- * and writes a line when it was woken much later. Started as: core-watch-main CORE
+ * Detects stalls of one CPU core. It sleeps 5 ms at a time on that core at the highest priority, and prints a line when
+ * it wakes much too late. Usage: core-watch-main CORE
  */
 import { createWaiter, fastBootClock, pinToCore, runAtRealTimePriority } from './libc.ts';
 
 const tickUs = 5000;
 const stoodStillUs = 5_000;
 
-// At normal priority a busy machine looks like one that stands still.
+// At normal priority, a busy machine would look like a stalled one.
 if (!pinToCore(Number(process.argv[2])) || !runAtRealTimePriority(99)) process.exit(0);
 const nowUs = fastBootClock();
 const wait = createWaiter([0]);

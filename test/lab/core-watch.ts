@@ -1,6 +1,6 @@
 /**
- * Whether the machine itself stood still. The host of a virtual machine stops a core that has used up its share, for 100 ms at
- * a time, without so much as a timer interrupt: no address answers then, and no keepalive leaves, whatever the product does.
+ * Detects stalls of the test machine itself. A hypervisor can stop a core for 100 ms at a time. No address answers and
+ * no keepalive is sent during such a stall, whatever the product does, so timing tests must know about it.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { cpus } from 'node:os';
@@ -10,13 +10,13 @@ import { sleep } from './machine.ts';
 import { punctualNodeFlags } from './measuring-child.ts';
 
 export interface CoreWatch {
-  /** The longest time in milliseconds for which a core stood still since then; 0 also where nobody may watch. */
+  /** Returns the longest stall of any core since `sinceUs`, in milliseconds. It is 0 without the right to watch. */
   longestSince(sinceUs: number): Promise<number>;
   stop(): void;
 }
 
 const script = join(import.meta.dirname, 'core-watch-main.js');
-/** What has just been noticed may still be on its way. */
+/** The time that a report of a stall may need to arrive. */
 const deliveryMs = 50;
 
 export function watchCores(): CoreWatch {

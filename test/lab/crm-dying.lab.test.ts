@@ -1,6 +1,6 @@
 /**
- * Crm mode: whoever coordinates, or a planner, is killed in the middle of a transition, and a daemon starts again while its planner hangs. Nothing
- * ever runs twice, and in the end everything is where `crm_simulate` wants it for the same configuration and status.
+ * Lab tests in crm mode in which the coordinator or a planner is killed during a transition, or a daemon restarts while
+ * its planner hangs. Nothing may run twice, and the final placement must match `crm_simulate` for the same CIB.
  */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { openScene, type Scene, type SceneOptions } from './scene.ts';
 
 export const crmDyingTests: readonly LabTest[] = [
   labTest('crm mode: the coordinator is killed in the middle of a transition', async (context) => {
-    // Back before its guardian acts, on any machine.
+    // The deadtime lets the daemon return before its guardian acts, even on a slow machine.
     const scene = await openChains(context, { deadtimeMs: 60_000 });
     const twice = watch(scene);
     for (const [round, moved] of [1, 4, 7, 2].entries()) {
@@ -56,7 +56,7 @@ export const crmDyingTests: readonly LabTest[] = [
     expectEqual(twice(), [], 'what has run on both nodes');
   }),
 
-  labTest('crm mode: what is renamed goes on, also while daemons start again, and can be stopped', async (context) => {
+  labTest('crm mode: a renamed resource keeps running across daemon restarts, and can be stopped', async (context) => {
     const scene = await openChains(context, { deadtimeMs: 60_000 });
     const { node1, node2, pair } = scene;
     const home = runs(node1, 'a1') ? node1 : node2;
@@ -79,8 +79,8 @@ export const crmDyingTests: readonly LabTest[] = [
     );
   }),
 
-  labTest('crm mode: a daemon that starts again stops nothing, also while its planner hangs', async (context) => {
-    // Time enough for a start on any machine, before the guardian has to act.
+  labTest('crm mode: a restarted daemon stops nothing, even while its planner hangs', async (context) => {
+    // The deadtime lets the daemon start before its guardian acts, even on a slow machine.
     const scene = await openChains(context, { deadtimeMs: 60_000 }, clone);
     const { node1, node2, pair } = scene;
     await eventually('the clone runs on both', () => [node1, node2].every((host) => runs(host, 'both')), Boolean);
@@ -107,7 +107,7 @@ export const crmDyingTests: readonly LabTest[] = [
   }),
 ];
 
-/** How many resources have moved when it happens, and whose planner it is: from the first question to the last answer. */
+/** The points at which a planner is killed: the number of resources that have moved, and the planner's node. */
 const ends: readonly (readonly [moved: number, whose: 'both' | 'coordinator' | 'other'])[] = [
   [0, 'both'],
   [3, 'coordinator'],
@@ -122,7 +122,7 @@ const chains = ['a', 'b', 'c'];
 const names = chains.flatMap((chain) => [0, 1, 2].map((at) => `${chain}${at}`));
 const command = (name: string): string => join(import.meta.dirname, '..', '..', 'commands', name);
 
-/** The stock agent, which takes a second for each start and stop. */
+/** A resource with the stock Dummy agent, whose start and stop each take a second. */
 const dummy = (id: string): string => `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy">
   <instance_attributes id="${id}-p">
     <nvpair id="${id}-p1" name="state" value="/run/${id}.state"/><nvpair id="${id}-p2" name="op_sleep" value="1"/>
@@ -150,19 +150,19 @@ async function openChains(
     () => names.filter((name) => runs(scene.node1, name) || runs(scene.node2, name)),
     isAll,
   );
-  // A file is there before its start has ended, and a daemon that starts again stops what it finds half started.
+  // The state file appears before the start has finished, and a restarted daemon stops a half-started resource.
   await scene.pair.settled();
   return scene;
 }
 
 const runs = (host: Host, name: string): boolean => host.running && existsSync(host.path(`/run/${name}.state`));
-/** Its agent writes the file once, when it is started. */
+/** Returns the start time of a resource, from the file that its agent writes once. */
 const bornAt = (host: Host, name: string): number =>
   runs(host, name) ? statSync(host.path(`/run/${name}.state`)).mtimeMs : 0;
 const runningOn = (host: Host): string[] => names.filter((name) => runs(host, name));
 const isAll = (found: readonly string[]): boolean => found.length === names.length;
 
-/** Answers what was seen on both nodes at once. */
+/** Returns a function that lists the resources that were seen on both nodes at once. */
 function watch({ node1, node2 }: Scene): () => string[] {
   const seen = new Set<string>();
   const timer = setInterval(() => {
@@ -174,7 +174,7 @@ function watch({ node1, node2 }: Scene): () => string[] {
   };
 }
 
-/** Everything is to go from one node to the other. */
+/** Moves all resources from one node to the other. */
 async function standby({ pair }: Scene, from: Host, to: Host): Promise<void> {
   for (const [host, value] of [
     [to, 'off'],
@@ -200,7 +200,7 @@ async function allOn({ pair }: Scene, host: Host): Promise<void> {
   );
 }
 
-/** Pacemaker's own simulator where it is installed. */
+/** Returns the actions that `crm_simulate` would take. It uses Pacemaker's if that is installed. */
 async function wishes(host: Host): Promise<string> {
   const { stdout: live } = await host.exec([command('cibadmin'), '--query']);
   const simulator = findCommand('crm_simulate') ?? command('crm_simulate');
@@ -208,7 +208,7 @@ async function wishes(host: Host): Promise<string> {
   return code === 0 ? stdout : `exit code ${code}: ${stderr}`;
 }
 
-/** Each that is started, until the returned function is called. */
+/** Suspends every planner that starts, until the returned function is called. */
 function hangPlanners(host: Host): () => void {
   const planners = (): number[] =>
     host.processes().flatMap(({ pid, argv }) => (argv.some((word) => word.endsWith('/planner.js')) ? [pid] : []));

@@ -1,4 +1,4 @@
-/** Fencing in crm mode, by a device of the CIB and a switch that really cuts power. */
+/** Lab tests of fencing in crm mode, with a device in the CIB and a switch that really powers lab hosts off. */
 import { ask } from '../../src/client/connection.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -16,7 +16,7 @@ const device = `<primitive id="switch" class="stonith" type="fence_lab">
   </instance_attributes>
   <operations><op id="switch-m" name="monitor" interval="60s"/></operations>
 </primitive>`;
-/** A configuration without fencing, with this device and what it is for. */
+/** Adds the fence device to a configuration and enables fencing. */
 export const withDevice = (text: string): string =>
   text
     .replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
@@ -42,7 +42,7 @@ const strikes = ({ power }: Fenced): string[] =>
 
 export const crmFencingTests: readonly LabTest[] = [
   labTest(
-    'crm mode: a lost node is off by the word of a device of the CIB before anything of it starts',
+    'crm mode: a device in the CIB confirms that a lost node is off before its resources start',
     async (context) => {
       const scene = await openFenced(context);
       const { pair, probe, power } = scene;
@@ -60,14 +60,14 @@ export const crmFencingTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'crm mode: stonith_admin has a node that lives fenced, from that node itself, and tells of it afterwards',
+    'crm mode: stonith_admin fences the live node on which it runs, and the history shows it',
     async (context) => {
       const scene = await openFenced(context);
       const { pair, probe } = scene;
       const { home, other } = await homeOf(scene);
       const query = await pair.run(other, 'stonith_admin', '--query', 'switch');
       expectEqual(query.code, 0, 'exit code of the query');
-      // The machine goes under the feet of whoever has typed it.
+      // The machine loses power while the command runs.
       void pair.run(home, 'stonith_admin', '--reboot', home.name).catch(() => undefined);
       await probe.steady({ owner: other.name });
       await eventually('the service follows', () => pair.httpdRuns(other), Boolean);
@@ -82,24 +82,21 @@ export const crmFencingTests: readonly LabTest[] = [
     },
   ),
 
-  labTest(
-    'crm mode: a node on which a stop fails is fenced, and what it held runs on the other one',
-    async (context) => {
-      const scene = await openFenced(context);
-      const { pair, probe } = scene;
-      const { home, other } = await homeOf(scene);
-      failHttpd(home, 'stop', true);
-      // What hb_standby asks, from outside: a program on that machine may lose its power before it has ended.
-      const standby = await ask(home.path('/run/heartbeat'), 'standby', { scope: 'all', wait: false });
-      expectTrue(standby.ok, 'standby is accepted', standby);
-      await probe.steady({ owner: other.name });
-      await eventually('the service follows', () => pair.httpdRuns(other), Boolean);
-      expectEqual(strikes(scene).join(), `${other.name} ${home.name}`, 'who struck whom');
-      expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
-    },
-  ),
+  labTest('crm mode: a node on which a stop fails is fenced, and its resources start on the peer', async (context) => {
+    const scene = await openFenced(context);
+    const { pair, probe } = scene;
+    const { home, other } = await homeOf(scene);
+    failHttpd(home, 'stop', true);
+    // Send hb_standby's request from outside, because a program on that machine may lose power before it exits.
+    const standby = await ask(home.path('/run/heartbeat'), 'standby', { scope: 'all', wait: false });
+    expectTrue(standby.ok, 'standby is accepted', standby);
+    await probe.steady({ owner: other.name });
+    await eventually('the service follows', () => pair.httpdRuns(other), Boolean);
+    expectEqual(strikes(scene).join(), `${other.name} ${home.name}`, 'who struck whom');
+    expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
+  }),
 
-  labTest('crm mode: without fencing a stop that fails leaves everything where it is', async (context) => {
+  labTest('crm mode: without fencing, a failed stop moves nothing', async (context) => {
     const scene = await openScene(context, { start: false, extra: ['crm respawn'] });
     for (const host of [scene.node1, scene.node2]) writeCib(host, cib());
     await scene.pair.startBoth();

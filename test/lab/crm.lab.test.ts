@@ -1,4 +1,4 @@
-/** Crm mode: a CIB on both disks, and the pair places, starts, watches and moves what it names. */
+/** Basic lab tests of crm mode: the pair places, starts, monitors and moves the resources of a CIB. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from './expect.ts';
@@ -20,45 +20,39 @@ export const crmTests: readonly LabTest[] = [
     expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
   }),
 
-  labTest(
-    'crm mode: a dead service is started again where it was, and moves when it has failed too often',
-    async (context) => {
-      const scene = await openCrmScene(context, threshold);
-      const { pair } = scene;
-      const { home, other } = await homeOf(scene);
-      await kill(home);
-      await eventually('it is started again', () => pair.httpdRuns(home), Boolean);
-      await eventually(
-        'the failure is over',
-        () => pair.status(home),
-        (status) => status?.resourceStatus !== 'transition',
-      );
-      await kill(home);
-      await eventually('it runs on the other node', () => pair.httpdRuns(other), Boolean);
-      await scene.probe.steady({ owner: other.name });
-      expectEqual(pair.httpdRuns(home), false, 'still running where it was');
-      expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
-    },
-  ),
+  labTest('crm mode: a dead service is restarted in place, and moves after too many failures', async (context) => {
+    const scene = await openCrmScene(context, threshold);
+    const { pair } = scene;
+    const { home, other } = await homeOf(scene);
+    await kill(home);
+    await eventually('it is started again', () => pair.httpdRuns(home), Boolean);
+    await eventually(
+      'the failure is over',
+      () => pair.status(home),
+      (status) => status?.resourceStatus !== 'transition',
+    );
+    await kill(home);
+    await eventually('it runs on the other node', () => pair.httpdRuns(other), Boolean);
+    await scene.probe.steady({ owner: other.name });
+    expectEqual(pair.httpdRuns(home), false, 'still running where it was');
+    expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
+  }),
 
-  labTest(
-    'crm mode: a node in standby gives everything away, in order, and so does one that is stopped',
-    async (context) => {
-      const scene = await openCrmScene(context);
-      const { pair } = scene;
-      const { home, other } = await homeOf(scene);
-      const standby = cib('', home.name);
-      for (const host of [home, other]) writeCib(host, standby);
-      for (const host of [home, other]) await pair.run(host, 'heartbeat', '-r');
-      await eventually('it runs on the other node', () => pair.httpdRuns(other), Boolean);
-      await scene.probe.steady({ owner: other.name });
-      for (const host of [home, other]) writeCib(host, cib());
-      for (const host of [home, other]) await pair.run(host, 'heartbeat', '-r');
-      expectEqual(await pair.stop(other), 0, 'exit code of the stop');
-      await eventually('it is back', () => pair.httpdRuns(home), Boolean);
-      expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
-    },
-  ),
+  labTest('crm mode: a node in standby, or one that shuts down, moves all its resources in order', async (context) => {
+    const scene = await openCrmScene(context);
+    const { pair } = scene;
+    const { home, other } = await homeOf(scene);
+    const standby = cib('', home.name);
+    for (const host of [home, other]) writeCib(host, standby);
+    for (const host of [home, other]) await pair.run(host, 'heartbeat', '-r');
+    await eventually('it runs on the other node', () => pair.httpdRuns(other), Boolean);
+    await scene.probe.steady({ owner: other.name });
+    for (const host of [home, other]) writeCib(host, cib());
+    for (const host of [home, other]) await pair.run(host, 'heartbeat', '-r');
+    expectEqual(await pair.stop(other), 0, 'exit code of the stop');
+    await eventually('it is back', () => pair.httpdRuns(home), Boolean);
+    expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
+  }),
 
   labTest('crm mode: planner and coordinator may die at any moment', async (context) => {
     const scene = await openCrmScene(context);
@@ -79,12 +73,12 @@ export async function homeOf(scene: Scene): Promise<{ readonly home: Host; reado
   return (await runsOnOneNode(scene)) === 'node1' ? { home: node1, other: node2 } : { home: node2, other: node1 };
 }
 
-/** The service ends by itself. */
+/** Kills the service, as a crash would. */
 async function kill(host: Host): Promise<void> {
   await host.exec(['rm', '-f', '/run/httpd.running']);
 }
 
-/** How many there were: there may be none for a moment, after the last one was killed. */
+/** Kills the host's planners and returns their number, which can be 0 just after a kill. */
 export function killPlanner(host: Host): number {
   const planners = host.processes().filter(({ argv }) => argv.some((word) => word.endsWith('/planner.js')));
   for (const { pid } of planners) sendSignal(pid, 'SIGKILL');

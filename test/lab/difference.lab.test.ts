@@ -1,4 +1,7 @@
-/** Nodes whose files differ say so on both sides, with the lines; a corrected file is seen before and after it is taken over. */
+/**
+ * Lab test of differing configuration files. Both nodes must report the differing lines, and detect a correction before
+ * and after the reload.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -7,7 +10,7 @@ import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 
 export const differenceTests: readonly LabTest[] = [
-  labTest('files that differ are told on both nodes, line by line, until they agree', async (context) => {
+  labTest('both nodes report differing files line by line, until the files match', async (context) => {
     const { pair, node1, node2 } = await openScene(context, { start: false });
     const file = join(node2.configurationDirectory, 'ha.cf');
     const right = readFileSync(file, 'utf8');

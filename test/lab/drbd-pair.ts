@@ -1,6 +1,7 @@
 /**
- * A DRBD of two hosts for its stock agent `ocf:linbit:drbd`, without the kernel's part: stand-ins for `drbdadm` and `drbdsetup` that
- * know whether the other host lives, and never let both be primary. Both write to one device, so there is nothing to copy.
+ * A fake two-host DRBD for the stock agent `ocf:linbit:drbd`, without the kernel module. Its `drbdadm` and `drbdsetup`
+ * know whether the other host is up, and never allow two primaries. Both hosts use one device, so nothing is
+ * replicated.
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,10 +10,10 @@ import { storageDirectory } from './storage.ts';
 
 const root = '/usr/lib/ocf';
 export const drbdAgent = `${root}/resource.d/linbit/drbd`;
-/** Where the kernel's module is, this file is there. */
+/** The file that exists when the kernel module is loaded. */
 const moduleFile = '/proc/drbd';
 
-/** Of hosts with `ownOcfDirectory`; the programs lie in PATH after each boot (`mountDrbd`). */
+/** Installs the fake on hosts with `ownOcfDirectory`. `mountDrbd` puts the programs in the PATH after each boot. */
 export function installDrbdPair(hosts: readonly Host[], device: string): void {
   const shared = storageDirectory('drbd');
   for (const host of hosts) {

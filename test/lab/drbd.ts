@@ -1,23 +1,23 @@
 /**
- * A DRBD as far as its administration goes: a stand-in `drbdadm` that knows primary, secondary, role and outdate, keeps
- * its state in /run, and notes every call. No data is copied.
+ * A fake `drbdadm` for lab hosts. It supports primary, secondary, role and outdate, keeps its state in /run, and logs
+ * every call. It replicates no data.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from './host.ts';
 
-/** Laid over /usr/local/sbin of the host alone, where both Heartbeat and Pairbeat find it. */
+/** Mounts the fake over this host's /usr/local/sbin, where both Heartbeat and Pairbeat find it. */
 export async function installDrbd(host: Host): Promise<void> {
   host.writeFile('bin/drbdadm', drbdadm, 0o755);
   await host.exec(['mount', '--bind', '/etc/ha.d/bin', '/usr/local/sbin']);
 }
 
-/** From now on `drbdadm outdate` ends with this code there. */
+/** Sets the exit code of `drbdadm outdate` on the host. */
 export function outdateEndsWith(host: Host, code: number): void {
   host.writeFile('drbdadm-code', `${code}\n`);
 }
 
-/** Every call, oldest first: `outdate data0`. */
+/** Returns all calls, oldest first, such as `outdate data0`. */
 export function drbdCalls(host: Host): string[] {
   const file = join(host.logDirectory, 'drbdadm-calls');
   return existsSync(file) ? readFileSync(file, 'utf8').trim().split('\n').filter(Boolean) : [];

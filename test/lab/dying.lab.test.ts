@@ -1,4 +1,4 @@
-/** Daemons that die, come back, or hang while the machine under them lives on (design.md, section 4). */
+/** Lab tests of daemons that die, restart or hang while their machine keeps running. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { watchRemovals } from './address-watch.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -9,11 +9,11 @@ import { ms, openScene, type Scene } from './scene.ts';
 import { slowHttpd } from './seed.ts';
 import { oneOwner } from './split.ts';
 
-/** Of itself the guardian acts a tenth of the deadtime before the peer: 200 ms, which a busy machine may take from it. */
+/** The default margin is a tenth of the deadtime, 200 ms here, which a busy machine can use up. */
 const wideMargin = { pairbeatConf: 'guardian_margin 900ms\n' } as const;
 
 export const dyingTests: readonly LabTest[] = [
-  labTest('daemon killed: its guardian has let go before the peer starts', async (context) => {
+  labTest('daemon killed: its guardian has stopped everything before the peer starts', async (context) => {
     const scene = await openScene(context, wideMargin);
     const { lab, pair, node1, node2, probe, observer } = scene;
     const atUs = lab.nowUs();
@@ -34,11 +34,11 @@ export const dyingTests: readonly LabTest[] = [
   }),
 
   labTest(
-    'daemon killed above a service that stops slowly: the peer starts it when it has stopped, not before',
+    'daemon killed while a service stops slowly: the peer starts it only after it has stopped',
     async (context) => {
       const scene = await openScene(context, wideMargin);
       const { pair, node1, node2 } = scene;
-      // Longer than the deadtime, and than the silence that follows it.
+      // The stop outlasts the deadtime and the silence after it.
       slowHttpd(node1, 8);
       pair.daemon(node1).kill('SIGKILL');
       await eventually('the web server runs on node2', () => pair.httpdRuns(node2), Boolean);
@@ -51,7 +51,7 @@ export const dyingTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'service started by the boot beside a peer that holds it: it is stopped, and the peer not disturbed',
+    'a service started at boot while the peer runs it is stopped, and the peer is not disturbed',
     async (context) => {
       const scene = await openScene(context);
       const { pair, node1, node2 } = scene;
@@ -66,7 +66,7 @@ export const dyingTests: readonly LabTest[] = [
   ),
 
   labTest('daemon killed and restarted within the margin: nothing stops, no outage', async (context) => {
-    // A busy machine takes its time to start a daemon.
+    // A busy machine needs a long time to start a daemon.
     const deadtimeMs = 20_000;
     const scene = await openScene(context, { keepaliveMs: 500, deadtimeMs });
     const { lab, pair, node1, node2, probe } = scene;
@@ -77,7 +77,7 @@ export const dyingTests: readonly LabTest[] = [
     await pair.daemon(node1).exited;
     await pair.start(node1);
     await pair.settled();
-    // Until the guardian of the killed one would have acted.
+    // Wait until the guardian of the killed daemon would have acted.
     await sleep(Math.max(0, deadtimeMs + 1000 - (lab.nowUs() - atUs) / 1000));
     const outage = await probe.outage(atUs);
     context.note(`longest gap ${ms(outage.ms)}`);
@@ -94,9 +94,9 @@ export const dyingTests: readonly LabTest[] = [
   }),
 
   labTest(
-    'the guardian acts just when it has greeted the next daemon: that one starts everything anew',
+    'the guardian acts just after it has greeted the next daemon, which then restarts everything',
     async (context) => {
-      // The guardian is due after 3 s; the peer waits for as long as this takes.
+      // The guardian acts after 3 s, and the peer waits for longer than this test takes.
       const scene = await openScene(context, { deadtimeMs: 60_000, pairbeatConf: 'guardian_margin 57\n' });
       const { pair, node1 } = scene;
       const [killed, starts] = [
@@ -113,7 +113,7 @@ export const dyingTests: readonly LabTest[] = [
       const daemon = await pair.start(node1);
       await eventually('the next daemon knocks', sockets, (count) => count > before);
       await sleep(100);
-      // So it reads the greeting and the guardian's word in one piece.
+      // Suspend the daemon, so that it reads the greeting and the guardian's report together.
       node1.pause(daemon.pid);
       node1.resume(agentHost);
       await eventually('the guardian has stopped the web server', () => !pair.httpdRuns(node1), Boolean);
@@ -125,7 +125,7 @@ export const dyingTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('daemon suspended: the guardian lets go before the peer starts', async (context) => {
+  labTest('daemon suspended: the guardian stops everything before the peer starts', async (context) => {
     const scene = await openScene(context, wideMargin);
     const { pair, node1, probe } = scene;
     node1.pause(pair.daemon(node1).pid);
@@ -138,7 +138,7 @@ export const dyingTests: readonly LabTest[] = [
   }),
 
   labTest(
-    'daemon suspended and agent host killed: the peer says UNPROTECTED; on waking node1 lets go first',
+    'daemon suspended and agent host killed: the peer reports UNPROTECTED, and node1 releases first when it resumes',
     async (context) => {
       const scene = await openScene(context);
       const { lab, pair, node1, node2, probe, observer } = scene;
@@ -155,7 +155,7 @@ export const dyingTests: readonly LabTest[] = [
       await sleep(500);
       const wokenUs = lab.nowUs();
       node1.resume(daemon);
-      // It must let go at once; whether it may own the address again later is auto_failback's business.
+      // It must release the address at once. auto_failback decides whether it gets it back later.
       await oneOwner(scene);
       const last = (await observer.doubleOwners(wokenUs)).at(-1);
       context.note(`two owners for ${ms(((last?.toUs ?? wokenUs) - wokenUs) / 1000)} after waking`);
@@ -169,7 +169,9 @@ async function atRest({ pair, lab }: Scene): Promise<boolean> {
   return lab.hosts.filter((host) => pair.httpdRuns(host)).length === 1;
 }
 
-/** By the script's own notes: the web server was stopped on one host before it was started on the other (10 ms clock). */
+/**
+ * Checks in the script's log (10 ms resolution) that the web server stopped on one host before it started on the other.
+ */
 function expectServiceNeverTwice({ pair, node1, node2 }: Scene): void {
   const events = [node1, node2]
     .flatMap((host: Host) => pair.httpdActions(host).map((entry) => ({ ...entry, host: host.name })))

@@ -1,9 +1,9 @@
 /**
- * The outer shell of every lab program. The program starts itself again inside namespaces of its own (network, mount,
- * pid, host name; as root directly, otherwise inside a user namespace) and does all its work there as pid 1. Nothing
- * has a name on the machine: when pid 1 ends, for whatever reason, the kernel ends every process in the lab and with
- * the last of them the bridges, interfaces and mounts go too. Three things tie pid 1 to the caller: `unshare
- * --kill-child`, a parent-death signal on `unshare` itself, and a pipe whose end of file means that the caller is gone.
+ * Runs a lab program inside its own namespaces (network, mount, PID and host name), as root or in a user namespace.
+ *
+ * The program restarts itself there as PID 1. When PID 1 exits for any reason, the kernel kills every process of the
+ * lab, and its bridges, interfaces and mounts disappear. Three mechanisms end PID 1 with its caller: `unshare
+ * --kill-child`, a parent-death signal on `unshare`, and a pipe that closes when the caller exits.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -20,7 +20,7 @@ export type LabAvailability =
 const insideMarker = 'PAIRBEAT_LAB_MODE';
 const lifeLineFd = 3;
 
-/** Commands that the lab runs, with the Debian package that brings each. */
+/** The commands that the lab needs, each with its Debian package. */
 const requiredCommands: ReadonlyArray<readonly [command: string, debianPackage: string]> = [
   ['ip', 'iproute2'],
   ['nft', 'nftables'],
@@ -31,13 +31,13 @@ const requiredCommands: ReadonlyArray<readonly [command: string, debianPackage: 
   ['hostname', 'hostname'],
 ];
 
-/** The mode this process runs in when it is already inside a lab. */
+/** Returns the mode of the lab that this process is in, if any. */
 export function currentLabMode(): LabMode | undefined {
   const mode = process.env[insideMarker];
   return mode === 'root' || mode === 'user namespace' ? mode : undefined;
 }
 
-/** Whether namespaces can be made here, found out by making some, and what is missing if not. */
+/** Tries to create namespaces, and returns whether that works or what is missing. */
 export function labAvailability(): LabAvailability {
   const missing = requiredCommands.filter(([command]) => findCommand(command) === undefined);
   if (missing.length > 0) {
@@ -62,8 +62,8 @@ function tryModes(modes: readonly LabMode[]): LabAvailability {
 }
 
 /**
- * Runs `main` inside the lab's namespaces and ends this process with its exit code. Called at the top of a program
- * with its own `import.meta.url`; outside, it starts that program again inside and waits.
+ * Runs `main` inside the lab's namespaces and exits with its code. A program calls this first, with its own
+ * `import.meta.url`. Outside the lab, it restarts that program inside and waits for it.
  */
 export async function enterLab(moduleUrl: string, main: (mode: LabMode) => Promise<number>): Promise<never> {
   const inside = currentLabMode();
@@ -94,7 +94,7 @@ function wrapper(mode: LabMode, argv: readonly string[]): string[] {
 }
 
 function outcomeOf(child: ChildProcess): Promise<number> {
-  // Ctrl-C reaches pid 1 too (same terminal group) and lets it tidy the screen; SIGKILL follows if it does not end.
+  // Ctrl-C also reaches PID 1, which can then restore the terminal. SIGKILL follows if it does not exit.
   const interrupted = () => setTimeout(() => child.kill('SIGKILL'), 3000).unref();
   const killed = () => child.kill('SIGKILL');
   process.on('SIGINT', interrupted);

@@ -1,8 +1,10 @@
-/** Assertions of the lab tests: a sentence that says what was expected, and the values when it did not hold. */
+/**
+ * Assertions for the lab tests. Each takes a sentence that states the expectation, and reports the values if it fails.
+ */
 import { inspect } from 'node:util';
 import { sleep } from './machine.ts';
 
-/** More than a limit allows: what a machine that stands still does to every limit in time (runner.ts). */
+/** The error for an exceeded limit. The runner repeats such a test if the machine stalled (`runner.ts`). */
 export class LimitExceeded extends Error {}
 
 export function expectTrue(condition: boolean, sentence: string, ...values: readonly unknown[]): void {
@@ -23,10 +25,10 @@ function complaint(sentence: string, values: readonly unknown[]): string {
   return `expected: ${sentence}${got === '' ? '' : `\ngot: ${got}`}`;
 }
 
-/** For what comes or never does: longer than the busiest machine needs. */
+/** The timeout for waits. It is longer than the busiest machine needs. */
 export const patienceMs = 180_000;
 
-/** Asks until the answer pleases; the last answer is in the error when it never does. */
+/** Polls until the result is accepted. On a timeout, the error contains the last result. */
 export async function eventually<T>(
   sentence: string,
   question: () => Promise<T> | T,

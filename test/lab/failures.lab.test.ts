@@ -1,4 +1,4 @@
-/** Agents that fail: a failed start moves the group, a failed stop pins it. */
+/** Lab tests of failing agents: a failed start moves the group, and a failed stop blocks it. */
 import { ask } from '../../src/client/connection.ts';
 import { eventually, expectEqual, expectTrue, patienceMs } from './expect.ts';
 import { sleep } from './machine.ts';

@@ -1,4 +1,7 @@
-/** Fencing with a switch that really cuts the power of a lab host: what is started, and above all what is not, and when. */
+/**
+ * Lab tests of fencing with a switch that really powers a lab host off. They check above all that nothing starts too
+ * early.
+ */
 import type { StatusReport } from '../../src/protocol/status.ts';
 import { watchRemovals } from './address-watch.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -11,10 +14,10 @@ import { ms, openScene, type Scene } from './scene.ts';
 type FencedScene = Scene & { readonly power: PowerSwitch };
 
 const delayMs = 500;
-/** Where both nodes live and strike: longer than the first one's script takes on the busiest machine. */
+/** The fence delay for a partition. It is longer than the first node's script takes on the busiest machine. */
 const longDelayMs = 4000;
 
-/** Both nodes on two networks, the switch beside them, the group on node1. */
+/** Starts both nodes on two networks, with the power switch and the group on node1. */
 async function openFenced(
   context: LabTestContext,
   kind: 'agent' | 'external',
@@ -43,7 +46,7 @@ const strikes = ({ power }: FencedScene): string[] =>
   power.requests.filter(({ action }) => action !== 'on').map(({ from, target }) => `${from} ${target}`);
 
 export const fencingTests: readonly LabTest[] = [
-  labTest('fencing: a crashed node is switched off, and only then taken over (fence agent)', async (context) => {
+  labTest('fencing: a crashed node is powered off before the takeover (fence agent)', async (context) => {
     const scene = await openFenced(context, 'agent');
     const { pair, node1, node2, probe, power } = scene;
     const atUs = node1.crash();
@@ -72,7 +75,7 @@ export const fencingTests: readonly LabTest[] = [
   }),
 
   labTest(
-    'fencing: while the device fails, or is seen not to have done it, nothing is taken over; mended, it happens (L6)',
+    'fencing: no takeover while the device fails or leaves the node on; it follows once the device works (L6)',
     async (context) => {
       const scene = await openFenced(context, 'agent');
       const { pair, node1, node2, probe, power, lab } = scene;
@@ -101,7 +104,7 @@ export const fencingTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'fencing: only the links are cut: exactly one node survives, the one that held the group',
+    'fencing: when only the links are cut, exactly one node survives, the one that ran the group',
     async (context) => {
       const scene = await openFenced(context, 'agent', longDelayMs);
       const { node1, node2, power } = scene;
@@ -120,7 +123,7 @@ export const fencingTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('fencing: a false success is seen when the node that should be off is heard again', async (context) => {
+  labTest('fencing: a false success is detected when the fenced node sends keepalives again', async (context) => {
     const scene = await openFenced(context, 'external');
     const { pair, node1, node2, power } = scene;
     power.behave('fails', node1);
@@ -151,7 +154,7 @@ async function failoverOf(pair: Scene['pair'], host: Host): Promise<StatusReport
   return report!;
 }
 
-/** Nor in any file that the node has written. */
+/** Checks that the password appears in no file that the node has written. */
 async function expectNoSecret({ pair }: Scene, host: Host): Promise<void> {
   const status = JSON.stringify(await pair.status(host));
   expectTrue(!status.includes('password=') && !/\bsecret\b/.test(status), 'the status shows no parameter', status);

@@ -1,4 +1,4 @@
-/** A cluster host: a machine with configuration files in `/etc/ha.d`. */
+/** A cluster host of the lab: a machine with configuration files in `/etc/ha.d`. */
 import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Machine } from './machine.ts';
@@ -11,7 +11,7 @@ export interface HostConfiguration {
 }
 
 export class Host extends Machine {
-  /** Replaces the four files; scripts written with `writeFile` stay. */
+  /** Replaces the four configuration files. Scripts written with `writeFile` stay. */
   writeConfiguration(configuration: HostConfiguration): void {
     this.writeFile('ha.cf', configuration.haCf);
     this.writeFile('authkeys', configuration.authkeys, 0o600);
@@ -24,7 +24,7 @@ export class Host extends Machine {
     }
   }
 
-  /** A file below `/etc/ha.d`, for example `resource.d/httpd` with mode 0755. */
+  /** Writes a file below `/etc/ha.d`, for example `resource.d/httpd` with mode 0755. */
   writeFile(name: string, text: string, mode = 0o644): void {
     const path = join(this.configurationDirectory, name);
     mkdirSync(dirname(path), { recursive: true });
@@ -32,7 +32,7 @@ export class Host extends Machine {
     chmodSync(path, mode);
   }
 
-  /** An executable agent of the class `ocf:heartbeat`; the host needs `ownOcfDirectory`. */
+  /** Installs an agent of the provider `ocf:heartbeat`. The host needs `ownOcfDirectory`. */
   writeOcfAgent(name: string, text: string): void {
     const directory = join(this.storage, 'ocf', 'resource.d', 'heartbeat');
     mkdirSync(directory, { recursive: true });
@@ -40,17 +40,17 @@ export class Host extends Machine {
     chmodSync(join(directory, name), 0o755);
   }
 
-  /** The disk that is `/etc/ha.d` inside, also reachable while the host is off. */
+  /** The directory that is mounted as `/etc/ha.d`. It is accessible while the host is off. */
   get configurationDirectory(): string {
     return join(this.storage, 'ha.d');
   }
 
-  /** The disk that is `/var/lib/heartbeat` inside. */
+  /** The directory that is mounted as `/var/lib/heartbeat`. */
   get stateDirectory(): string {
     return join(this.storage, 'state');
   }
 
-  /** The disk that is `/var/log` inside. */
+  /** The directory that is mounted as `/var/log`. */
   get logDirectory(): string {
     return join(this.storage, 'log');
   }

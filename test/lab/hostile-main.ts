@@ -1,8 +1,8 @@
 /**
- * Somebody on the service network who can listen and send, but does not know the key: records the pair's broadcasts,
- * then floods both nodes with replays, truncated and altered copies, noise and oversized datagrams. Prints what it did.
+ * An attacker on the lab's service network who does not know the key. It records the pair's broadcasts, and floods both
+ * nodes with replays, truncated and altered copies, noise and oversized datagrams. It prints what it sent.
  *
- * Started as: hostile-main SECONDS DATAGRAMS; on a busy machine it goes on after the seconds until it has sent more than so many.
+ * Usage: hostile-main SECONDS DATAGRAMS. It runs until both limits are reached.
  */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
@@ -54,7 +54,7 @@ function hostileDatagram(): Buffer {
     case 4:
       return Buffer.concat([genuine, randomBytes(20_000)]);
     default:
-      // A keepalive that says node1 were dead, under a signature that cannot be right.
+      // A keepalive that declares node1 dead, with an invalid signature.
       return Buffer.from(genuine.toString('latin1').replaceAll('active', 'dead'), 'latin1');
   }
 }

@@ -1,4 +1,4 @@
-/** Runs the attacker (hostile-main.ts) on a machine of the lab, to its end. */
+/** Runs the attacker (`hostile-main.ts`) on a lab machine until it exits. */
 import { join } from 'node:path';
 import type { Machine } from './machine.ts';
 
@@ -7,7 +7,7 @@ export interface HostileReport {
   readonly datagrams: number;
 }
 
-/** For so many seconds, and until it has sent more than so many datagrams. */
+/** Starts the attacker for at least the given time and number of datagrams. */
 export async function startHostile(
   machine: Machine,
   options: { seconds: number; datagrams: number },

@@ -1,4 +1,7 @@
-/** For eyes: `PAIRBEAT_LAB_KEEP=DIR` keeps the journals and logs of a test, for `pairbeat timeline --journal DIR/node1/journal`. */
+/**
+ * Saves a lab test's journals and logs if `PAIRBEAT_LAB_KEEP=DIR` is set, for `pairbeat timeline --journal
+ * DIR/node1/journal`.
+ */
 import { cpSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from './host.ts';

@@ -1,4 +1,7 @@
-/** Keys are exchanged while the pair runs: nobody falls silent, nothing moves, and no step that would cut the pair is taken. */
+/**
+ * Lab test of a key rotation on a running pair. No node may lose contact, nothing may move, and unsafe steps must be
+ * refused.
+ */
 import { chmodSync, copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { watchRemovals } from './address-watch.ts';
@@ -7,7 +10,7 @@ import type { Host } from './host.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
 
-/** Refused because it would be unsafe: crm_exit_t. */
+/** Pacemaker's exit code for an unsafe request. */
 const unsafe = 107;
 
 export const keysTests: readonly LabTest[] = [
@@ -96,7 +99,7 @@ async function together({ pair, node1, node2 }: Scene, here: string[], there: st
   expectEqual([first.code, second.code], [0, 0], `both come to the end (${first.stderr}${second.stderr})`);
 }
 
-/** Whoever edits the file without the command is protected by the daemon. */
+/** Checks that the daemon also refuses an unsafe change that was made by editing the file. */
 async function refusesByHand({ pair }: Scene, host: Host): Promise<void> {
   const good = authkeysOf(host);
   const [, second = ''] = [...good.matchAll(/^\d .*$/gm)].map(([line]) => line);
@@ -113,7 +116,7 @@ async function refusesByHand({ pair }: Scene, host: Host): Promise<void> {
   host.writeFile('authkeys', good, 0o600);
 }
 
-/** As `scp -p` would. */
+/** Copies authkeys as `scp -p` would. */
 function copyAuthkeys(from: Host, to: Host): void {
   const target = join(to.configurationDirectory, 'authkeys');
   copyFileSync(join(from.configurationDirectory, 'authkeys'), target);
@@ -124,7 +127,7 @@ function authkeysOf(host: Host): string {
   return readFileSync(join(host.configurationDirectory, 'authkeys'), 'utf8');
 }
 
-/** `2 sha256/2 sha256`: what each node accepts, this one first. */
+/** Returns the keys that each node accepts, this node first, such as `2 sha256/2 sha256`. */
 async function keysSeenFrom({ pair }: Scene, host: Host): Promise<string | undefined> {
   const status = await pair.status(host);
   const [self, peer] = [status?.nodes.find((node) => node.self), status?.nodes.find((node) => !node.self)];

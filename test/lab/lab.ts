@@ -1,6 +1,6 @@
 /**
- * A lab: cluster hosts, a client and an observer on one or more bridges, by default exactly the network of the seed
- * configuration. See README.md beside this file for how to use it. Only inside `enterLab`.
+ * A lab: cluster hosts, a client and an observer on one or more bridges. By default it has the network of the seed
+ * configuration. It works only inside `enterLab`. README.md in this folder explains its use.
  */
 
 import { currentLabMode } from './enter.ts';
@@ -13,11 +13,11 @@ import { execOrThrow } from './processes.ts';
 
 export interface LabOptions {
   readonly hosts?: readonly MachineOptions[];
-  /** Address of the client on the service network, by device. */
+  /** The client's addresses, by device. */
   readonly client?: MachineOptions['addresses'];
 }
 
-/** node1 and node2 as in the seed configuration, with IPv6 beside it. */
+/** node1 and node2 as in the seed configuration, with IPv6 addresses added. */
 export const seedHosts: readonly MachineOptions[] = [
   { name: 'node1', addresses: { eth0: ['192.168.1.6/24', 'fd00:1::6/64'], eth1: ['10.0.9.103/24'] } },
   { name: 'node2', addresses: { eth0: ['192.168.1.8/24', 'fd00:1::8/64'], eth1: ['10.0.9.121/24'] } },
@@ -54,7 +54,7 @@ export class Lab {
     return found;
   }
 
-  /** The host that a hardware address belongs to, or the address itself. */
+  /** Returns the name of the host with this hardware address, or else the address. */
   nameOf(mac: string | undefined): string {
     if (mac === undefined) return 'nobody';
     const owner = this.hosts.find((host) => host.devices.some((device) => host.macAddress(device) === mac));
@@ -65,7 +65,7 @@ export class Lab {
     return bootTimeUs();
   }
 
-  /** Starts the client's probe of an address: every millisecond unless told otherwise. */
+  /** Starts the client's probe of an address, by default every millisecond. */
   async probe(
     address: string,
     options: { everyMs?: number; onEvent?: (event: ProbeEvent) => void } = {},
@@ -73,12 +73,12 @@ export class Lab {
     return Probe.start(this, address, options.everyMs ?? 1, options.onEvent);
   }
 
-  /** Starts the observer, which notices two owners of an IPv4 address. */
+  /** Starts the observer, which detects two owners of an IPv4 address. */
   async observe(address: string, everyMs = 2): Promise<Observer> {
     return Observer.start(this, address, observerAddress, everyMs);
   }
 
-  /** Ends every machine and removes the bridges, so that many labs can follow one another in one process. */
+  /** Stops every machine and removes the bridges, so that another lab can follow in the same process. */
   async close(): Promise<void> {
     for (const machine of [...this.hosts, this.client, this.observer]) if (machine.running) machine.crash();
     const lines = Object.values(this.bridges).map((bridge) => `link delete ${bridge}\n`);
@@ -104,7 +104,7 @@ export class Lab {
   }
 }
 
-/** A lab whose machines are up. The caller closes it. */
+/** Creates a lab and boots its machines. The caller closes it. */
 export async function createLab(options: LabOptions = {}): Promise<Lab> {
   const lab = new Lab(options);
   await lab.open();

@@ -1,4 +1,7 @@
-/** A lab program for the test of the lab itself: brings two hosts up, says so, and meets the fate it is given. */
+/**
+ * A program for the lab's self-test. It boots two hosts, reports that, and then ends in the way that its argument
+ * names.
+ */
 import { finished } from 'node:stream/promises';
 import { enterLab } from './enter.ts';
 import { createLab } from './lab.ts';
@@ -13,7 +16,7 @@ await enterLab(import.meta.url, async (mode) => {
   const answer = await host.exec(['hostname']);
   console.log(`${mode}: ${answer.stdout.trim()} is up`);
   const fate = process.argv[2];
-  // Whoever started it says when it has seen enough.
+  // Wait until the test has finished inspecting the lab.
   if (fate === 'ends' || fate === 'fails') await finished(process.stdin.resume());
   if (fate === 'fails') throw new Error('as asked');
   if (fate !== 'ends') await sleep(60_000);

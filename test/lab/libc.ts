@@ -1,7 +1,7 @@
 /**
- * The few system calls that the measuring programs need and Node does not offer: packet sockets, a wait with
- * microsecond precision, real-time scheduling, the boot-time clock. The calls block, which is the point: a program
- * that only measures has nothing else to do, and a blocking wait is more punctual than an event loop.
+ * The system calls that the lab's measuring programs need and Node.js lacks: packet sockets, a wait with microsecond
+ * precision, real-time scheduling and the boot-time clock. The calls block on purpose, because a blocking wait is more
+ * punctual than an event loop.
  */
 import koffi from 'koffi';
 
@@ -56,13 +56,13 @@ const POLLIN = 1;
 
 const timespec = Buffer.alloc(16);
 
-/** Microseconds of CLOCK_BOOTTIME, the clock of the daemon's journal, so that the two can be compared. */
+/** Returns CLOCK_BOOTTIME in microseconds. The daemon's journal uses the same clock. */
 export function bootTimeUs(): number {
   clockGettime(CLOCK_BOOTTIME, timespec);
   return Number(timespec.readBigInt64LE(0)) * 1e6 + Math.round(Number(timespec.readBigInt64LE(8)) / 1000);
 }
 
-/** A clock that costs no system call into koffi: `performance.now()` with the distance to boot time measured once. */
+/** Returns a boot-time clock that needs no native call: `performance.now()` plus an offset that is measured once. */
 export function fastBootClock(): () => number {
   let best = Number.POSITIVE_INFINITY;
   let offset = 0;
@@ -78,21 +78,23 @@ export function fastBootClock(): () => number {
   return () => performance.now() * 1000 + offset;
 }
 
-/** SCHED_RR for this process; false where the kernel refuses (a user namespace has no such right). */
+/** Switches this process to SCHED_RR. Returns false if the kernel refuses, as it does in a user namespace. */
 export function runAtRealTimePriority(priority: number): boolean {
   const parameter = Buffer.alloc(4);
   parameter.writeInt32LE(priority);
   return schedSetscheduler(0, SCHED_RR, parameter) === 0;
 }
 
-/** This process runs nowhere else from now on; false where it may not run there. */
+/** Pins this process to one core. Returns false if it may not use that core. */
 export function pinToCore(core: number): boolean {
   const mask = Buffer.alloc(128);
   mask.writeUInt8(1 << (core % 8), Math.floor(core / 8));
   return schedSetaffinity(0, mask.length, mask) === 0;
 }
 
-/** Waits until one of the descriptors is readable or the time is over; answers which are readable. */
+/**
+ * Returns a function that waits until a descriptor is readable or the timeout expires, and returns the readable ones.
+ */
 export function createWaiter(fds: readonly number[]): (timeoutUs: number) => boolean[] {
   const table = Buffer.alloc(8 * fds.length);
   const timeout = Buffer.alloc(16);

@@ -1,4 +1,7 @@
-/** Every medium beside the IPv4 ones: IPv6, link-local and multicast, and serial lines, also to a real Heartbeat. */
+/**
+ * Lab tests of `link-test` and of the links other than IPv4: IPv6 unicast and multicast, and serial lines, also with
+ * Heartbeat 3.
+ */
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import type { LinkTestReport } from '../../src/protocol/link-test.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
@@ -14,30 +17,27 @@ import { createSerialLine, type SerialLine } from './serial-line.ts';
 const heartbeat3 = '/usr/libexec/heartbeat/heartbeat';
 
 export const linkTests: readonly LabTest[] = [
-  labTest(
-    'link-test names the link that loses one direction, beside the running pair and without it',
-    async (context) => {
-      const { pair, node1, node2 } = await openScene(context, { links: ['bcast eth0', 'bcast eth1'] });
-      await node2.cut({ device: 'eth1', direction: 'in' });
-      const removed = await watchRemovals(node1);
-      const tested = await linkTest(pair, node1);
-      expectEqual(tested.code, 1, 'exit code');
-      expectEqual(wordsOf(tested.stdout), { 'bcast/eth0': 'good', 'bcast/eth1': 'one way in' }, 'verdicts');
-      expectEqual(removed(), [], 'removals of the address from node1');
-      await node2.heal({ device: 'eth1' });
-      await Promise.all([pair.stop(node1), pair.stop(node2)]);
-      const alone = await Promise.all([node1, node2].map((host) => linkTest(pair, host)));
-      for (const { code, stdout } of alone) {
-        expectTrue(code === 0 || code === 1, 'the test took place', stdout);
-        const { links } = (JSON.parse(stdout) as { linkTest: LinkTestReport }).linkTest;
-        // On a busy machine an answer may be late; none may be lost.
-        for (const { link, sent, reached, answered } of links)
-          expectEqual([sent > 10, reached, answered], [true, sent, sent], link);
-      }
-    },
-  ),
+  labTest('link-test names the link that loses one direction, with and without running daemons', async (context) => {
+    const { pair, node1, node2 } = await openScene(context, { links: ['bcast eth0', 'bcast eth1'] });
+    await node2.cut({ device: 'eth1', direction: 'in' });
+    const removed = await watchRemovals(node1);
+    const tested = await linkTest(pair, node1);
+    expectEqual(tested.code, 1, 'exit code');
+    expectEqual(wordsOf(tested.stdout), { 'bcast/eth0': 'good', 'bcast/eth1': 'one way in' }, 'verdicts');
+    expectEqual(removed(), [], 'removals of the address from node1');
+    await node2.heal({ device: 'eth1' });
+    await Promise.all([pair.stop(node1), pair.stop(node2)]);
+    const alone = await Promise.all([node1, node2].map((host) => linkTest(pair, host)));
+    for (const { code, stdout } of alone) {
+      expectTrue(code === 0 || code === 1, 'the test took place', stdout);
+      const { links } = (JSON.parse(stdout) as { linkTest: LinkTestReport }).linkTest;
+      // On a busy machine an answer may be late, but none may be lost.
+      for (const { link, sent, reached, answered } of links)
+        expectEqual([sent > 10, reached, answered], [true, sent, sent], link);
+    }
+  }),
 
-  labTest('IPv6 carries the pair: ucast6 to global and link-local addresses, mcast6', async (context) => {
+  labTest('the pair works over IPv6: ucast6 to global and link-local addresses, and mcast6', async (context) => {
     const scene = await openScene(context, { start: false });
     const { pair, node1, node2, probe } = scene;
     for (const [host, last] of [
@@ -68,31 +68,28 @@ export const linkTests: readonly LabTest[] = [
     expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
   }),
 
-  labTest(
-    'a serial line alone carries the pair, through noise, and its loss is the loss of the peer',
-    async (context) => {
-      const line = createSerialLine();
-      try {
-        const { pair, node1, node2, probe } = await serialScene(context, line, {});
-        await pair.startBoth();
-        await probe.steady({ owner: 'node1' });
-        const before = await pair.status(node1);
-        for (const end of [0, 1] as const) line.disturb(end, Buffer.from('\xff\x00>>>\nnoise\n<<<\n>>', 'latin1'));
-        await eventually(
-          'the noise was counted',
-          () => pair.status(node1),
-          (status) => refusals(status) > refusals(before),
-        );
-        expectTrue(linksUp(1)(await pair.status(node2)), 'the line is still up');
-        const atUs = node1.crash();
-        await probe.steady({ owner: 'node2' });
-        context.note(`crash ${ms((await probe.outage(atUs)).ms)}, ${line.carried.join(' and ')} bytes carried`);
-        expectTrue(line.carried[0] > 2000 && line.carried[1] > 2000, 'both nodes spoke', line.carried);
-      } finally {
-        line.close();
-      }
-    },
-  ),
+  labTest('the pair works over a noisy serial line alone, and losing the line loses the peer', async (context) => {
+    const line = createSerialLine();
+    try {
+      const { pair, node1, node2, probe } = await serialScene(context, line, {});
+      await pair.startBoth();
+      await probe.steady({ owner: 'node1' });
+      const before = await pair.status(node1);
+      for (const end of [0, 1] as const) line.disturb(end, Buffer.from('\xff\x00>>>\nnoise\n<<<\n>>', 'latin1'));
+      await eventually(
+        'the noise was counted',
+        () => pair.status(node1),
+        (status) => refusals(status) > refusals(before),
+      );
+      expectTrue(linksUp(1)(await pair.status(node2)), 'the line is still up');
+      const atUs = node1.crash();
+      await probe.steady({ owner: 'node2' });
+      context.note(`crash ${ms((await probe.outage(atUs)).ms)}, ${line.carried.join(' and ')} bytes carried`);
+      expectTrue(line.carried[0] > 2000 && line.carried[1] > 2000, 'both nodes spoke', line.carried);
+    } finally {
+      line.close();
+    }
+  }),
 
   labTest('a real Heartbeat at the other end of the serial line, and a compressed message to it', async (context) => {
     if (!existsSync(heartbeat3)) context.skip('the package heartbeat is not installed');
@@ -120,7 +117,7 @@ export const linkTests: readonly LabTest[] = [
         () => Promise.resolve(readFileSync(`${node2.logDirectory}/ha-log`, 'utf8')),
         (log) => log.includes(`Link node1:${line.ends[1]} up`),
       );
-      // Before it is active, a real node does not run hooks.
+      // A Heartbeat 3 node runs no hooks before it is active.
       await eventually(
         'it is active',
         () => pair.status(node1),
@@ -140,7 +137,7 @@ export const linkTests: readonly LabTest[] = [
   }),
 ];
 
-/** Without ping nodes: the real one would wait for them, and hears no messages of scripts before. */
+/** A configuration without ping nodes. Heartbeat 3 would wait for them, and ignore script messages until then. */
 const besideHeartbeat = `logfile /var/log/ha-log
 keepalive 500ms
 deadtime 5

@@ -1,4 +1,4 @@
-/** The configuration of a real node in crm mode, read and changed as tools do it. */
+/** Reads and commits the CIB of a lab node through the planner's socket, as the commands do. */
 
 import { openCib } from '../../src/admin/open-cib.ts';
 import type { CibReading, CibSource } from '../../src/client/cib-source.ts';
@@ -10,14 +10,14 @@ export type Change = (text: string) => string;
 const cibOf = async (host: Host): Promise<Result<CibSource>> =>
   openCib({ environment: {}, directories: { runDir: host.path('/run/heartbeat'), stateDir: host.stateDirectory } });
 
-/** `undefined` while the node does not answer. */
+/** Returns the CIB, or `undefined` while the node does not answer. */
 export async function readFrom(host: Host): Promise<CibReading | undefined> {
   const cib = await cibOf(host);
   const read = cib.ok && cib.value.isLive ? await cib.value.read() : undefined;
   return read?.ok === true ? read.value : undefined;
 }
 
-/** `committed`, `here` (on this node only), or the code of the problem. */
+/** Commits an edit. Returns `committed`, `here` (on this node only), or a problem code. */
 export async function change(host: Host, edit: Change): Promise<string> {
   const cib = await cibOf(host);
   const read = cib.ok ? await cib.value.read() : cib;
@@ -27,7 +27,7 @@ export async function change(host: Host, edit: Change): Promise<string> {
   return committed.value.notice === undefined ? 'committed' : 'here';
 }
 
-/** A cluster option that changes nothing. */
+/** Returns an edit that sets a cluster option without any effect. */
 export const withOption =
   (name: string, value: number): Change =>
   (text) =>

@@ -1,10 +1,10 @@
 /**
- * What runs as pid 1 of every lab machine: a few lines of POSIX shell. A shell is used because its `wait` reaps
- * orphans as an init must (Node reaps only children that it knows), and because it needs no time to start.
+ * The shell script that runs as PID 1 of every lab machine. A shell starts at once, and its `wait` reaps orphans, which
+ * Node.js does not.
  *
- * Directories that must be private are bound over those of the machine underneath. If such a directory does not exist
- * there, its parent is covered by a memory file system with a symbolic link for each original entry, so that nothing
- * is ever created on the real disk. It is complete before it covers anything, for the commands used here live there too.
+ * The script bind-mounts private directories over those of the real machine. If such a directory does not exist, its
+ * parent is covered by a tmpfs with a symbolic link for each original entry, so that nothing is created on the real
+ * disk. The tmpfs is filled before it is mounted, because the script's own commands may be in that parent.
  */
 export const machineInit = `
 set -e

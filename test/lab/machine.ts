@@ -1,7 +1,9 @@
 /**
- * One machine of the lab: a process tree of its own (network, mount, pid and host name namespaces) plugged into the
- * lab's bridges. `crash` is a power cut: every port is cut and every process killed within some microseconds, so that
- * nobody can say goodbye. Disks (`/etc/ha.d`, `/var/lib/heartbeat`, `/var/log`) survive a reboot, `/run` does not.
+ * One machine of the lab: a process tree in its own network, mount, PID and host name namespaces, connected to the
+ * lab's bridges.
+ *
+ * `crash` simulates a power cut: it cuts every port and kills every process within microseconds, so that no shutdown
+ * message is sent. The disks (`/etc/ha.d`, `/var/lib/heartbeat`, `/var/log`) survive a reboot, and `/run` does not.
  */
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
@@ -23,28 +25,30 @@ import { isPort, setPortsForwarding } from './switch-port.ts';
 
 export interface MachineOptions {
   readonly name: string;
-  /** Device to its addresses with prefix length; IPv6 ones are added without duplicate address detection. */
+  /**
+   * The addresses of each device, with prefix lengths. IPv6 addresses are added without duplicate address detection.
+   */
   readonly addresses: Readonly<Record<string, readonly string[]>>;
-  /** A private `/usr/lib/ocf`, so that a test can bring OCF agents of its own. */
+  /** Whether the machine has a private `/usr/lib/ocf`, so that a test can install its own agents. */
   readonly ownOcfDirectory?: boolean;
 }
 
 export interface MachinePlace {
   readonly labNumber: number;
   readonly index: number;
-  /** Device name to the bridge it is plugged into. */
+  /** The bridge of each device. */
   readonly bridges: Readonly<Record<string, string>>;
 }
 
 export type CutDirection = 'both' | 'in' | 'out';
 
 export interface ProcessInMachine {
-  /** As the lab sees it: the number to send signals to. */
+  /** The process ID in the lab's namespace, to which signals can be sent. */
   readonly pid: number;
   readonly argv: readonly string[];
 }
 
-/** The first process sleeps this long between its waits; its sleep is not one of the machine's own processes. */
+/** The argument of PID 1's `sleep`, which identifies that process so that it is not listed. */
 const idleSeconds = '2147483647';
 
 type InitProcess = ChildProcessByStdio<Writable, Readable, Readable>;
@@ -73,13 +77,13 @@ export class Machine {
     return this.initPid !== undefined;
   }
 
-  /** The pid of the machine's first process as the lab sees it. */
+  /** The process ID of the machine's PID 1 in the lab's namespace. */
   get pid(): number {
     if (this.initPid === undefined) throw new Error(`${this.name} is not running`);
     return this.initPid;
   }
 
-  /** The machine's view of a path, opened from outside: sockets and files below it can be used directly. */
+  /** Returns a path through which the lab can use a file or socket of this machine. */
   path(absolute: string): string {
     return join(`/proc/${this.pid}/root`, absolute);
   }
@@ -113,16 +117,16 @@ export class Machine {
       wrapper.stdin.write('go\n');
       await expectLine(wrapper, 'ready', this.name);
     } catch (error) {
-      // Half a machine must not count as one that runs.
+      // A machine that failed to boot must not count as running.
       if (this.wrapper === wrapper) this.crash();
       throw error;
     }
   }
 
-  /** Power cut. Answers the boot-time instant in microseconds at which the cables were dead. */
+  /** Cuts the power. Returns the boot-clock time in microseconds at which the ports were cut. */
   crash(): number {
     const pid = this.pid;
-    // In the middle of its boot it has no cables yet.
+    // During its boot, the machine has no ports yet.
     setPortsForwarding(this.devices.map((device) => this.port(device)).filter(isPort), false);
     const atUs = bootTimeUs();
     process.kill(pid, 'SIGKILL');
@@ -135,7 +139,7 @@ export class Machine {
     await this.boot();
   }
 
-  /** Ends everything with SIGTERM as a machine that shuts down does, then powers off. */
+  /** Sends SIGTERM to every process as a shutdown does, and then powers off. */
   async stopGracefully(timeoutMs = 20_000): Promise<void> {
     for (const { pid } of this.processes()) sendSignal(pid, 'SIGTERM');
     const giveUpAt = Date.now() + timeoutMs;
@@ -144,8 +148,8 @@ export class Machine {
   }
 
   /**
-   * Cuts a cable. `both`: at the switch, at once, the carrier stays. `in`, `out`: only frames towards the machine, or
-   * only frames from it, are dropped.
+   * Cuts a cable. `both` blocks the switch port at once and keeps the carrier. `in` and `out` drop only the frames to
+   * or from the machine.
    */
   async cut({ device, direction = 'both' }: { device: string; direction?: CutDirection }): Promise<number> {
     const port = this.port(device);
@@ -159,12 +163,12 @@ export class Machine {
     return bootTimeUs();
   }
 
-  /** Pulls the plug at the switch's end, or puts it back: the host sees that its carrier is gone. */
+  /** Unplugs or reconnects a cable at the switch, so that the host sees its carrier change. */
   async plug(device: string, isIn: boolean): Promise<void> {
     await execOrThrow('ip', ['link', 'set', this.port(device), isIn ? 'up' : 'down']);
   }
 
-  /** Undoes every cut of a device; answers when. */
+  /** Undoes every cut of a device, and returns the time. */
   async heal({ device }: { device: string }): Promise<number> {
     const port = this.port(device);
     for (const direction of ['in', 'out']) await exec('nft', ['delete', 'table', 'netdev', `cut_${port}_${direction}`]);
@@ -172,7 +176,7 @@ export class Machine {
     return bootTimeUs();
   }
 
-  /** Every cable of the machine at the same instant. */
+  /** Cuts or restores all cables of the machine at the same instant. */
   isolate(connected: boolean): number {
     setPortsForwarding(
       this.devices.map((device) => this.port(device)),
@@ -181,7 +185,7 @@ export class Machine {
     return bootTimeUs();
   }
 
-  /** Runs a command to its end. */
+  /** Runs a command and waits for it. */
   exec(
     argv: readonly string[],
     options: SpawnOptions & { timeoutMs?: number; input?: string } = {},
@@ -190,12 +194,12 @@ export class Machine {
     return exec(command, args, options.input, options);
   }
 
-  /** Starts a command and leaves it running; output goes to a file in the machine's `/var/log`. */
+  /** Starts a command in the background. Its output goes to a file in the machine's `/var/log`. */
   spawn(argv: readonly string[], options: SpawnOptions = {}): Promise<LabProcess> {
     return spawnInside(this.pid, argv, { logDirectory: join(this.storage, 'log'), ...options });
   }
 
-  /** Every process of the machine but its first one. */
+  /** Returns all processes of the machine except PID 1. */
   processes(): ProcessInMachine[] {
     if (this.initPid === undefined) return [];
     const namespace = readlinkSync(`/proc/${this.initPid}/ns/pid`);
@@ -209,7 +213,7 @@ export class Machine {
     return found;
   }
 
-  /** Suspends one process, or all of the machine. */
+  /** Suspends one process, or the whole machine. */
   pause(pid?: number): void {
     for (const target of pid === undefined ? this.processes().map((one) => one.pid) : [pid])
       sendSignal(target, 'SIGSTOP');
@@ -223,7 +227,7 @@ export class Machine {
     }
   }
 
-  /** Name of the bridge port that a device is plugged into. */
+  /** Returns the name of a device's bridge port. */
   port(device: string): string {
     const { labNumber, index } = this.place;
     return `p${labNumber}m${index}g${this.generation % 1000}${device}`.slice(0, 15);
@@ -235,7 +239,7 @@ export class Machine {
 
   private initEnvironment(): NodeJS.ProcessEnv {
     const ocf = this.options.ownOcfDirectory === true ? 'yes' : '';
-    // The last one is for whoever looks for a machine from outside: which program it belongs to.
+    // The last argument names the lab program, so that its machines can be identified from outside.
     const program = basename(process.argv[1] ?? '');
     const store = { LAB_NAME: this.name, LAB_STORE: this.storage, LAB_OCF: ocf };
     return { PATH: process.env['PATH'], ...store, LAB_PROGRAM: program };
@@ -272,7 +276,7 @@ export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pid, signal);
   } catch {
-    // It has just ended.
+    // The process has just exited.
   }
 }
 
@@ -286,7 +290,7 @@ function argvOf(pid: number, namespace: string): string[] | undefined {
   }
 }
 
-/** Children as the kernel lists them; the wrappers used here have exactly one. */
+/** Returns the child of a wrapper process, which has exactly one. */
 export function onlyChildOf(pid: number): number {
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ').filter(Boolean);
   if (children.length !== 1) throw new Error(`process ${pid} has ${children.length} children instead of one`);

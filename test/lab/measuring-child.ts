@@ -1,4 +1,4 @@
-/** Starts a measuring program inside a machine and asks it questions. */
+/** Starts a measuring program inside a lab machine and sends it requests. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -12,9 +12,9 @@ export interface MeasuringChild {
 }
 
 /**
- * V8's helper threads have normal priority: under load the real-time thread would wait for them in every collection of
- * garbage. Without them it does the work itself, and a small young generation keeps each collection short. The optimizing
- * compiler would then stop it for 10 to 20 ms once or twice in its life, which looks like an outage.
+ * Node.js flags for punctual measuring. V8's helper threads have normal priority, so under load the real-time thread
+ * would wait for them in each garbage collection. Without them, a small young generation keeps collections short. The
+ * optimizing compiler is off, because its pauses of 10 to 20 ms would look like outages.
  */
 export const punctualNodeFlags: readonly string[] = ['--single-threaded', '--no-opt', '--max-semi-space-size=2'];
 

@@ -1,16 +1,16 @@
 /**
- * What the measuring programs and the lab say to each other: one JSON object a line over the child's stdin and stdout.
+ * The messages between the lab and its measuring programs: one JSON object per line over the child's stdin and stdout.
  * Times are microseconds of the boot-time clock.
  */
 export interface OutageAnswer {
-  /** Longest time without an answer within the window, in milliseconds. */
+  /** The longest time without an answer within the window, in milliseconds. */
   readonly ms: number;
   readonly fromUs: number;
   readonly toUs: number;
-  /** Hardware address that answered last before, and first afterwards; absent if nobody did. */
+  /** The hardware address that answered last before the outage, if any. `after` answered first afterwards. */
   readonly before?: string;
   readonly after?: string;
-  /** The silence was still going on at the end of the window. */
+  /** Whether the outage was still going on at the end of the window. */
   readonly open: boolean;
   readonly answers: number;
 }
@@ -22,7 +22,7 @@ export interface OwnerSpell {
   readonly answers: number;
 }
 
-/** The probe itself was kept from running: what it measured then says little about anybody else. */
+/** A period in which the probe itself did not run, so that its measurement is unreliable. */
 export interface Stall {
   readonly atUs: number;
   readonly ms: number;
@@ -37,7 +37,7 @@ export interface Claim {
 export interface DoubleOwnerSpell {
   readonly fromUs: number;
   readonly toUs: number;
-  /** Questions that two machines answered. */
+  /** The number of requests that two machines answered. */
   readonly questions: number;
   readonly macs: readonly string[];
 }
@@ -48,7 +48,7 @@ export type MeasuringQuery = {
   readonly toUs: number;
 };
 
-/** Unasked lines of a running probe: somebody else answers, or nobody does any more. */
+/** An event that a running probe reports: another machine answers, or none does. */
 export type ProbeEvent =
   | { readonly event: 'ready'; readonly realTime: boolean }
   | { readonly event: 'silent'; readonly sinceUs: number; readonly mac: string }

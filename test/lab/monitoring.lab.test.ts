@@ -1,4 +1,7 @@
-/** Services that die, statuses that lie, people who work by hand, units of a service manager, hooks. */
+/**
+ * Lab tests of monitoring in haresources mode: services that die, unreliable status scripts, unmanaged groups, systemd
+ * units and hooks.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFakeSystemctl, setUnit } from '../helpers/fake-systemctl.ts';
@@ -11,7 +14,7 @@ import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
 import { seedAddress } from './seed.ts';
 
-/** A real process with a pid file, as most daemons are. Its calls wait while there is a /run/web.hold. */
+/** A script for a real process with a pid file. Its calls wait while /run/web.hold exists. */
 const webScript = `#!/bin/sh
 pidfile=/run/web.pid
 alive() { [ -s $pidfile ] && kill -0 "$(cat $pidfile)" 2>/dev/null; }
@@ -24,7 +27,7 @@ case "$1" in
 esac
 `;
 
-/** Knows start and stop and nothing else. */
+/** A script that supports only start and stop. */
 const muteScript = `#!/bin/sh
 echo "$1" >> /var/log/mute-actions
 case "$1" in
@@ -62,7 +65,7 @@ async function killWeb(host: Host): Promise<void> {
   await host.exec(['kill', '-9', String(webPid(host))]);
 }
 
-/** Milliseconds from the kill until another process serves. */
+/** Kills the service and returns the milliseconds until it is restarted. */
 async function untilRestarted(host: Host): Promise<number> {
   const former = webPid(host);
   const killedUs = bootTimeUs();
@@ -86,7 +89,7 @@ async function groupOf({ pair }: Scene, host: Host) {
   return (await pair.status(host))?.groups[0];
 }
 
-/** Its status has said "running" since the last start: only then does its death count. */
+/** Waits until the status has reported "running" since the last start. Only then does a death count as a failure. */
 async function isTrusted(scene: Scene, host: Host): Promise<void> {
   await eventually(
     'the status says running',
@@ -100,7 +103,7 @@ async function isTrusted(scene: Scene, host: Host): Promise<void> {
 
 const hook = (name: string): string => `#!/bin/sh\necho "${name} $*" "$HA_ipaddr" >> /var/log/hooks-actions\n`;
 
-/** A status that always says "stopped" is never acted upon, and said once. */
+/** Checks that a status which always reports "stopped" causes no action and is logged once. */
 async function muteIsLeftAlone(node1: Host, pair: Pair): Promise<void> {
   const done = (action: string) => actions(node1, 'mute').filter((word) => word === action).length;
   await eventually(
@@ -115,49 +118,46 @@ async function muteIsLeftAlone(node1: Host, pair: Pair): Promise<void> {
 }
 
 export const monitoringTests: readonly LabTest[] = [
-  labTest(
-    'a service that is killed is restarted where it is; at the third time the other node gets it',
-    async (context) => {
-      const scene = await openWeb(context, { haresources: `node1 ${seedAddress}/24/eth0 mute web\n` });
-      const { node1, node2, pair, probe } = scene;
-      const took: number[] = [];
-      for (let time = 0; time < 2; time++) {
-        await isTrusted(scene, node1);
-        await sleep(300);
-        took.push(await untilRestarted(node1));
-      }
-      context.note(`serves again after ${took.map(ms).join(', ')} (asked every 200 ms)`);
-      expectEqual(await probe.steady(), 'node1', 'the address has not moved');
-      expectTrue(!actions(node2, 'web').includes('start'), 'node2 had no part in it', actions(node2, 'web'));
-      await muteIsLeftAlone(node1, pair);
+  labTest('a killed service is restarted in place, and moves to the peer at the third failure', async (context) => {
+    const scene = await openWeb(context, { haresources: `node1 ${seedAddress}/24/eth0 mute web\n` });
+    const { node1, node2, pair, probe } = scene;
+    const took: number[] = [];
+    for (let time = 0; time < 2; time++) {
       await isTrusted(scene, node1);
       await sleep(300);
-      await killWeb(node1);
-      await probe.steady({ owner: 'node2' });
-      await eventually(
-        'the service runs on node2',
-        () => webPid(node2),
-        (pid) => pid !== undefined,
-      );
-      const status = await scene.pair.status(node1);
-      expectTrue(
-        status!.alarms.some(({ code }) => code === 'monitor-gave-up'),
-        'node1 says why',
-        status?.alarms,
-      );
-      expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
-    },
-  ),
+      took.push(await untilRestarted(node1));
+    }
+    context.note(`serves again after ${took.map(ms).join(', ')} (asked every 200 ms)`);
+    expectEqual(await probe.steady(), 'node1', 'the address has not moved');
+    expectTrue(!actions(node2, 'web').includes('start'), 'node2 had no part in it', actions(node2, 'web'));
+    await muteIsLeftAlone(node1, pair);
+    await isTrusted(scene, node1);
+    await sleep(300);
+    await killWeb(node1);
+    await probe.steady({ owner: 'node2' });
+    await eventually(
+      'the service runs on node2',
+      () => webPid(node2),
+      (pid) => pid !== undefined,
+    );
+    const status = await scene.pair.status(node1);
+    expectTrue(
+      status!.alarms.some(({ code }) => code === 'monitor-gave-up'),
+      'node1 says why',
+      status?.alarms,
+    );
+    expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
+  }),
 
   labTest(
     'an unmanaged group: its service may be restarted by hand, also across a restart of the daemon',
     async (context) => {
-      // Long enough for a daemon to be started again before its guardian acts, on the busiest machine.
+      // The deadtime lets the daemon restart before its guardian acts, even on the busiest machine.
       const scene = await openWeb(context, { keepaliveMs: 200, deadtimeMs: 30_000 });
       const { node1, node2, pair, probe } = scene;
       await isTrusted(scene, node1);
       const group = `${seedAddress}/24/eth0`;
-      // A resource is asked once at a time: while this call waits, no other is on its way to be counted below.
+      // A resource has one status call at a time, so while this one waits no other can affect the count below.
       await node1.exec(['touch', '/run/web.hold']);
       await eventually('a call of the script waits', () => existsSync(node1.path('/run/web.held')), Boolean);
       const answer = await pair.run(node1, 'pairbeat', 'unmanage', group);
@@ -176,7 +176,7 @@ export const monitoringTests: readonly LabTest[] = [
         async () => (await groupOf(scene, node1))?.unmanaged?.who ?? '',
         (who) => who !== '',
       );
-      // The first keepalive of the new daemon tells it.
+      // The first keepalive of the new daemon reports it.
       await eventually(
         'node2 knows it again',
         async () => (await groupOf(scene, node2))?.unmanaged?.node,
@@ -195,7 +195,7 @@ export const monitoringTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'a unit of the service manager is started, restarted and moved; startstop and local_giveip run around it',
+    'a systemd unit is started, restarted and moved, and the startstop and local_giveip hooks run',
     async (context) => {
       const scene = await openScene(context, {
         start: false,
@@ -205,7 +205,7 @@ export const monitoringTests: readonly LabTest[] = [
       });
       const { lab, node1, node2, pair, probe } = scene;
       for (const host of lab.hosts) {
-        // /var/log is the host's own; the fake stands first in the PATH of the agents.
+        // /var/log is private to the host, and the fake is first in the agents' PATH.
         installFakeSystemctl(join(host.logDirectory, 'bin'), host.logDirectory, '/var/log');
         setUnit(host.logDirectory, 'web.service', {});
         await host.exec(['mount', '--bind', '/var/log/bin', '/usr/local/sbin']);
@@ -219,7 +219,7 @@ export const monitoringTests: readonly LabTest[] = [
       await isTrusted(scene, node1);
       setUnit(node1.logDirectory, 'web.service', { ActiveState: 'failed', SubState: 'failed', Result: 'signal' });
       await eventually('it is started again', () => active(node1), Boolean);
-      // The unit is active before its start has ended, and a group that is starting is not handed over.
+      // The unit is active before its start has finished, and a starting group cannot be handed over.
       await pair.settled();
       expectEqual((await pair.run(node1, 'hb_standby', '--wait')).code, 0, 'exit code of hb_standby');
       await probe.steady({ owner: 'node2' });

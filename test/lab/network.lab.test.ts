@@ -1,4 +1,4 @@
-/** Cables and packets: cuts and heals, several links, IPv6, and datagrams that nobody should have sent. */
+/** Lab tests of network faults: partitions and their end, several links, IPv6, and invalid datagrams. */
 import { watchRemovals } from './address-watch.ts';
 import { eventually, expectAtMost, expectEqual, expectTrue } from './expect.ts';
 import { startHostile } from './hostile.ts';
@@ -12,7 +12,7 @@ import { oneOwner, splitPair } from './split.ts';
 
 export const networkTests: readonly LabTest[] = [
   labTest(
-    'links cut for three seconds and healed: one owner again, and the one before the split was never interrupted',
+    'links cut for three seconds and restored: one owner again, and the earlier owner was never interrupted',
     async (context) => {
       // The keepalive link is a network of its own, so that the client sees both hosts all the time.
       const scene = await openScene(context, splitPair);
@@ -165,7 +165,7 @@ export const networkTests: readonly LabTest[] = [
     expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await probe.steady({ owner: 'node2' });
     const standby = await probe.outage(standbyUs);
-    // The address answers before node1 has heard that the handover is over; until then it refuses another one.
+    // The address answers before node1 learns that the handover is over, and until then it refuses another one.
     await pair.settled();
     expectEqual((await pair.run(node1, 'hb_takeover')).code, 0, 'exit code of hb_takeover');
     await probe.steady({ owner: 'node1' });

@@ -1,9 +1,9 @@
 /**
- * Asks everybody on the wire, every two milliseconds, who has the cluster's address, and notes when two machines
- * answered the same question: that is two owners, whatever any daemon believes. It runs in a machine of its own, so
- * that the answers do not refresh the neighbour table of the client.
+ * Detects two owners of an address. It sends an ARP request every two milliseconds, and records when two machines
+ * answer the same request, whatever the daemons report. It runs on its own machine, so that the replies do not refresh
+ * the client's neighbour table.
  *
- * Started as: observer-main DEVICE ADDRESS INTERVAL_US OWN_MAC OWN_ADDRESS
+ * Usage: observer-main DEVICE ADDRESS INTERVAL_US OWN_MAC OWN_ADDRESS
  */
 import { createQuestionReader, say } from './answering.ts';
 import { createWaiter, fastBootClock, runAtRealTimePriority } from './libc.ts';
@@ -22,7 +22,7 @@ const wait = createWaiter([reader.fd, 0]);
 
 let doubles: DoubleOwnerSpell[] = [];
 let spells: OwnerSpell[] = [];
-/** Who answered the question that is being asked now. */
+/** The machines that have answered the current request. */
 let answered: string[] = [];
 let askedAt = 0;
 

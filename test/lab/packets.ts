@@ -1,4 +1,4 @@
-/** Frames and addresses as the measuring programs need them: ICMP echo, ARP, and reading both from a packet socket. */
+/** Builds and parses the packets of the lab's measuring programs: ICMP echo, ARP and neighbour advertisements. */
 import { isIPv6 } from 'node:net';
 import { libc } from './libc.ts';
 
@@ -21,7 +21,9 @@ const SO_RCVBUF = 8;
 export type Seen =
   /** An answer to one of our echo requests. */
   | { readonly kind: 'echo'; readonly mac: string; readonly sequence: number }
-  /** `operation` 1 asks, 2 answers; sender and target address equal: gratuitous. */
+  /**
+   * An ARP packet. `operation` 1 is a request and 2 a reply. It is gratuitous if sender and target address are equal.
+   */
   | {
       readonly kind: 'arp';
       readonly operation: number;
@@ -34,11 +36,11 @@ export type Seen =
 
 export interface PacketReader {
   readonly fd: number;
-  /** The next frame of interest, `undefined` once the socket is empty. */
+  /** Returns the next relevant frame, or `undefined` when the socket is empty. */
   readonly read: () => Seen | undefined;
 }
 
-/** Sees every frame that arrives on `device` (not those that leave), Ethernet header stripped. */
+/** Opens a reader for all frames that arrive on `device`, without their Ethernet header. */
 export function openPacketReader(device: string, echoIdentifier: number): PacketReader {
   const fd = checked(libc.socket(AF_PACKET, SOCK_DGRAM, swap16(ETH_P_ALL)), 'socket');
   const address = packetAddress(device, ETH_P_ALL);
@@ -63,7 +65,7 @@ export function openPacketReader(device: string, echoIdentifier: number): Packet
 }
 
 export interface EchoSender {
-  /** Answers false when the kernel refuses to send at the moment. */
+  /** Sends a request. Returns false if the kernel refuses at the moment. */
   readonly send: (sequence: number) => boolean;
 }
 
@@ -86,7 +88,7 @@ export function openEchoSender(target: string, identifier: number): EchoSender {
   return { send };
 }
 
-/** A socket that broadcasts the question who has `target`, with our own addresses as the asker. */
+/** Opens a socket that broadcasts ARP requests for `target` from our own addresses. */
 export function openArpAsker(device: string, mac: string, own: string, target: string): { readonly ask: () => void } {
   const fd = checked(libc.socket(AF_PACKET, SOCK_DGRAM, swap16(ETH_P_ARP)), 'socket');
   const address = packetAddress(device, ETH_P_ARP, 'ff:ff:ff:ff:ff:ff');
@@ -191,7 +193,7 @@ const addressBytes = (address: string): Buffer => Buffer.from(address.split('.')
 const macCache = new Map<number, string>();
 
 function macText(bytes: Buffer, offset: number): string {
-  // One number per address: the same few hosts answer a thousand times a second.
+  // Cache the text by a numeric key, because the same few hosts answer a thousand times a second.
   const key = bytes.readUIntBE(offset, 6);
   let text = macCache.get(key);
   if (text === undefined) {

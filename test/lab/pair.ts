@@ -1,4 +1,7 @@
-/** Pairbeat on the two hosts of a lab: start and stop it as an administrator would, and ask it how it is. */
+/**
+ * Runs Pairbeat on the two hosts of a lab. It starts and stops the daemons as an administrator would, and reads their
+ * status.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../src/client/connection.ts';
@@ -11,7 +14,7 @@ import { installSeed, type SeedOptions } from './seed.ts';
 
 const bin = join(import.meta.dirname, '..', '..', 'bin');
 
-/** Argument array of one of the product's programs. */
+/** Returns the argument array that runs one of the product's programs. */
 export function program(name: string, ...args: readonly string[]): string[] {
   return [process.execPath, join(bin, `${name}.js`), ...args];
 }
@@ -46,13 +49,16 @@ export class Pair {
     return daemon;
   }
 
-  /** As the lab sees it. Not by its arguments: a child that it has just forked has the same. */
+  /**
+   * Returns the agent host's process ID in the lab's namespace. It does not match by arguments, which a newly forked
+   * child shares.
+   */
   async agentHostPid(host: Host): Promise<number> {
     const { hostPid } = (await this.status(host))!;
     return host.processes().find(({ pid }) => pidInside(pid) === hostPid)!.pid;
   }
 
-  /** SIGTERM, as a service manager does; answers the daemon's exit code. */
+  /** Sends SIGTERM as a service manager does, and returns the daemon's exit code. */
   async stop(host: Host): Promise<number | null> {
     const daemon = this.daemon(host);
     daemon.kill('SIGTERM');
@@ -63,7 +69,7 @@ export class Pair {
     return host.exec(program(name, ...args), { timeoutMs: patienceMs });
   }
 
-  /** `undefined` while nobody answers. */
+  /** Returns the status, or `undefined` while the daemon does not answer. */
   async status(host: Host): Promise<StatusReport | undefined> {
     if (!host.running) return undefined;
     const runDirectory = host.path('/run/heartbeat');
@@ -73,12 +79,13 @@ export class Pair {
   }
 
   /**
-   * Waits until every running host sees all of them active and no group is on its way. That is also so just before a first start,
-   * a failback or a planner's answer: wait for what is to happen first, then for this.
+   * Waits until every running host sees all of them as active and no group is in transition. That is also true just
+   * before a first start, a failback or a planner's answer, so wait for the expected event first.
    */
   async settled(timeoutMs = patienceMs): Promise<void> {
     const hosts = this.lab.hosts.filter((one) => one.running && this.daemons.has(one.name));
-    // Twice: the first may have been asked just before it began something, and the second before it heard of that.
+    // Check twice: the first host may have been asked just before it began an action, and the second before it learned
+    // of it.
     for (const host of [...hosts, ...hosts]) {
       await eventually(
         `${host.name} sees both nodes active and its groups at rest`,
@@ -89,7 +96,7 @@ export class Pair {
     }
   }
 
-  /** What the web server's script was asked on a host, oldest first: seconds since boot and action. */
+  /** Returns the calls of the web server's script on a host, oldest first, with their time since boot. */
   httpdActions(host: Host): Array<{ readonly atUs: number; readonly action: string }> {
     const file = join(host.logDirectory, 'httpd-actions');
     if (!existsSync(file)) return [];

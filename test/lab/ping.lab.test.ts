@@ -1,4 +1,7 @@
-/** Ping nodes and ipfail on a real network: a host outside the cluster answers pings, the nodes lose their way to it. */
+/**
+ * Lab tests of ping nodes, ipfail and dopd on a real network, in which nodes lose their connection to a host that
+ * answers pings.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { drbdCalls, installDrbd } from './drbd.ts';
@@ -9,12 +12,12 @@ import { Pair } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type SceneOptions } from './scene.ts';
 
-/** The client of the lab answers pings; the ping nodes of the seed are outside of every lab. */
+/** The lab's client answers pings. The ping nodes of the seed configuration are unreachable in the lab. */
 const gateway = '192.168.1.200';
 const deadpingMs = 500;
 const keepaliveMs = 100;
 
-/** From the built test to the example configuration of the package. */
+/** The path from the built test to the script in the package's example configuration. */
 const ownDrbddisk = join(import.meta.dirname, '../../../ha.d/resource.d/drbddisk');
 
 const withIpfail = (deadMs: number): SceneOptions => ({
@@ -25,7 +28,7 @@ const withIpfail = (deadMs: number): SceneOptions => ({
 
 export const pingTests: readonly LabTest[] = [
   labTest(
-    'ipfail: the owner loses the service network, the resources move, and go home when it is back',
+    'ipfail: the resources move when the owner loses the service network, and fail back when it returns',
     async (context) => {
       const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, withIpfail(deadpingMs));
       await eventually(
@@ -33,7 +36,7 @@ export const pingTests: readonly LabTest[] = [
         () => pair.status(node1),
         (status) => status?.nodes.every((node) => node.livePingNodes === 1) === true,
       );
-      // Deadping counts from the last answer, which is more than a keepalive old when the daemon is late with a question.
+      // Deadping counts from the last reply, which is older than one keepalive if the daemon sent its ping late.
       const askedUs = lab.nowUs();
       const heard = (await pair.status(node1))?.pingNodes?.find((node) => node.name === gateway);
       const heardUs = askedUs - heard!.lastHeardMs! * 1000;
@@ -65,7 +68,7 @@ export const pingTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('a pulled service cable: the address moves without any ping node, and goes home', async (context) => {
+  labTest('an unplugged service cable: the address moves without any ping node, and fails back', async (context) => {
     const options: SceneOptions = { links: ['bcast eth0', 'bcast eth1'], keepaliveMs };
     const { pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, options);
     await node1.plug('eth0', false);
@@ -78,11 +81,12 @@ export const pingTests: readonly LabTest[] = [
   }),
 
   labTest('ipfail: both nodes lose the gateway: nothing moves', async (context) => {
-    // The nodes find the loss up to a keepalive apart, and ipfail waits for two: one is left for a daemon that is late.
+    // The nodes detect the loss up to one keepalive apart, and ipfail waits for two, which leaves one for a late
+    // daemon.
     const timers = { keepaliveMs: 500, deadtimeMs: 5000 };
     const scene = await openScene(context, { ...withIpfail(3 * timers.keepaliveMs), ...timers, start: false });
     const { lab, pair, node1, node2, probe, doubleOwnerMs } = scene;
-    // node2 may use ping sockets, node1 must do with a raw one.
+    // node2 may use ping sockets, and node1 must use a raw socket.
     await node2.exec(['sysctl', '-qw', 'net.ipv4.ping_group_range=0 0']);
     await pair.startBoth();
     await probe.steady({ owner: 'node1' });
@@ -95,7 +99,7 @@ export const pingTests: readonly LabTest[] = [
     expectEqual(await socketsOf(node1), { ping: 0, raw: 1 }, 'sockets for pings on node1');
     expectEqual(await socketsOf(node2), { ping: 1, raw: 0 }, 'sockets for pings on node2');
     const atUs = lab.nowUs();
-    // The gateway is deaf and dumb for pings, the network is well.
+    // The gateway ignores pings, but the network works.
     await lab.client.exec(['sysctl', '-qw', 'net.ipv4.icmp_echo_ignore_all=1']);
     await eventually(
       'node1 sees that both reach nobody',
@@ -116,7 +120,7 @@ export const pingTests: readonly LabTest[] = [
     expectEqual(await doubleOwnerMs(), 0, 'two owners');
   }),
 
-  labTest('dopd and drbddisk: the node that goes on alone has the other copy outdated', async (context) => {
+  labTest("dopd and drbddisk: the node that continues alone marks the peer's copy outdated", async (context) => {
     const lab = await context.lab();
     const pair = new Pair(lab, {
       ...quickTimers,
@@ -151,7 +155,7 @@ export const pingTests: readonly LabTest[] = [
   }),
 ];
 
-/** ICMP sockets of a host, as its kernel lists them. */
+/** Returns the ICMP sockets of a host, as its kernel lists them. */
 async function socketsOf(host: Host): Promise<{ readonly ping: number; readonly raw: number }> {
   const count = async (file: string): Promise<number> => {
     const { stdout } = await host.exec(['cat', file]);

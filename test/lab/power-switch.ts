@@ -1,8 +1,10 @@
 /**
- * A power switch with an outlet for every host of a lab. Switching one off is a power cut: every process of that machine
- * is killed and its cables are dead before the switch answers. Hosts reach it through a mailbox in their /etc/ha.d, by a
- * fence agent (`fence_lab`) or a script of the cluster-glue kind (`external/lab`), both of which speak the real
- * protocols. How it behaves, a word in `power/behaviour` says, for each asking host its own.
+ * The lab's power switch, with one outlet per host. Powering an outlet off kills every process of that machine and cuts
+ * its cables before the switch answers.
+ *
+ * Hosts use it through a mailbox in their /etc/ha.d, with a fence agent (`fence_lab`) or a cluster-glue style plugin
+ * (`external/lab`). Both follow the real protocols. The file `power/behaviour` sets how it behaves for each requesting
+ * host.
  */
 import {
   type FSWatcher,
@@ -22,16 +24,16 @@ import { bootTimeUs } from './libc.ts';
 import { type Machine, sleep } from './machine.ts';
 
 /**
- * What the switch does when it is asked to switch something off, and what it says.
+ * How the switch handles a request to power off:
  *
- * - `works`
- * - `fails`: does nothing, says that it failed; its monitor fails too
- * - `hangs`: does nothing, never answers
- * - `slow MS`: does it after so long, then answers
- * - `late MS`: does it after so long, although whoever asked may be gone by then
- * - `lies`: does nothing, says done, and its status says OFF: a false success
- * - `half`: does nothing, says done, and its status says ON
- * - `does-and-fails`: does it, says that it failed
+ * - `works`: it powers off and reports success.
+ * - `fails`: it does nothing and reports a failure. Its monitor fails too.
+ * - `hangs`: it does nothing and never answers.
+ * - `slow MS`: it powers off after the delay, and then answers.
+ * - `late MS`: it powers off after the delay, even if the requester has gone.
+ * - `lies`: it does nothing, reports success, and its status reports OFF.
+ * - `half`: it does nothing, reports success, and its status reports ON.
+ * - `does-and-fails`: it powers off and reports a failure.
  */
 export type PowerBehaviour =
   | 'works'
@@ -45,29 +47,29 @@ export type PowerBehaviour =
 
 export interface PowerRequest {
   readonly atUs: number;
-  /** Who asked. */
+  /** The requesting machine. */
   readonly from: string;
   readonly action: string;
   readonly target: string;
-  /** When the outlet was switched, if it was. */
+  /** The time at which the outlet was switched, if it was. */
   readonly doneUs?: number;
 }
 
 export interface PowerSwitch {
-  /** For `ha.cf`: both nodes use the switch, by its fence agent or its script. */
+  /** Returns the ha.cf line with which both nodes use the switch, through its fence agent or its plugin. */
   line(kind: 'agent' | 'external', ...parameters: readonly string[]): string;
-  /** From now on, for requests of this host, or of all. */
+  /** Sets the behaviour for the requests of one machine, or of all. */
   behave(behaviour: PowerBehaviour, machine?: Machine): void;
-  /** A machine beside the pair reaches the switch by its own mailbox: a management board, a relay. */
+  /** Gives a machine outside the pair, such as a BMC or a relay, its own mailbox. */
   attach(machine: Machine): void;
-  /** Requests that could change something: on, off, reset. */
+  /** The on, off and reset requests so far. */
   readonly requests: readonly PowerRequest[];
-  /** An outlet was given power: by default the machine stays dark. */
+  /** Called when an outlet is powered on. By default the machine stays off. */
   onPower: (host: Host) => void;
   close(): void;
 }
 
-/** Puts the switch beside the hosts of the lab; also before they are booted. */
+/** Installs the switch for the hosts of a lab. They need not be booted. */
 export function installPowerSwitch(lab: Lab): PowerSwitch {
   const requests: PowerRequest[] = [];
   const liedAbout = new Set<string>();
@@ -176,7 +178,7 @@ export function installPowerSwitch(lab: Lab): PowerSwitch {
   };
 }
 
-/** `/etc/ha.d/power` inside. */
+/** Returns the directory that is `/etc/ha.d/power` on the machine. */
 const mailbox = (machine: Machine): string => join(machine.storage, 'ha.d', 'power');
 
 function behaviourOf(machine: Machine): string {

@@ -1,9 +1,9 @@
 /**
- * The client of the lab, as a process of its own inside the client machine: an ICMP echo request to the cluster's
- * address every millisecond, and a note of when each answer came and which machine (hardware address) sent it. It
- * waits in the kernel between the ticks at a real-time priority above the daemons it measures.
+ * The lab's probe, which runs on the client machine. It sends an ICMP echo request to the cluster's address every
+ * millisecond, and records the time and the hardware address of each reply. It runs at a higher real-time priority than
+ * the daemons that it measures.
  *
- * Started as: probe-main DEVICE ADDRESS INTERVAL_US
+ * Usage: probe-main DEVICE ADDRESS INTERVAL_US
  */
 import { createQuestionReader, say } from './answering.ts';
 import { createWaiter, fastBootClock, runAtRealTimePriority } from './libc.ts';
@@ -12,7 +12,7 @@ import { openEchoSender, openPacketReader } from './packets.ts';
 
 const [, , device = 'eth0', target = '', intervalText = '1000'] = process.argv;
 const intervalUs = Number(intervalText);
-/** Silence worth a live event; shorter ones are found by queries. */
+/** The shortest outage that is reported as an event. Queries also find shorter ones. */
 const silenceUs = Math.max(5 * intervalUs, 5000);
 const capacity = 1 << 20;
 const claimLimit = 10_000;
@@ -24,13 +24,13 @@ const sender = openEchoSender(target, identifier);
 const reader = openPacketReader(device, identifier);
 const wait = createWaiter([reader.fd, 0]);
 
-/** Answers in a ring: time, and index into `macs`. */
+/** A ring buffer of the replies: their time, and an index into `macs`. */
 const times = new Float64Array(capacity);
 const owners = new Uint8Array(capacity);
 let count = 0;
 const macs: string[] = [];
 const claims: Claim[] = [];
-/** Times at which the machine did not let this process run, although nothing on it has a higher priority. */
+/** The periods in which this process did not run, despite its priority. */
 const stalls: Stall[] = [];
 const stallUs = 3000;
 let late = 0;
@@ -106,7 +106,7 @@ function answer(query: MeasuringQuery): unknown {
   return late;
 }
 
-/** Silences are counted whole even if they began before the window or end after it. */
+/** Returns the longest outage in the window. It counts in full even if it extends beyond the window. */
 function longestOutage(fromUs: number, toUs: number): OutageAnswer {
   let best: OutageAnswer = { ms: 0, fromUs, toUs: fromUs, open: false, answers: 0 };
   let answers = 0;
@@ -125,7 +125,7 @@ function longestOutage(fromUs: number, toUs: number): OutageAnswer {
   return { ...best, answers };
 }
 
-/** The silences at whose end somebody else answered. */
+/** Returns the outages after which another machine answered. */
 function moves(fromUs: number, toUs: number): OutageAnswer[] {
   const spells = ownerSpells(fromUs, toUs);
   return spells.slice(1).map((after, index) => {
@@ -156,7 +156,7 @@ function ownerSpells(fromUs: number, toUs: number): OwnerSpell[] {
   return spells;
 }
 
-/** Number of the first answer from that time on; a question about the last moment must not read through all that came before. */
+/** Returns the number of the first reply at or after `us`, without scanning all earlier replies. */
 function firstSince(us: number): number {
   let low = Math.max(0, count - capacity);
   for (let high = count; low < high; ) {

@@ -1,4 +1,7 @@
-/** The lab's handles on the client's probe and on the observer. */
+/**
+ * The lab's interfaces to its two measuring programs: the client's probe, which measures outages, and the observer,
+ * which detects two owners.
+ */
 import { readFileSync } from 'node:fs';
 import { patienceMs } from './expect.ts';
 import type { Lab } from './lab.ts';
@@ -7,7 +10,7 @@ import type { Claim, DoubleOwnerSpell, OutageAnswer, OwnerSpell, ProbeEvent, Sta
 import { type MeasuringChild, startMeasuring } from './measuring-child.ts';
 
 export interface Outage extends Omit<OutageAnswer, 'before' | 'after'> {
-  /** Names of the hosts that answered before and afterwards. */
+  /** The names of the hosts that answered before and after the outage. */
   readonly before: string;
   readonly after: string;
 }
@@ -37,40 +40,40 @@ export class Probe {
     return this.child.realTime;
   }
 
-  /** The longest time without an answer that overlaps the window. */
+  /** Returns the longest outage that overlaps the window. */
   async outage(fromUs: number, toUs = this.lab.nowUs()): Promise<Outage> {
     const answer = await this.child.ask<OutageAnswer>({ query: 'outage', fromUs, toUs });
     return { ...answer, before: this.lab.nameOf(answer.before), after: this.lab.nameOf(answer.after) };
   }
 
-  /** The silence at whose end somebody else answered; the last one if there were several. */
+  /** Returns the last outage after which another host answered. */
   async move(fromUs: number, toUs = this.lab.nowUs()): Promise<Outage> {
-    // Somebody must have answered before: the last answer may be a little older than the window.
+    // The previous owner's last reply may be a little older than the window.
     const answers = await this.child.ask<OutageAnswer[]>({ query: 'moves', fromUs: fromUs - 100_000, toUs });
     const last = answers.at(-1);
     if (last === undefined) throw new Error('the address did not move');
     return { ...last, before: this.lab.nameOf(last.before), after: this.lab.nameOf(last.after) };
   }
 
-  /** Who answered, in order. */
+  /** Returns the hosts that answered, in order. */
   async owners(fromUs: number, toUs = this.lab.nowUs()): Promise<NamedSpell[]> {
     const spells = await this.child.ask<OwnerSpell[]>({ query: 'owners', fromUs, toUs });
     return spells.map((spell) => ({ ...spell, owner: this.lab.nameOf(spell.mac) }));
   }
 
-  /** ARP announcements and answers, neighbour advertisements that reached the client. */
+  /** Returns the ARP packets and neighbour advertisements that reached the client. */
   async claims(fromUs: number, toUs = this.lab.nowUs()): Promise<Array<Claim & { owner: string }>> {
     const claims = await this.child.ask<Claim[]>({ query: 'claims', fromUs, toUs });
     return claims.map((claim) => ({ ...claim, owner: this.lab.nameOf(claim.mac) }));
   }
 
-  /** The longest time for which the machine kept the probe itself from running, in milliseconds. */
+  /** Returns the longest stall of the probe itself, in milliseconds. */
   async longestStallMs(fromUs: number, toUs = this.lab.nowUs()): Promise<number> {
     const stalls = await this.child.ask<Stall[]>({ query: 'stalls', fromUs, toUs });
     return Math.max(0, ...stalls.map((stall) => stall.ms));
   }
 
-  /** How often a request left more than one interval late: a measure of the measuring. */
+  /** Returns how often a request was sent more than one interval late, which shows the quality of the measurement. */
   late(): Promise<number> {
     return this.child.ask<number>({ query: 'late', fromUs: 0, toUs: 0 });
   }
@@ -114,13 +117,13 @@ export class Observer {
     return new Observer(lab, await startMeasuring(lab.observer, 'observer-main', args));
   }
 
-  /** Times at which two hosts answered for the address. */
+  /** Returns the periods in which two hosts answered for the address. */
   async doubleOwners(fromUs = 0, toUs = this.lab.nowUs()): Promise<Array<DoubleOwnerSpell & { owners: string[] }>> {
     const spells = await this.child.ask<DoubleOwnerSpell[]>({ query: 'doubleOwners', fromUs, toUs });
     return spells.map((spell) => ({ ...spell, owners: spell.macs.map((mac) => this.lab.nameOf(mac)) }));
   }
 
-  /** Times at which each host answered for the address; spells of two hosts may overlap. */
+  /** Returns the periods in which each host answered. Those of two hosts may overlap. */
   async owners(fromUs = 0, toUs = this.lab.nowUs()): Promise<NamedSpell[]> {
     const spells = await this.child.ask<OwnerSpell[]>({ query: 'owners', fromUs, toUs });
     return spells.map((spell) => ({ ...spell, owner: this.lab.nameOf(spell.mac) }));
@@ -131,14 +134,14 @@ export class Observer {
   }
 }
 
-/** Hardware address that the client's kernel has in its neighbour table for an address. */
+/** Returns the hardware address that the client's neighbour table has for an address. */
 export async function neighbourOf(lab: Lab, address: string): Promise<string | undefined> {
   const result = await lab.client.exec(['ip', 'neigh', 'show', 'to', address]);
   const mac = /lladdr (\S+)/.exec(result.stdout)?.[1];
   return mac === undefined ? undefined : lab.nameOf(mac);
 }
 
-/** Load average over the last minute, to say beside a measurement how quiet the machine was. */
+/** Returns the one-minute load average, which is printed with measurements. */
 export function loadAverage(): number {
   return Number(readFileSync('/proc/loadavg', 'utf8').split(' ')[0]);
 }

@@ -1,4 +1,4 @@
-/** Running commands for the lab: to their end with bounded output, or in the background inside a machine. */
+/** Runs commands for the lab, either to completion with bounded output, or in the background inside a machine. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,17 +16,17 @@ export interface ExecResult {
 }
 
 export interface LabProcess {
-  /** As the lab sees it. */
+  /** The process ID in the lab's namespace. */
   readonly pid: number;
   readonly exited: Promise<{ readonly code: number | null; readonly signal: NodeJS.Signals | null }>;
   readonly kill: (signal: NodeJS.Signals) => void;
-  /** Everything it has printed so far. */
+  /** Returns its output so far. */
   readonly output: () => string;
 }
 
 const outputLimit = 4 * 1024 * 1024;
 
-/** What a login on a machine would have, and nothing of the caller's. */
+/** The environment of a fresh login, without any of the caller's variables. */
 export const cleanEnvironment: Readonly<Record<string, string>> = {
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
   HOME: '/root',
@@ -76,8 +76,8 @@ export async function spawnInside(
   mkdirSync(options.logDirectory, { recursive: true });
   const log = openSync(logFile, 'a');
   const enter = ['--target', String(initPid), '--net', '--mount', '--pid', '--uts', '--ipc', '--'];
-  // The shell tells on descriptor 3 that it lives in the machine, then becomes the command: same process, same pid, and a session
-  // of its own, as a service manager gives it.
+  // The shell reports on descriptor 3 that it is inside the machine, and then executes the command with the same
+  // process ID in a new session, as under a service manager.
   const child = spawn('nsenter', [...enter, 'sh', '-c', 'echo started >&3; exec setsid "$@" 3>&-', 'sh', ...argv], {
     stdio: ['ignore', log, log, 'pipe'],
     env: { ...cleanEnvironment, ...options.env },
@@ -114,13 +114,16 @@ function firstOutput(stream: Readable, child: ChildProcess): Promise<void> {
   });
 }
 
-/** The pid of a process as its machine counts it; `undefined` when it has just ended. */
+/** Returns a process's ID inside its machine, or `undefined` if it has just exited. */
 export function pidInside(pid: number): number | undefined {
   const found = /^NSpid:.*\s(\d+)$/m.exec(statusOf(pid));
   return found === null ? undefined : Number(found[1]);
 }
 
-/** The `nsenter` that waits for a process of `spawnInside`. It stops when that does, and reaps nothing until it is woken too. */
+/**
+ * Returns the `nsenter` that waits for a process of `spawnInside`. It is suspended together with that process, and
+ * reaps nothing until it is resumed too.
+ */
 export function waiterOf(pid: number): number | undefined {
   const parent = Number(/^PPid:\s(\d+)$/m.exec(statusOf(pid))?.[1]);
   return statusOf(parent).startsWith('Name:\tnsenter\n') ? parent : undefined;

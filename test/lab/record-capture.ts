@@ -1,4 +1,7 @@
-/** Writes down the IPv4 heartbeat datagrams that a device of this host sees. As a program: runs inside the host. */
+/**
+ * Captures the IPv4 heartbeat datagrams on one device of a lab host. The same file runs inside the host as the capture
+ * program.
+ */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +10,10 @@ import type { Host } from './host.ts';
 
 const file = '/var/log/captured';
 
-/** Answers a function that gives the lines so far: milliseconds, sender, receiver, datagram as hex. */
+/**
+ * Starts a capture, and returns a function that gives its lines: milliseconds, sender, receiver and the datagram in
+ * hex.
+ */
 export async function captureOn(host: Host, device: string): Promise<() => string[]> {
   await host.spawn([process.execPath, fileURLToPath(import.meta.url), device]);
   const path = join(host.logDirectory, 'captured');

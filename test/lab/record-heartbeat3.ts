@@ -1,7 +1,7 @@
 /**
- * Records what the tools of a real Heartbeat 3.0.6 print and what its hooks find in their environment, on a pair of two
- * real nodes in the lab: `node dist/test/lab/record-heartbeat3.js > test/data/heartbeat-3.0.6/recorded.json`.
- * Needs the Debian package `heartbeat`. The tests compare our tools with the file, so nobody has to run this to test.
+ * Records the output of Heartbeat 3.0.6's commands and the environment of its hooks, on two lab nodes: `node
+ * dist/test/lab/record-heartbeat3.js > test/data/heartbeat-3.0.6/recorded.json`. It needs the Debian package
+ * `heartbeat`. The tests use the stored file, so they do not need this program.
  */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,10 +29,10 @@ interface HookCall {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-/** Types for which there is a file in rc.d: the stock ones stay as they are, the others do nothing. */
+/** The message types that get an empty hook in rc.d. The stock hooks stay unchanged. */
 const ownHooks = ['ifstat', 'starting', 'resource', 'shutdone', 'hello', 'setweight', 'setsite', 'stonith', 'repnodes'];
 
-/** In place of harc: notes arguments and environment, then goes on as the original does. */
+/** A replacement for harc that logs its arguments and environment, and then runs the original. */
 const notingHarc = `#!/bin/sh
 file=$(mktemp /var/log/hook-XXXXXX)
 { echo "args $*"; cat /proc/uptime; tr '\\0' '\\n' < /proc/self/environ; } > "$file"
@@ -118,7 +118,7 @@ const clStatusLines = [
     .map((name) => `hbparameter -p ${name}`),
 ].map((line) => `cl_status ${line}`);
 
-/** What heartbeat itself would have set. */
+/** The variable that heartbeat itself would have set. */
 const quiet = 'HA_CURHOST=$(uname -n) ';
 
 const managerLines = [
@@ -127,7 +127,7 @@ const managerLines = [
   ...['statgroup 192.168.1.100/24/eth0', 'statgroup nosuch', 'verifyallidle', '', 'bogus', 'takegroup', 'givegroup'],
 ].map((line) => `${quiet}${tools}/ResourceManager ${line}`);
 
-/** Called wrongly: what scripts may test is that they fail, and with which code. */
+/** Invalid calls. Scripts can rely only on their exit codes. */
 const mistakenLines = [
   ...['hb_standby bogus', 'hb_standby all local', 'hb_standby --help', 'hb_standby -x', 'hb_takeover bogus'],
   ...['hb_takeover all local', 'hb_takeover --help', 'hb_addnode', 'hb_addnode --help', 'hb_delnode', 'hb_setweight'],
@@ -181,7 +181,7 @@ async function restingAt(host: Host, word: string): Promise<void> {
   await eventually(`${host.name} holds ${word}`, ask, (answer) => answer === word, 90_000);
 }
 
-/** Belongs to the shell that ran the hook, not to the contract. */
+/** The variables that come from the shell and not from Heartbeat. */
 const notOfTheHook = new Set(['PWD', 'HOME', 'SHLVL', '_', 'OLDPWD', 'PATH', 'LC_ALL']);
 
 const seen = new Set<string>();
@@ -208,7 +208,7 @@ await enterLab(import.meta.url, async () => {
   const hooks: HookCall[] = [];
   const say = async (when: string, host: Host, line: string): Promise<void> => {
     const { code, stdout, stderr } = await host.exec(['sh', '-c', line]);
-    // Its words of complaint and its usage are its own; what scripts can test for is the answer and the exit code.
+    // Error and usage texts are not recorded, because scripts can rely only on the answer and the exit code.
     const out = stdout.startsWith('Usage:') ? 'usage' : stdout;
     answers.push({ on: host.name, when, line: line.replace(quiet, ''), code, out, complains: stderr !== '' });
   };

@@ -1,7 +1,7 @@
 /**
- * Records what two real Heartbeat 3.0.6 nodes say to each other when `ipfail` and `dopd` run on them, and what their
- * tools print of ping nodes: `node dist/test/lab/record-ipfail.js > test/data/heartbeat-3.0.6/ipfail.json`.
- * Needs the Debian package `heartbeat`. The client on both networks hears every broadcast and answers pings.
+ * Records the ipfail and dopd messages between two Heartbeat 3.0.6 nodes, and what their commands print about ping
+ * nodes: `node dist/test/lab/record-ipfail.js > test/data/heartbeat-3.0.6/ipfail.json`. It needs the Debian package
+ * `heartbeat`. The client is on both networks, receives every broadcast and answers pings.
  */
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { sleep } from './machine.ts';
 
 const libexec = '/usr/libexec/heartbeat';
 
-/** Message types of the cluster itself: they are known already, and there are many of them. */
+/** The frequent membership messages, which are recorded elsewhere. */
 const uninteresting = new Set(['status', 'NS_ackmsg', 'NS_rexmit', 'reqnodes', 'repnodes', 'starting', 'resource']);
 
 const haCf = `logfile /var/log/ha-log
@@ -48,14 +48,14 @@ socket.on('message', (bytes, source) => {
 socket.bind(694, '0.0.0.0');
 `;
 
-/** Notes how it was called and ends with the code that the test left for it. */
+/** A fake drbdadm that logs its arguments and exits with the code that the test has set. */
 const drbdadm = `#!/bin/sh
 echo "$@" >> /var/log/drbdadm-calls
 [ -r /etc/ha.d/drbdadm-code ] && exit "$(cat /etc/ha.d/drbdadm-code)"
 exit 0
 `;
 
-/** Notes what it is told of ping nodes. */
+/** A hook that logs the events about ping nodes. */
 const notingHook = `#!/bin/sh
 { echo "hook $*"; env | grep -E '^HA_(t|st|src|info|node|ifname|seq|OSTATUS|CURHOST)=' | sort; } >> /var/log/hook-calls
 exit 0
@@ -149,7 +149,7 @@ async function record(lab: Lab): Promise<void> {
     phase(`outdate, drbdadm ends with ${code}`);
     node2.writeFile('drbdadm-code', `${code}\n`);
     await say(node1, `${libexec}/drbd-peer-outdater -r data0 -p node2 -t 10`);
-    // Its dopd crashes after every answer, and is started again with growing patience.
+    // Heartbeat's dopd crashes after every answer, and is restarted with a growing delay.
     await sleep(4000);
   }
   phase('outdate, odd arguments');
@@ -206,7 +206,7 @@ function heard(lab: Lab): Said[] {
   return said;
 }
 
-/** Those that are about a ping node. */
+/** Returns the hook calls that are about a ping node. */
 function hookCalls(host: Host): string[][] {
   const text = readFileSync(join(host.logDirectory, 'hook-calls'), 'utf8');
   const calls = text.split('hook ').map((call) => call.trim().split('\n'));

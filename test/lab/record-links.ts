@@ -1,7 +1,7 @@
 /**
- * Records what two real Heartbeat 3.0.6 nodes send over a serial line, and how they compress:
- * `node dist/test/lab/record-links.js DIRECTORY`. Needs the Debian package `heartbeat`. The transport tests read the
- * files, so nobody has to run this to test.
+ * Records what two Heartbeat 3.0.6 nodes send over a serial line, and how they compress: `node
+ * dist/test/lab/record-links.js DIRECTORY`. It needs the Debian package `heartbeat`. The transport tests use the stored
+ * files, so they do not need this program.
  */
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -40,7 +40,7 @@ async function recordSerial(lab: Lab): Promise<string> {
   return `${seen.join('\n')}\n`;
 }
 
-/** `message` goes into the FIFO of node1; the answer are the packets of it that passed. */
+/** Writes `message` into node1's FIFO, and returns the resulting packets. */
 async function recordMessage(lab: Lab, title: string, lines: readonly string[], message: string): Promise<string> {
   const [node1, node2] = [lab.host('node1'), lab.host('node2')];
   await Promise.all(lab.hosts.map((host) => start(host, ['bcast eth0', ...lines])));

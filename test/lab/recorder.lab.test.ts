@@ -1,4 +1,4 @@
-/** The flight recorder of real daemons: what they wrote down is enough to make every decision again. */
+/** Lab tests of the journals of real daemons, which must be enough to replay every decision. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MergedTimeline } from '../../src/core/journal/timeline/merged.ts';
@@ -71,12 +71,12 @@ export const recorderTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'a split that heals: the timeline of both journals says what both owned, and for how long',
+    'a split brain that heals: the timeline of both journals shows what ran twice, and for how long',
     async (context) => {
       const scene = await openScene(context, splitPair);
       const { pair, node1, node2, observer } = scene;
       await node2.cut({ device: 'eth1' });
-      // By the daemons' word: a journal knows of a start when the agent has answered.
+      // Wait for the daemons' status, because a journal records a start only when the agent has answered.
       for (const host of [node1, node2])
         await eventually(
           `${host.name} runs the group and takes its peer for dead`,
@@ -92,9 +92,9 @@ export const recorderTests: readonly LabTest[] = [
         (sum, spell) => sum + (spell.toUs - spell.fromUs) / 1000,
         0,
       );
-      // A second or so of quiet steps is held back.
+      // The journal buffers about a second of idle steps.
       await sleep(1500);
-      // One message a second is noted as sent; its arrival is among the quiet steps of the other node, up to a second later.
+      // One sent message a second is recorded. Its arrival is among the peer's idle steps, up to a second later.
       const timeline = await eventually(
         'both journals tell of messages in both directions, and of the end of the split',
         () => timelineOf(scene),
@@ -124,14 +124,14 @@ export const recorderTests: readonly LabTest[] = [
   ),
 ];
 
-/** The journal of a host, replayed on another one, which may be reading while it is written. */
+/** Replays the journal of one host on another, possibly while it is being written. */
 async function replay(pair: Pair, on: Host, of: Host): Promise<ReplayAnswer> {
   const { stdout, stderr } = await pair.run(on, 'pairbeat', 'replay', join(of.stateDirectory, 'journal'), '--json');
   if (stdout === '') throw new Error(stderr);
   return JSON.parse(stdout) as ReplayAnswer;
 }
 
-/** The last incident as node1 tells it, with what node2 has exported for it. */
+/** Returns node1's timeline of the last incident, merged with node2's export. */
 async function timelineOf({ pair, node1, node2 }: Scene): Promise<MergedTimeline> {
   const file = join(node2.stateDirectory, 'for-the-other.ndjson');
   rmSync(file, { force: true });

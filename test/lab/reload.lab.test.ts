@@ -1,4 +1,4 @@
-/** The configuration changes under a running pair: nothing is interrupted that need not be. */
+/** Lab tests of configuration reloads on a running pair, which must interrupt nothing needlessly. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { watchRemovals } from './address-watch.ts';
@@ -14,7 +14,7 @@ const line = (...resources: readonly string[]): string => `node1 ${resources.joi
 const first = `IPaddr::${seedAddress}/24/eth0`;
 
 export const reloadTests: readonly LabTest[] = [
-  labTest('reload: an address is added and taken away on a running pair, the rest is not touched', async (context) => {
+  labTest('reload: an address is added and removed on a running pair, and the rest is not touched', async (context) => {
     const scene = await openScene(context);
     const { lab, pair, node1, node2, probe } = scene;
     const actions = pair.httpdActions(node1).length;
@@ -31,10 +31,10 @@ export const reloadTests: readonly LabTest[] = [
     await reload(scene, node2);
     await pair.settled();
 
-    // It belongs to the group now: the other node takes both.
+    // The address now belongs to the group, so the peer takes over both.
     expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await added.steady({ owner: 'node2' });
-    // The web server starts behind the address, and a group that is starting is not handed over.
+    // The web server starts after the address, and a starting group cannot be handed over.
     await pair.settled();
     expectEqual((await pair.run(node2, 'hb_standby')).code, 0, 'exit code of hb_standby back');
     await added.steady({ owner: 'node1' });
@@ -62,44 +62,47 @@ export const reloadTests: readonly LabTest[] = [
     await expectNobodyTakenForDead(scene);
   }),
 
-  labTest('reload: nothing is started to the right of what does not start; what runs goes on', async (context) => {
-    const scene = await openScene(context);
-    const { lab, pair, node1, node2, probe } = scene;
-    for (const host of [node1, node2]) {
-      host.writeFile('resource.d/store', '#!/bin/sh\n[ "$1" = start ] && exit 1; echo stopped; exit 0\n', 0o755);
-      host.writeFile('resource.d/db', '#!/bin/sh\necho "$1" >> /var/log/db-actions; echo stopped\n', 0o755);
-    }
-    const actions = pair.httpdActions(node1).length;
-    const atUs = lab.nowUs();
-    for (const host of [node2, node1]) {
-      host.writeFile('haresources', line(first, 'httpd', 'store', 'db'));
-      await reload(scene, host);
-    }
-    await eventually(
-      'the alarm names the file system',
-      async () => (await pair.status(node1))?.alarms.find(({ code }) => code === 'resource-left-out')?.text ?? '',
-      (text) => text.includes('store'),
-    );
-    await pair.settled();
-    for (const host of [node1, node2]) {
-      const log = host.path('/var/log/db-actions');
-      const done = existsSync(log) ? readFileSync(log, 'utf8').split('\n') : [];
-      expectTrue(!done.includes('start'), `the database was not started on ${host.name}`, done);
-    }
-    expectEqual(pair.httpdActions(node1).length, actions, 'actions of the web server');
-    const owners = new Set((await probe.owners(atUs)).map(({ owner }) => owner));
-    expectEqual([...owners], ['node1'], 'who answered for the address');
+  labTest(
+    'reload: nothing starts after a resource that fails to start, and running resources keep running',
+    async (context) => {
+      const scene = await openScene(context);
+      const { lab, pair, node1, node2, probe } = scene;
+      for (const host of [node1, node2]) {
+        host.writeFile('resource.d/store', '#!/bin/sh\n[ "$1" = start ] && exit 1; echo stopped; exit 0\n', 0o755);
+        host.writeFile('resource.d/db', '#!/bin/sh\necho "$1" >> /var/log/db-actions; echo stopped\n', 0o755);
+      }
+      const actions = pair.httpdActions(node1).length;
+      const atUs = lab.nowUs();
+      for (const host of [node2, node1]) {
+        host.writeFile('haresources', line(first, 'httpd', 'store', 'db'));
+        await reload(scene, host);
+      }
+      await eventually(
+        'the alarm names the file system',
+        async () => (await pair.status(node1))?.alarms.find(({ code }) => code === 'resource-left-out')?.text ?? '',
+        (text) => text.includes('store'),
+      );
+      await pair.settled();
+      for (const host of [node1, node2]) {
+        const log = host.path('/var/log/db-actions');
+        const done = existsSync(log) ? readFileSync(log, 'utf8').split('\n') : [];
+        expectTrue(!done.includes('start'), `the database was not started on ${host.name}`, done);
+      }
+      expectEqual(pair.httpdActions(node1).length, actions, 'actions of the web server');
+      const owners = new Set((await probe.owners(atUs)).map(({ owner }) => owner));
+      expectEqual([...owners], ['node1'], 'who answered for the address');
 
-    // A service that does not exist here is refused, and what runs goes on running.
-    node1.writeFile('haresources', line(first, 'htpd'));
-    const refused = await pair.run(node1, 'pairbeat', 'reload');
-    expectEqual(refused.code, 6, `exit code of a reload with a typing mistake (${refused.stderr})`);
-    expectTrue(pair.httpdRuns(node1), 'the web server runs');
-    expectEqual(pair.httpdActions(node1).length, actions, 'actions of the web server');
-  }),
+      // A service that is not installed is refused, and the running resources keep running.
+      node1.writeFile('haresources', line(first, 'htpd'));
+      const refused = await pair.run(node1, 'pairbeat', 'reload');
+      expectEqual(refused.code, 6, `exit code of a reload with a typing mistake (${refused.stderr})`);
+      expectTrue(pair.httpdRuns(node1), 'the web server runs');
+      expectEqual(pair.httpdActions(node1).length, actions, 'actions of the web server');
+    },
+  ),
 
   labTest(
-    'reload: times and links change, and nobody takes the other for dead; a bad file changes nothing',
+    'reload: timing and links change without a node being declared dead, and an invalid file changes nothing',
     async (context) => {
       const scene = await openScene(context, {
         links: ['bcast eth0', 'ucast eth1 10.0.9.103', 'ucast eth1 10.0.9.121'],
@@ -156,7 +159,7 @@ export const reloadTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('heartbeat -R: the daemon is another one, and nothing was interrupted', async (context) => {
+  labTest('heartbeat -R: the daemon is replaced without an interruption', async (context) => {
     const scene = await openScene(context);
     const { lab, pair, node1, node2, probe } = scene;
     const actions = pair.httpdActions(node1).length;
@@ -190,7 +193,7 @@ async function reload({ pair }: Scene, host: Host): Promise<void> {
 
 const logOf = (host: Host): string => readFileSync(join(host.logDirectory, 'ha-log'), 'utf8');
 
-/** Both nodes note when the other has been silent for its deadtime. */
+/** Checks that neither node has logged its peer as silent. */
 async function expectNobodyTakenForDead({ pair, node1, node2 }: Scene): Promise<void> {
   for (const host of [node1, node2]) {
     const other = (await pair.status(host))!.nodes.find(({ self }) => !self)!;

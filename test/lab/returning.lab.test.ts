@@ -1,4 +1,7 @@
-/** Two ways of taking a living node for dead: its heartbeat cable is cut, or its state directory came from a backup. */
+/**
+ * Lab tests of two cases in which a live node must not be declared dead: its heartbeat cable is cut, or its state
+ * directory is restored from a backup.
+ */
 import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -35,7 +38,7 @@ export const returningTests: readonly LabTest[] = [
         () => pair.status(node1),
         (status) => status !== undefined && !JSON.stringify(status.alarms).includes('bcast/eth1'),
       );
-      // With the cable dead a node that dies is still taken over from.
+      // A node that really dies while the cable is cut must still be taken over from.
       await node2.cut({ device: 'eth1' });
       await sleep(1000);
       node1.crash();
@@ -45,12 +48,12 @@ export const returningTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'a state directory from a backup: the node is let in again, and the peer, restarted later, starts nothing beside it',
+    'a state directory from a backup: the node rejoins, and its restarted peer starts nothing a second time',
     async (context) => {
       const scene = await openScene(context, { links: ['bcast eth0', 'bcast eth1'], initdeadMs: 10_000 });
       const { pair, node1, node2 } = scene;
       const backup = join(node1.storage, 'backup');
-      // What is being written has another name a moment later.
+      // A file that is being written may be renamed during the copy.
       cpSync(node1.stateDirectory, backup, { recursive: true, filter: (file) => !/(fifo|\.new)$/.test(file) });
       for (let restart = 0; restart < 2; restart++) {
         await pair.stop(node1);
@@ -63,7 +66,7 @@ export const returningTests: readonly LabTest[] = [
       await pair.settled();
       await expectOneServer(scene);
 
-      // Once more, with nobody there to let it in: it serves alone, and the other one comes back some days later.
+      // Restore again while the peer is down. The node runs alone, and the peer returns later.
       await pair.stop(node2);
       await pair.stop(node1);
       restore(node1, backup);
@@ -77,13 +80,13 @@ export const returningTests: readonly LabTest[] = [
 ];
 
 function restore(host: Host, backup: string): void {
-  // The directory itself is a disk of the machine.
+  // The directory is a mount point, so only its contents can be replaced.
   for (const name of readdirSync(host.stateDirectory)) rmSync(join(host.stateDirectory, name), { recursive: true });
   cpSync(backup, host.stateDirectory, { recursive: true });
 }
 
 async function expectOneServer({ pair, node1, node2, doubleOwnerMs }: Scene): Promise<void> {
-  // Both nodes are at rest for a moment before a failback begins, and in the middle of it the web server runs nowhere.
+  // Both nodes are briefly idle before a failback, and during it the web server runs nowhere.
   await eventually('the web server runs on node1', () => pair.httpdRuns(node1), Boolean);
   await pair.settled();
   expectTrue(pair.httpdRuns(node1) && !pair.httpdRuns(node2), 'the web server runs on node1 only');

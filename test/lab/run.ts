@@ -1,6 +1,6 @@
 /**
- * `npm run test:lab [-- PART OF A NAME ...]`: the lab tests, in one set of namespaces that vanishes with them. With `--short` those
- * that show whether a pair does at all what it is for: take over, hand over, recover, in both modes.
+ * The entry point of `npm run test:lab [-- PART OF A NAME ...]`. It runs the lab tests in one set of namespaces, which
+ * disappears afterwards. `--short` runs only the basic tests of takeover, handover and recovery in both modes.
  */
 import { addressTests } from './agents/address.lab.test.ts';
 import { clusterAddressTests } from './agents/clusterip.lab.test.ts';

@@ -1,8 +1,9 @@
 /**
- * The lab's own small test runner. Tests run one after another inside one set of namespaces, each in labs of its own,
- * and each prints `ran`, `FAILED` or `skipped (reason)`. With `LAB=required` in the environment a skip is a failure.
- * A test that exceeds a limit while a core of the machine stood still has shown nothing: it is run `again`, twice at most.
- * Whatever else fails has failed: two owners are two owners on a slow machine as well.
+ * The lab's test runner. Tests run inside one set of namespaces, each in its own labs, and each prints `ran`, `FAILED`
+ * or `skipped (reason)`. With `LAB=required`, a skip is a failure.
+ *
+ * A test that exceeds a time limit while a core of the machine stalled proves nothing, so it is run `again`, at most
+ * twice. Any other failure counts, because two owners are wrong on a slow machine too.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,11 +14,11 @@ import { bootTimeUs } from './libc.ts';
 import { sleep } from './machine.ts';
 
 export interface LabTestContext {
-  /** A lab that is closed when the test ends. */
+  /** Creates a lab that is closed when the test ends. */
   readonly lab: (options?: LabOptions) => Promise<Lab>;
   /** Ends the test as skipped. */
   readonly skip: (reason: string) => never;
-  /** A figure worth seeing beside the name of the test. */
+  /** Prints a measurement next to the test's name. */
   readonly note: (text: string) => void;
 }
 
@@ -35,10 +36,10 @@ export interface LabCount {
 
 class Skipped extends Error {}
 
-/** Of several waits, each of which is patient (expect.ts). */
+/** The timeout of a test, which allows for several long waits (`expect.ts`). */
 const defaultTimeoutMs = 600_000;
 const attemptsMax = 3;
-/** The closest limits of the tests are 20 ms. */
+/** The shortest stall that counts. The tightest limits of the tests are 20 ms. */
 const stoodStillMs = 15;
 
 export function labTest(
@@ -50,11 +51,11 @@ export function labTest(
 }
 
 export interface RunOptions {
-  /** Tests under way at the same time, each in labs of its own. */
+  /** The number of tests that run at the same time. */
   readonly atOnce?: number;
-  /** The environment variable that makes a skip a failure when it says `required`. */
+  /** The environment variable that makes a skip a failure when it is `required`. */
   readonly requiredBy?: string;
-  /** Who knows whether the machine stood still; watchers of all cores if not given. */
+  /** The detector of machine stalls. The default watches all cores. */
   readonly cores?: CoreWatch;
 }
 
@@ -72,7 +73,7 @@ export async function runLabTests(tests: readonly LabTest[], options: RunOptions
   return count;
 }
 
-/** What is printed when there is no lab at all. */
+/** Reports all tests as skipped, when no lab can be created. */
 export function skipLabTests(tests: readonly LabTest[], reason: string, options: RunOptions = {}): LabCount {
   const required = skipFails(options.requiredBy);
   for (const test of tests) console.log(`${required ? 'FAILED ' : ''}skipped (${reason})  ${test.name}`);
@@ -133,7 +134,7 @@ async function timeoutOf(test: LabTest): Promise<never> {
   throw new Error(`the test did not end within ${test.timeoutMs / 1000} s`);
 }
 
-/** The tail of every log on the hosts' disks. */
+/** Returns the end of every log on the hosts' disks. */
 function lastWordsOf(lab: Lab): string {
   const logs = lab.hosts.flatMap((host) =>
     readdirSync(host.logDirectory, { withFileTypes: true })

@@ -1,4 +1,4 @@
-/** What nearly every lab test begins with: the seed configuration on two hosts, a probe and an observer, all running. */
+/** Sets up the start of most lab tests: the seed configuration running on two hosts, with a probe and an observer. */
 
 import type { Host } from './host.ts';
 import type { Lab, LabOptions } from './lab.ts';
@@ -14,17 +14,17 @@ export interface Scene {
   readonly node2: Host;
   readonly probe: Probe;
   readonly observer: Observer;
-  /** Milliseconds during which two hosts answered for the address, since the scene began. */
+  /** Returns the milliseconds in which two hosts answered for the address, since the scene began. */
   readonly doubleOwnerMs: () => Promise<number>;
 }
 
-/** Timers that leave room for the noise of a busy machine and still make a test short. */
+/** Timing that tolerates a busy machine and still keeps a test short. */
 export const quickTimers = { keepaliveMs: 100, deadtimeMs: 2000 } as const;
 
 export interface SceneOptions extends Partial<SeedOptions> {
   readonly address?: string;
   readonly lab?: LabOptions;
-  /** The test starts the daemons itself. */
+  /** If this is false, the test starts the daemons itself. */
   readonly start?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What scripts and fingers that know Heartbeat do: write into the FIFO, call its internal scripts by their names. */
+/** Lab tests of Heartbeat's interfaces for scripts: the FIFO, and its internal scripts called by name. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from './expect.ts';
@@ -49,7 +49,7 @@ async function open(context: Parameters<LabTest['run']>[0]): Promise<Scene> {
   }
   const { pair, node1, node2 } = scene;
   await pair.startBoth();
-  // A pair is at rest before its first start as well.
+  // A pair is also idle before its first start, so wait for the groups.
   for (const group of ['httpd', 'first']) await holding(pair, node1, group, 'running');
   await holding(pair, node2, 'second', 'running');
   return scene;
@@ -61,7 +61,7 @@ export const scriptTests: readonly LabTest[] = [
     const heard = (host: Host): string => textOf(join(host.logDirectory, 'heard'));
     const mode = await node1.exec(['stat', '-c', '%F %a', fifo]);
     expectEqual(mode.stdout.trim(), 'fifo 600', 'the FIFO');
-    // A forged message, half of one, and a writer that never ends its line, before the one that counts.
+    // Write a forged message, half a message and an unfinished line before the valid message.
     await write(node1, '>>>\\nt=shutdone\\nst=dead\\n<<<\\n');
     await write(node1, '>>>\\nt=hal');
     await node1.exec(['sh', '-c', `head -c 100000 /dev/zero | tr '\\0' x > ${fifo}`]);
@@ -123,7 +123,7 @@ export const scriptTests: readonly LabTest[] = [
     await run(node1, 0, 'mach_down', 'node2');
     await run(node1, 0, 'hb_delnode', 'node2');
     expectEqual(await run(node1, 0, 'cl_status', 'nodeweight', 'node2'), '100\n', 'the weight of a removed node');
-    // The answer does not wait for the disk.
+    // The answer does not wait for the disk write.
     await eventually(
       'it is among the removed',
       () => textOf(join(node1.stateDirectory, 'delhostcache')),

@@ -1,7 +1,7 @@
 /**
- * The configuration that the first users bring: two CentOS machines, one broadcast link, an address and a web server.
- * Only the times are scaled, and tests add what they need. The web server is a script of the R1 kind that keeps a note
- * of everything asked of it, and fails on demand.
+ * The lab's seed configuration, taken from a typical Heartbeat installation: two CentOS machines, one broadcast link,
+ * an address and a web server. Only its times are scaled. The web server is a Heartbeat (R1) script that logs every
+ * call and can be made to fail.
  */
 import type { Host, HostConfiguration } from './host.ts';
 
@@ -13,9 +13,9 @@ export interface SeedOptions {
   readonly initdeadMs?: number;
   readonly autoFailback?: 'on' | 'off';
   readonly baud?: number;
-  /** Media lines instead of `bcast eth0`. */
+  /** Link lines that replace `bcast eth0`. */
   readonly links?: readonly string[];
-  /** Resources instead of the address and the web server. */
+  /** A haresources text that replaces the address and the web server. */
   readonly haresources?: string;
   readonly authkeys?: string;
   /** Lines added to `ha.cf`. */
@@ -23,11 +23,11 @@ export interface SeedOptions {
   readonly pairbeatConf?: string;
 }
 
-/** What the seed says, with its times unless others are given; every host gets the same files. */
+/** The original times of the seed configuration. */
 export const seedTimers = { keepaliveMs: 2000, deadtimeMs: 30_000, initdeadMs: 120_000 } as const;
 
 export function seedConfiguration(options: SeedOptions): HostConfiguration {
-  // Two nodes that start together must find each other first, however busy the machine is.
+  // initdead must let two nodes that start together find each other, even on a busy machine.
   const { keepaliveMs, deadtimeMs, initdeadMs = Math.max(60_000, 2 * deadtimeMs) } = options;
   const haCf = [
     'logfile /var/log/ha-log',
@@ -66,7 +66,7 @@ export function failHttpd(host: Host, action: 'start' | 'stop', fails: boolean):
   host.writeFile(`lab-httpd-${action}`, fails ? 'fail\n' : 'work\n');
 }
 
-/** Its stop takes so long from now on. */
+/** Sets the duration of the web server's stop on this host. */
 export function slowHttpd(host: Host, seconds: number): void {
   host.writeFile('lab-httpd-pause', `${seconds}\n`);
 }

@@ -1,4 +1,4 @@
-/** The lab itself: what it measures is right, a planted fault is seen, and nothing of it is left behind. */
+/** Tests of the lab itself: its measurements are right, it detects a planted fault, and it leaves nothing behind. */
 import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ const echoProgram = join(import.meta.dirname, 'echo-main.js');
 const leakProgram = join(import.meta.dirname, 'leak-main.js');
 
 export const selfTests: readonly LabTest[] = [
-  labTest('the lab: a known outage is measured as long as it was', async (context) => {
+  labTest('the lab: a known outage is measured correctly', async (context) => {
     const lab = await context.lab();
     const [node1, node2] = [lab.host('node1'), lab.host('node2')];
     await own(node1);
@@ -43,20 +43,20 @@ export const selfTests: readonly LabTest[] = [
     expectEqual(await observer.doubleOwners(), [], 'two owners before');
     const beganMs = performance.now();
     await own(node2);
-    // A tenth of a second in which the observer ran: it asks every 2 ms, but not while the machine holds it back.
+    // Wait for 0.1 s of observation. The observer sends every 2 ms, but not while it is stalled.
     await eventually(
       'two hosts have answered fifty questions',
       () => observer.doubleOwners(),
       (seen) => seen.reduce((sum, { questions }) => sum + questions, 0) >= 50,
     );
     await disown(node2);
-    // A busy machine sleeps longer than it was told: what counts is how long there really were two.
+    // A busy machine sleeps longer than requested, so measure the real duration.
     const plantedMs = performance.now() - beganMs;
     const spells = await observer.doubleOwners();
     expectEqual([...new Set(spells.map(({ owners }) => owners.join()))], ['node1,node2'], 'two owners');
     const seenMs = (spells.at(-1)!.toUs - spells[0]!.fromUs) / 1000;
     expectTrue(seenMs >= 90 && seenMs <= plantedMs + 100, 'for as long as they were planted', seenMs, plantedMs);
-    // Questions that are 10 ms apart make a spell each.
+    // Requests that are 10 ms apart count as separate periods.
     expectTrue(
       spells.some(({ questions }) => questions > 1),
       'it asks often enough for what is that short',
@@ -112,13 +112,13 @@ export const selfTests: readonly LabTest[] = [
   }),
 ];
 
-/** How many of `count` echo requests were answered. */
+/** Returns how many of `count` echo requests were answered. */
 async function echoes(from: Host, device: string, address: string, count: number): Promise<number> {
   const result = await from.exec([process.execPath, echoProgram, device, address, String(count)]);
   return Number(result.stdout);
 }
 
-/** From the kernel's own counters, so that nothing else on the wire is taken for ours. */
+/** Reads the count from the kernel's counters, so that other traffic is not counted. */
 function echoRequestsReceived(snmp: string): number {
   const [names, values] = snmp
     .split('\n')
@@ -127,7 +127,7 @@ function echoRequestsReceived(snmp: string): number {
   return Number(values![names!.indexOf('InEchos')]);
 }
 
-/** Plays a manager that takes the address and says so to everybody. */
+/** Adds and announces the address, as a cluster manager would. */
 async function own(host: Host): Promise<void> {
   await host.exec(['ip', 'address', 'add', `${seedAddress}/24`, 'dev', 'eth0']);
   await host.exec([process.execPath, announceProgram, 'eth0', seedAddress, host.macAddress('eth0')]);
@@ -169,7 +169,10 @@ async function leakProgramMeets(fate: 'ends' | 'fails' | 'is interrupted' | 'is 
   await exited;
 }
 
-/** Everything on this machine that a lab could leave: processes with their namespaces, mounts, interfaces, names. */
+/**
+ * Lists everything that a lab could leave on this machine: processes with their namespaces, mounts, interfaces and
+ * names.
+ */
 function traces(): string[] {
   const processes = readdirSync('/proc')
     .filter((entry) => /^\d+$/.test(entry))

@@ -1,6 +1,6 @@
 /**
- * A null-modem cable for the lab: two pseudo terminals whose masters are joined here. Each host opens its end by path
- * (`/dev/pts` is the same inside), and this process carries the bytes, counts them, and can damage or cut the line.
+ * A null-modem cable for the lab, made of two pseudo terminals whose masters this process joins. Each host opens its
+ * end by path. This process forwards and counts the bytes, and can inject noise or cut the line.
  */
 import { closeSync, constants, openSync, readSync, writeSync } from 'node:fs';
 import { intBytes, type Libc, libc, littleEndian } from '../../src/io/system/libc.ts';
@@ -10,26 +10,26 @@ const TIOCSPTLCK = 0x40045431;
 const carryEveryMs = 1;
 
 export interface SerialLine {
-  /** Paths of the two ends. */
+  /** The paths of the two ends. */
   readonly ends: readonly [string, string];
-  /** Bytes that came out of each end. */
+  /** The number of bytes sent from each end. */
   readonly carried: readonly [number, number];
-  /** While cut, what is sent is lost. */
+  /** While this is set, sent bytes are lost. */
   cut: boolean;
-  /** What arrives at one end as if the wire had picked it up. */
+  /** Injects bytes at one end, as line noise. */
   disturb(end: 0 | 1, bytes: Uint8Array): void;
   close(): void;
 }
 
 interface End {
   readonly master: number;
-  /** Held open, so that the line does not hang up when a host closes its end. */
+  /** The slave stays open, so that the line does not hang up when a host closes its end. */
   readonly slave: number;
   readonly path: string;
   waiting: Uint8Array;
 }
 
-/** `see` gets every piece as it comes out of an end. */
+/** Creates the line. The callback gets every chunk that an end sends. */
 export function createSerialLine(see: (from: 0 | 1, bytes: Uint8Array) => void = () => {}): SerialLine {
   const native = libc();
   if (native === undefined) throw new Error('a serial line needs native calls');
@@ -85,13 +85,13 @@ function take({ master }: End): Uint8Array | undefined {
   }
 }
 
-/** What the end cannot take now waits; a real wire would have lost it long ago, so not without bound. */
+/** Writes to an end, and buffers a bounded amount if it is full. */
 function give(end: End, bytes: Uint8Array): void {
   end.waiting = Buffer.concat([end.waiting, bytes]).subarray(-65_536);
   if (end.waiting.length === 0) return;
   try {
     end.waiting = end.waiting.subarray(writeSync(end.master, end.waiting));
   } catch {
-    // Full; later.
+    // The end is full, so try again later.
   }
 }

@@ -1,4 +1,4 @@
-/** What the daemon does for its machine: respawn, failfast, the watchdog. The watchdog is a FIFO that is read into a file. */
+/** Lab tests of respawn, failfast and the watchdog. The fake watchdog is a FIFO that is copied into a file. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { currentLabMode } from './enter.ts';
@@ -11,10 +11,10 @@ import { openScene } from './scene.ts';
 
 const seedDirectory = join(import.meta.dirname, '..', '..', '..', 'test', 'data', 'seed-config');
 
-/** In a user namespace there is nobody but root. */
+/** A user namespace has only the user root. */
 const user = (): string => (currentLabMode() === 'root' ? 'nobody' : 'root');
 
-/** Stays, and writes down each of its lives; `%s` is its name. */
+/** A program that keeps running and logs each of its starts. */
 const program = `#!/bin/sh
 umask 0
 echo "$1 $$ $(id -un) $HA_COLOUR" >> /run/lives/$1
@@ -26,7 +26,7 @@ export const serviceTests: readonly LabTest[] = [
   labTest('respawn: a killed program comes back, a restarted daemon finds it, a stop ends it', async (context) => {
     const scene = await openScene(context, {
       keepaliveMs: 200,
-      // Long enough for a daemon to be started again on the busiest machine.
+      // The deadtime lets the daemon restart even on the busiest machine.
       deadtimeMs: 30_000,
       start: false,
       extra: [
@@ -72,7 +72,7 @@ export const serviceTests: readonly LabTest[] = [
       ['running', 'running'],
       'programs in status',
     );
-    // A FIFO has no timeout that could be asked for.
+    // A FIFO cannot report a timeout.
     expectEqual(
       [report?.watchdog?.state, report?.watchdog?.timeoutSeconds],
       ['armed', undefined],
@@ -82,7 +82,7 @@ export const serviceTests: readonly LabTest[] = [
     const { hostPid } = (await pair.status(node2))!;
     node2.pause(pair.daemon(node2).pid);
     await sleep(200);
-    // A last sign may still be on its way: from the daemon through its host to the stand-in.
+    // A last write may still be on its way from the daemon through the agent host to the FIFO.
     await reaches(`/proc/${pair.daemon(node2).pid}`, 'stopped');
     await reaches(node2.path(`/proc/${hostPid}`), 'sleeping');
     await reaches(`/proc/${standIn.pid}`, 'sleeping');
@@ -106,7 +106,7 @@ export const serviceTests: readonly LabTest[] = [
     context.note(`${said.length - 1} signs of life, then ${JSON.stringify(said.at(-1))}`);
     expectTrue(/^\0+V$/.test(said), 'zeros while keepalives went out, V when nothing was held', said);
 
-    // More than ten short lives, a second apart.
+    // The program exits more than ten times, a second apart.
     const tired = await eventually(
       'what dies at once is given up',
       () => pair.status(node2),
@@ -125,7 +125,7 @@ export const serviceTests: readonly LabTest[] = [
     );
   }),
 
-  labTest('failfast: the death of a program takes the machine with it, and the peer takes over', async (context) => {
+  labTest('failfast: the death of a program reboots the machine, and the peer takes over', async (context) => {
     const scene = await openScene(context, { start: false, extra: ['failfast root /etc/ha.d/lab-program vital'] });
     const { pair, node1, node2, probe } = scene;
     for (const host of [node1, node2]) await prepare(host);
@@ -138,7 +138,7 @@ export const serviceTests: readonly LabTest[] = [
     );
     const pid = node1.processes().find(({ argv }) => argv.includes('/etc/ha.d/lab-program'))?.pid;
     expectTrue(pid !== undefined, 'the program is found', vital, node1.processes());
-    // A daemon that is late is waited for: only it writes the log.
+    // Wait for a late daemon, because only the daemon writes the log.
     const daemon = pair.daemon(node1).pid;
     node1.pause(daemon);
     sendSignal(pid!, 'SIGSEGV');
@@ -160,7 +160,7 @@ export const serviceTests: readonly LabTest[] = [
   }),
 
   labTest(
-    'crm mode: the seed configuration runs what haresources names after the commands that it asks for',
+    'crm mode: the seed configuration runs its haresources after the commands that the messages advise',
     async (context) => {
       const scene = await openScene(context, { start: false });
       const { pair, node1, node2 } = scene;
@@ -181,7 +181,7 @@ export const serviceTests: readonly LabTest[] = [
         () => readFileSync(join(node1.logDirectory, 'ha-log'), 'utf8'),
         (log) => log.includes('Crm mode has no configuration'),
       );
-      // Its key is a checksum: without a better one the nodes take no configuration from each other.
+      // The seed's key is only a checksum, so the nodes cannot exchange a configuration yet.
       const refused = await pair.run(node1, 'pairbeat', 'import', 'haresources');
       expectTrue(refused.code !== 0 && refused.stderr.includes('rotate-key'), 'the import names rotate-key', refused);
       const rotated = pair.run(node1, 'pairbeat', 'rotate-key');
@@ -207,7 +207,7 @@ export const serviceTests: readonly LabTest[] = [
   ),
 ];
 
-/** Answers the stand-in for the watchdog. */
+/** Prepares the host and returns its fake watchdog. */
 async function prepare(host: Host): Promise<LabProcess> {
   host.writeFile('lab-program', program, 0o755);
   await host.exec(['mkdir', '-m', '777', '-p', '/run/lives']);
@@ -220,7 +220,9 @@ async function prepare(host: Host): Promise<LabProcess> {
   return standIn;
 }
 
-/** Of the process with this directory in /proc. One that has something to read does not sleep. */
+/**
+ * Waits until the process with this /proc directory is in the given state. A process with pending input does not sleep.
+ */
 async function reaches(directory: string, state: 'stopped' | 'sleeping'): Promise<void> {
   await eventually(
     `${directory} is ${state}`,
@@ -244,11 +246,11 @@ function lives(host: Host, name: string): Life[] {
 
 const ended = (host: Host): string[] => lines(host, 'order').map((line) => line.split(' ')[0]!);
 
-/** Whole ones: the file is there before its first line. */
+/** Returns the complete lines of a file, which exists before its first line is written. */
 function lines(host: Host, name: string): string[] {
   const file = host.path(`/run/lives/${name}`);
   return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
 }
 
-/** Everything that was written to the stand-in. */
+/** Returns everything that was written to the fake watchdog. */
 const signs = (host: Host): string => readFileSync(join(host.logDirectory, 'watchdog'), 'latin1');

@@ -1,14 +1,14 @@
-/** What the tests share in which both hosts own the address for a while. */
+/** Helpers for the lab tests of a split brain, in which both hosts have the address for a while. */
 import { eventually } from './expect.ts';
 import type { Scene } from './scene.ts';
 
 /**
- * A pair that is cut apart with its only link. After the heal a node gives way, whoever was first, if its peer goes on saying for
- * three keepalives that it does not hear it: at 100 ms a pause of either daemon would decide who keeps the group.
+ * The settings of a pair with a single link to cut. After the partition, a node yields if its peer reports a one-way
+ * link for three keepalives. With 100 ms keepalives, a short stall could therefore decide which node keeps the group.
  */
 export const splitPair = { links: ['bcast eth1'], pairbeatConf: 'detour off\n', keepaliveMs: 300 } as const;
 
-/** Waits until one host alone has answered for 200 ms. An observer that was held back has seen nobody, which does not count. */
+/** Waits until only one host has answered for 200 ms. Time in which the observer was stalled does not count. */
 export async function oneOwner({ lab, observer }: Scene): Promise<void> {
   await eventually(
     'one owner',

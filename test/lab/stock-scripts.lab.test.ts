@@ -1,4 +1,7 @@
-/** The resource scripts that come with Heartbeat and resource-agents, run through Pairbeat. Part of `npm run test:peers`. */
+/**
+ * Runs the resource scripts of the Heartbeat and resource-agents packages under Pairbeat. It is part of `npm run
+ * test:peers`.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -16,7 +19,7 @@ export const stockScriptTests: readonly LabTest[] = [
       `IPaddr::${seedAddress}/24/eth0`,
       'Filesystem::tmpfs::/srv::tmpfs',
       `SendArp::${seedAddress}/eth0`,
-      // It calls iptables, which distributions no longer install by themselves.
+      // portblock needs iptables, which distributions no longer install by default.
       ...(existsSync('/usr/sbin/iptables') ? ['portblock::tcp::8080::block'] : []),
       `IPsrcaddr::${seedAddress}`,
     ];
@@ -31,7 +34,7 @@ export const stockScriptTests: readonly LabTest[] = [
       for (const name of readdirSync(stock))
         host.writeFile(`resource.d/${name}`, readFileSync(join(stock, name), 'utf8'), 0o755);
       host.writeFile('shellfuncs', readFileSync('/etc/ha.d/shellfuncs', 'utf8'));
-      // A container has no kernel modules, and often no modprobe; Filesystem looks for the command all the same.
+      // A container often has no modprobe, but Filesystem requires the command.
       mkdirSync(join(host.logDirectory, 'bin'));
       writeFileSync(join(host.logDirectory, 'bin', 'modprobe'), '#!/bin/sh\nexit 0\n', { mode: 0o755 });
       await host.exec(['mount', '--bind', '/var/log/bin', '/usr/local/sbin']);

@@ -1,6 +1,6 @@
 /**
- * Where the lab keeps the private directories of its hosts: a memory file system, mounted in the lab's own mount
- * namespace over a directory that every machine has. It cannot be seen from outside and vanishes with the lab.
+ * Provides the private directories of the lab's hosts, on a tmpfs in the lab's mount namespace. It is invisible from
+ * outside and disappears with the lab.
  */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { currentLabMode } from './enter.ts';
 
 let mountPoint: string | undefined;
 
-/** A fresh directory for one machine of a lab. */
+/** Creates a new directory for one machine of a lab. */
 export function storageDirectory(...parts: string[]): string {
   const directory = join(storageRoot(), ...parts);
   mkdirSync(directory, { recursive: true });

@@ -1,7 +1,7 @@
 /**
- * Cuts ports of the lab's bridges within microseconds, all in one system call. Taking an interface down would wait for
- * a kernel grace period of many milliseconds in between; the forwarding state of a bridge port changes at once. To the
- * host the cable stays plugged in, as with a switch that has failed.
+ * Cuts several ports of the lab's bridges within microseconds, in one system call. It changes their forwarding state,
+ * because taking an interface down waits many milliseconds for a kernel grace period. The host keeps its carrier, as
+ * with a failed switch.
  */
 import { libc } from './libc.ts';
 
@@ -23,7 +23,7 @@ const ENETDOWN = 100;
 
 let netlink = -1;
 
-/** Whether there is a device of that name. */
+/** Returns whether a device of that name exists. */
 export function isPort(deviceName: string): boolean {
   return libc.ifNameToIndex(deviceName) !== 0;
 }
@@ -61,7 +61,7 @@ function checkAnswer(deviceName: string): void {
   const size = libc.recvfrom(netlink, answer, answer.length, 0, null, null);
   const isAnswer = size >= 20 && answer.readUInt16LE(4) === NLMSG_ERROR;
   const error = isAnswer ? answer.readInt32LE(16) : undefined;
-  // Its device is down, and the kernel lets the port work again when that comes up.
+  // The device is down, and the kernel enables the port again when it comes up.
   if (error === 0 || error === -ENETDOWN) return;
   throw new Error(`the kernel refused to change bridge port ${deviceName}: ${error ?? 'no answer'}`);
 }

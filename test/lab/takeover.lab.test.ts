@@ -1,4 +1,4 @@
-/** The main job: the address and the service move when they should, once, and quickly. */
+/** The basic lab tests: the address and the service move when they should, once, and quickly. */
 import { accountOf } from '../demo/failover-account.ts';
 import { watchRemovals } from './address-watch.ts';
 import { eventually, expectEqual, expectTrue, patienceMs } from './expect.ts';
@@ -7,24 +7,27 @@ import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers } from './scene.ts';
 
 export const takeoverTests: readonly LabTest[] = [
-  labTest('a crash of the owner: the peer takes the address after the deadtime, and says so', async (context) => {
-    const { pair, node1, node2, probe, doubleOwnerMs } = await openScene(context);
-    const atUs = node1.crash();
-    await probe.steady({ owner: 'node2' });
-    const outage = await probe.outage(atUs);
-    context.note(`outage ${ms(outage.ms)}`);
-    await eventually('the web server follows', () => pair.httpdRuns(node2), Boolean);
-    expectEqual(await doubleOwnerMs(), 0, 'nobody else answered for the address');
-    const report = await eventually(
-      'node2 tells of the takeover',
-      () => pair.status(node2),
-      (status) => status?.lastFailover?.kind === 'crash',
-    );
-    const failover = report!.lastFailover!;
-    expectEqual(failover.from, 'node1', 'the failover came from');
-    expectEqual(failover.protection, 'UNPROTECTED', 'a takeover on silence alone is recorded as');
-    expectEqual(report!.nodes.find((node) => node.name === 'node1')?.status, 'dead', 'node1 is seen as');
-  }),
+  labTest(
+    'a crash of the owner: the peer takes over the address after the deadtime, and reports it',
+    async (context) => {
+      const { pair, node1, node2, probe, doubleOwnerMs } = await openScene(context);
+      const atUs = node1.crash();
+      await probe.steady({ owner: 'node2' });
+      const outage = await probe.outage(atUs);
+      context.note(`outage ${ms(outage.ms)}`);
+      await eventually('the web server follows', () => pair.httpdRuns(node2), Boolean);
+      expectEqual(await doubleOwnerMs(), 0, 'nobody else answered for the address');
+      const report = await eventually(
+        'node2 tells of the takeover',
+        () => pair.status(node2),
+        (status) => status?.lastFailover?.kind === 'crash',
+      );
+      const failover = report!.lastFailover!;
+      expectEqual(failover.from, 'node1', 'the failover came from');
+      expectEqual(failover.protection, 'UNPROTECTED', 'a takeover on silence alone is recorded as');
+      expectEqual(report!.nodes.find((node) => node.name === 'node1')?.status, 'dead', 'node1 is seen as');
+    },
+  ),
 
   labTest('the phases in the status follow one another, from the silence to the announcement', async (context) => {
     const { pair, node1, node2, probe } = await openScene(context, {
@@ -39,7 +42,7 @@ export const takeoverTests: readonly LabTest[] = [
       (status) => status?.lastFailover !== undefined,
     );
     const { phases, totalMs } = report!.lastFailover!;
-    // The daemon counts from the last keepalive it heard, the client from the last answer it got.
+    // The daemon counts from the last keepalive, and the client from its last reply.
     const announced = phases.find((phase) => phase.name === 'announce') ?? phases.at(-1)!;
     const account = await accountOf(node2, atUs);
     const apartMs = Math.abs(outage.toUs - account.announcedUs) / 1000;
@@ -70,7 +73,7 @@ export const takeoverTests: readonly LabTest[] = [
     expectEqual(await doubleOwnerMs(), 0, 'two owners');
   }),
 
-  labTest('hb_takeover fetches them back', async (context) => {
+  labTest('hb_takeover takes the resources back', async (context) => {
     const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context);
     expectEqual((await pair.run(node2, 'hb_takeover')).code, 0, 'exit code of hb_takeover');
     await probe.steady({ owner: 'node2' });
@@ -85,7 +88,7 @@ export const takeoverTests: readonly LabTest[] = [
   }),
 
   labTest('a graceful stop hands over before the daemon ends', async (context) => {
-    // Longer than any wait below: neither the peer nor the agent host may act on silence.
+    // The deadtime is longer than any wait below, so that neither the peer nor the guardian acts on it.
     const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, { deadtimeMs: 3 * patienceMs });
     const atUs = lab.nowUs();
     expectEqual(await pair.stop(node1), 0, 'exit code of the daemon');
@@ -95,7 +98,7 @@ export const takeoverTests: readonly LabTest[] = [
     await eventually('the web server follows', () => pair.httpdRuns(node2), Boolean);
     expectTrue(!pair.httpdRuns(node1), 'nothing is left running on node1');
     expectEqual(await doubleOwnerMs(), 0, 'two owners');
-    // The daemon dismisses its agent host, and does not wait for it.
+    // The daemon ends its agent host without waiting for it.
     await eventually(
       'no process is left on node1',
       () => node1.processes().map((process) => process.argv.join(' ')),

@@ -1,6 +1,6 @@
 /**
- * Runs inside a machine of the lab: a daemon's side of the agent host, told by lines of JSON on standard input what to
- * do, answering each with one line.
+ * A test program that plays the daemon's side of the agent host inside a lab machine. It reads one JSON command per
+ * line from standard input, and answers each with one line.
  */
 import { createInterface } from 'node:readline';
 import { groupKey } from '../../../src/core/base/types.ts';
@@ -13,11 +13,11 @@ import type { AgentAction, HostHello, Operation, OperationResult } from '../../.
 
 export interface AddressOrder {
   readonly do: AgentAction | 'release' | 'stop-host-process' | 'events' | 'by-commands';
-  /** For `release`: several, separated by spaces. */
+  /** The address. For `release`, several addresses separated by spaces. */
   readonly address?: string;
   readonly type?: string;
   readonly careful?: boolean;
-  /** For `by-commands`. */
+  /** The action, for `by-commands`. */
   readonly action?: AgentAction;
 }
 

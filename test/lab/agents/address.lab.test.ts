@@ -1,4 +1,4 @@
-/** The address agent on real network devices: who finds the address where, and what the network says about conflicts. */
+/** Lab tests of the built-in address agent on real network devices: announcements, placement, conflicts and release. */
 import { currentLabMode } from '../enter.ts';
 import { eventually, expectEqual, expectTrue } from '../expect.ts';
 import type { Machine } from '../machine.ts';
@@ -38,71 +38,69 @@ const neighbourIs = (machine: Machine, ip: string, mac: string): Promise<string 
     (known) => known === mac,
   );
 
-/** One datagram to the discard port: enough to make the kernel look for the neighbour. */
+/** Sends one datagram to the discard port, which makes the kernel resolve the neighbour. */
 async function sendTo(machine: Machine, ip: string): Promise<void> {
   const code = `require('node:dgram').createSocket(process.argv[1].includes(':') ? 'udp6' : 'udp4').send('x', 9, process.argv[1], function () { this.close(); })`;
   await machine.exec([process.execPath, '-e', code, ip]);
 }
 
 export const addressTests: readonly LabTest[] = [
-  labTest(
-    'an address that moves takes the neighbours with it: IPv4 by gratuitous ARP, IPv6 by advertisement',
-    async (context) => {
-      const lab = await context.lab();
-      const [node1, node2] = [lab.host('node1'), lab.host('node2')];
-      const hands = [await Hand.open(node1), await Hand.open(node2)] as const;
-      for (const [ip, type, word] of [
-        [address, 'IPaddr', argument],
-        ['fd00:1::100', 'IPv6addr', 'fd00:1::100/64/eth0'],
-      ] as const) {
-        expectEqual((await hands[0].order({ do: 'start', address: word, type })).result?.outcome, 'done', 'start');
-        await sendTo(lab.client, ip);
-        await neighbourIs(lab.client, ip, node1.macAddress('eth0'));
-        expectEqual((await hands[0].order({ do: 'stop', address: word, type })).result?.outcome, 'done', 'stop');
-        const start = await hands[1].order({ do: 'start', address: word, type });
-        expectEqual(start.result?.outcome, 'done', 'start on the other node');
-        context.note(
-          `${ip} started in ${((start.result!.finishedUs! - start.result!.startedUs!) / 1000).toFixed(2)} ms`,
-        );
-        // The client sends nothing now: only the announcement can tell it.
-        await neighbourIs(lab.client, ip, node2.macAddress('eth0'));
-      }
-      for (const hand of hands) await hand.close();
-    },
-  ),
-
-  labTest('label, netmask and broadcast are as written, else as the connected network says', async (context) => {
+  labTest('a moved address updates the neighbours: IPv4 by gratuitous ARP, IPv6 by advertisement', async (context) => {
     const lab = await context.lab();
-    const node1 = lab.host('node1');
-    const hand = await Hand.open(node1);
-    await hand.order({ do: 'start', address: `${address}/26/eth0:web/192.168.1.127` });
-    await hand.order({ do: 'start', address: '192.168.1.150' });
-    const addresses = await addressesOf(node1);
-    expectTrue(
-      addresses.some(
-        (one) => one.text === `${address}/26` && one.label === 'eth0:web' && one.broadcast === '192.168.1.127',
-      ),
-      'netmask, label and broadcast as written',
-      addresses,
-    );
-    expectTrue(
-      addresses.some((one) => one.text === '192.168.1.150/24' && one.broadcast === '192.168.1.255'),
-      'found by route',
-      addresses,
-    );
-    expectEqual((await hand.order({ do: 'status', address: '192.168.1.150' })).result?.outcome, 'running', 'status');
-    for (const word of [`${address}/26/eth0:web/192.168.1.127`, '192.168.1.150'])
-      await hand.order({ do: 'stop', address: word });
-    expectEqual(
-      (await addressesOf(node1)).filter((one) => /\.1[05]0\//.test(one.text)),
-      [],
-      'both are gone',
-    );
-    await hand.close();
+    const [node1, node2] = [lab.host('node1'), lab.host('node2')];
+    const hands = [await Hand.open(node1), await Hand.open(node2)] as const;
+    for (const [ip, type, word] of [
+      [address, 'IPaddr', argument],
+      ['fd00:1::100', 'IPv6addr', 'fd00:1::100/64/eth0'],
+    ] as const) {
+      expectEqual((await hands[0].order({ do: 'start', address: word, type })).result?.outcome, 'done', 'start');
+      await sendTo(lab.client, ip);
+      await neighbourIs(lab.client, ip, node1.macAddress('eth0'));
+      expectEqual((await hands[0].order({ do: 'stop', address: word, type })).result?.outcome, 'done', 'stop');
+      const start = await hands[1].order({ do: 'start', address: word, type });
+      expectEqual(start.result?.outcome, 'done', 'start on the other node');
+      context.note(`${ip} started in ${((start.result!.finishedUs! - start.result!.startedUs!) / 1000).toFixed(2)} ms`);
+      // The client sends nothing now, so only the announcement can update it.
+      await neighbourIs(lab.client, ip, node2.macAddress('eth0'));
+    }
+    for (const hand of hands) await hand.close();
   }),
 
   labTest(
-    'an address in use: a careful start refuses and names the owner, a takeover goes on and reports it',
+    'label, netmask and broadcast come from the configuration, or else from the connected network',
+    async (context) => {
+      const lab = await context.lab();
+      const node1 = lab.host('node1');
+      const hand = await Hand.open(node1);
+      await hand.order({ do: 'start', address: `${address}/26/eth0:web/192.168.1.127` });
+      await hand.order({ do: 'start', address: '192.168.1.150' });
+      const addresses = await addressesOf(node1);
+      expectTrue(
+        addresses.some(
+          (one) => one.text === `${address}/26` && one.label === 'eth0:web' && one.broadcast === '192.168.1.127',
+        ),
+        'netmask, label and broadcast as written',
+        addresses,
+      );
+      expectTrue(
+        addresses.some((one) => one.text === '192.168.1.150/24' && one.broadcast === '192.168.1.255'),
+        'found by route',
+        addresses,
+      );
+      expectEqual((await hand.order({ do: 'status', address: '192.168.1.150' })).result?.outcome, 'running', 'status');
+      for (const word of [`${address}/26/eth0:web/192.168.1.127`, '192.168.1.150'])
+        await hand.order({ do: 'stop', address: word });
+      expectEqual(
+        (await addressesOf(node1)).filter((one) => /\.1[05]0\//.test(one.text)),
+        [],
+        'both are gone',
+      );
+      await hand.close();
+    },
+  ),
+
+  labTest(
+    'an address in use: a cold start fails and names the other machine, a takeover continues and reports it',
     async (context) => {
       const lab = await context.lab();
       const [node1, node2] = [lab.host('node1'), lab.host('node2')];
@@ -132,7 +130,7 @@ export const addressTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('addresses are released without the agent host: it is stopped by a signal', async (context) => {
+  labTest('addresses are released while the agent host is suspended by a signal', async (context) => {
     const lab = await context.lab();
     const node1 = lab.host('node1');
     const hand = await Hand.open(node1);
@@ -170,7 +168,7 @@ export const addressTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('the same through the commands ip and arping, where netlink cannot be used', async (context) => {
+  labTest('addresses work through the ip and arping commands where netlink is unavailable', async (context) => {
     const lab = await context.lab();
     const node1 = lab.host('node1');
     const hand = await Hand.open(node1);
@@ -187,29 +185,32 @@ export const addressTests: readonly LabTest[] = [
     await hand.close();
   }),
 
-  labTest('the stand-alone executable goes through a life with the exit codes of the OCF API', async (context) => {
-    const lab = await context.lab();
-    const node1 = lab.host('node1');
-    const codes: number[] = [];
-    for (const action of [
-      'meta-data',
-      'validate-all',
-      'monitor',
-      'start',
-      'start',
-      'monitor',
-      'stop',
-      'stop',
-      'monitor',
-      'promote',
-    ]) {
-      const run = await node1.exec(program('agent-face', 'IPaddr2', action), { env: { OCF_RESKEY_ip: address } });
-      codes.push(run.code);
-    }
-    expectEqual(codes, [0, 0, 7, 0, 0, 0, 0, 0, 7, 3], 'exit codes');
-  }),
+  labTest(
+    'the stand-alone executable starts, monitors and stops with the exit codes of the OCF API',
+    async (context) => {
+      const lab = await context.lab();
+      const node1 = lab.host('node1');
+      const codes: number[] = [];
+      for (const action of [
+        'meta-data',
+        'validate-all',
+        'monitor',
+        'start',
+        'start',
+        'monitor',
+        'stop',
+        'stop',
+        'monitor',
+        'promote',
+      ]) {
+        const run = await node1.exec(program('agent-face', 'IPaddr2', action), { env: { OCF_RESKEY_ip: address } });
+        codes.push(run.code);
+      }
+      expectEqual(codes, [0, 0, 7, 0, 0, 0, 0, 0, 7, 3], 'exit codes');
+    },
+  ),
 
-  labTest('the host runs at real-time priority, and what it starts does not', async (context) => {
+  labTest('the agent host runs at real-time priority, and its children do not', async (context) => {
     if (currentLabMode() !== 'root') context.skip('real-time priority needs root');
     const lab = await context.lab();
     const node1 = lab.host('node1');

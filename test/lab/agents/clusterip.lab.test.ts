@@ -1,4 +1,4 @@
-/** CLUSTERIP: one address, answered by both nodes, each client by one of them. */
+/** Lab tests of CLUSTERIP: both nodes answer one address, and each client is answered by exactly one of them. */
 import { eventually, expectEqual, expectTrue } from '../expect.ts';
 import { type LabTest, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
@@ -20,7 +20,7 @@ import {
 const address = '192.168.1.100';
 const address6 = 'fd00:1::100';
 const line = `node1 CLUSTERIP::${address}/24/eth0\n`;
-/** Low: a busy machine must not lose anything by itself. */
+/** The request rate is low, so that a busy machine loses no packets by itself. */
 const rate = 100;
 const few = clientAddresses.slice(0, 60);
 
@@ -32,7 +32,7 @@ const all =
 
 export const clusterAddressTests: readonly LabTest[] = [
   labTest(
-    'CLUSTERIP: each client is answered once, also while shares and the director move, and connections go on',
+    'CLUSTERIP: each client is answered once while shares and the director move, and connections survive',
     async (context) => {
       const { lab, pair, node1, node2 } = await openScene(context, { start: false, haresources: line });
       await giveAddresses(lab.client, few);
@@ -67,7 +67,7 @@ export const clusterAddressTests: readonly LabTest[] = [
     },
   ),
 
-  labTest('CLUSTERIP: what a dead node answered is answered by the other one, director or not', async (context) => {
+  labTest('CLUSTERIP: the survivor answers the clients of a dead node, whichever was the director', async (context) => {
     const { lab, pair, node1, node2 } = await openScene(context, { start: false, haresources: line });
     await giveAddresses(lab.client, few);
     await pair.startBoth();
@@ -95,7 +95,7 @@ export const clusterAddressTests: readonly LabTest[] = [
     }
   }),
 
-  labTest('CLUSTERIP: rules that somebody flushed are put back', async (context) => {
+  labTest('CLUSTERIP: flushed rules are restored', async (context) => {
     const { lab, pair, node1, node2 } = await openScene(context, { start: false, haresources: line });
     await giveAddresses(lab.client, few);
     await pair.startBoth();
@@ -157,7 +157,7 @@ export const clusterAddressTests: readonly LabTest[] = [
   }),
 ];
 
-/** Each client asks at least once. */
+/** Sends at least one request from every client. */
 const askAll = async (
   client: Parameters<typeof startLoad>[0],
   clients: readonly string[],

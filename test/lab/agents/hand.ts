@@ -1,4 +1,7 @@
-/** A daemon's side of the agent host inside a machine of the lab: one order, one answer (address-main.ts). */
+/**
+ * Starts `address-main.ts` inside a lab machine and sends it commands, so that a test can drive the agent host without
+ * a daemon.
+ */
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface, type Interface } from 'node:readline';

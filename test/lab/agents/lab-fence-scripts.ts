@@ -1,6 +1,9 @@
-/** The power switch as a host reaches it: a fence agent, and a script of the cluster-glue kind. Both are plain sh. */
+/**
+ * The shell scripts through which a lab host uses the lab's power switch: a fence agent, and a cluster-glue style
+ * plugin.
+ */
 
-/** Puts a request into the mailbox and waits for the answer: `CODE words`. */
+/** Shell code that puts a request into the switch's mailbox and waits for the answer, `CODE text`. */
 export const askTheSwitch = `
 ask() {
   box=/etc/ha.d/power
@@ -14,7 +17,7 @@ ask() {
 }
 `;
 
-/** The fence-agents API: no arguments, name=value lines on standard input, exit 0, 1, or 2 for OFF. */
+/** The fence agent. It reads name=value lines from standard input, and exits with 0, 1, or 2 for OFF. */
 export const fenceLab = `#!/bin/sh
 # Fence agent of the lab's power switch.
 action=reboot
@@ -68,7 +71,10 @@ if [ "$code" = 1 ]; then echo "$said" >&2; else echo "$said"; fi
 exit "$code"
 `;
 
-/** The interface of external/ scripts: SCRIPT ACTION [HOST], parameters in the environment, ha_log.sh in the PATH. */
+/**
+ * The external/ plugin. It is called as SCRIPT ACTION [HOST], with parameters in the environment and ha_log.sh in the
+ * PATH.
+ */
 export const externalLab = `#!/bin/sh
 # Script of the lab's power switch.
 ${askTheSwitch}

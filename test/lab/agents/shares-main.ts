@@ -1,10 +1,10 @@
 /**
- * Servers and clients of an address that both nodes answer.
+ * The servers and clients for the CLUSTERIP lab tests.
  *
- * `shares-main serve ADDRESS NAME`: answers each TCP connection and each datagram to port 7001 with its name.
- * `shares-main load ADDRESS RATE FIRST...`: opens RATE connections and sends RATE datagrams a second, from each client address in turn,
- * until standard input ends and each had its turn; then prints what became of them (`LoadReport`) as one line of JSON.
- * `shares-main hold ADDRESS FROM...`: one connection from each client address that asks again and again; prints a line for each change.
+ * - `shares-main serve ADDRESS NAME` answers each TCP connection and datagram on port 7001 with its name.
+ * - `shares-main load ADDRESS RATE FIRST...` opens RATE connections and sends RATE datagrams a second, from each client
+ *   address in rotation. When standard input has ended and every client has sent, it prints a `LoadReport` as JSON.
+ * - `shares-main hold ADDRESS FROM...` keeps one connection per client address busy, and prints a line at each change.
  */
 import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { connect, createServer, type Socket } from 'node:net';
@@ -13,15 +13,15 @@ import { bootTimeUs } from '../libc.ts';
 export interface LoadReport {
   readonly connections: { readonly asked: number; readonly answered: number; readonly failed: readonly string[] };
   readonly datagrams: { readonly asked: number; readonly answered: number; readonly twice: number };
-  /** By client address: the servers that answered, in the order of their first answer. */
+  /** The servers that answered each client address, in the order of their first answer. */
   readonly servers: Readonly<Record<string, readonly string[]>>;
-  /** When a server first answered a datagram of a client that another one had answered before, by the clock of the lab. */
+  /** The lab times at which a client's datagram was first answered by a different server. */
   readonly changes: readonly { readonly client: string; readonly server: string; readonly atUs: number }[];
   /** The longest time without any answer to a datagram. */
   readonly longestGapMs: number;
-  /** When the last datagram was sent that nobody answered, by the clock of the lab. */
+  /** The lab time at which the last unanswered datagram was sent. */
   readonly lastLostUs?: number;
-  /** The longest time for which the asker itself did not run. */
+  /** The longest stall of the client process itself. */
   readonly stoodStillMs: number;
 }
 
@@ -44,7 +44,7 @@ function serve(name: string): void {
   answerDatagrams(name);
 }
 
-/** An answer has to come from the address that was asked, so the socket waits until the node has it. */
+/** Answers datagrams. A reply must come from the requested address, so the socket is bound once the node has it. */
 function answerDatagrams(name: string): void {
   const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4');
   socket.on('message', (token, from) => socket.send(`${name} ${token}`, from.port, from.address));
@@ -88,7 +88,7 @@ function load(rate: number): void {
       if (!isOver) connections.failed.push(reason);
       isOver = true;
     };
-    // Timers run before sockets are read: after a pause of this process the answer may be there.
+    // Timers run before sockets are read, so after a stall the answer may already be there.
     socket.setTimeout(patienceMs, () => setImmediate(() => isOver || socket.destroy(new Error('no answer'))));
     socket.on('connect', () => socket.write('?'));
     socket.once('data', (answer) => {
@@ -111,7 +111,7 @@ function load(rate: number): void {
     stoodStillMs = Math.max(stoodStillMs, nowMs - tickedMs - tickMs);
     tickedMs = nowMs;
     const due = Math.min(turn + burstMax, ((nowMs - beganMs) / 1000) * rate);
-    // This process stood still: what was not asked meanwhile is not asked all at once.
+    // After a stall, skip the missed requests instead of sending them in a burst.
     if (due === turn + burstMax) beganMs = nowMs - ((turn + burstMax) / rate) * 1000;
     for (; turn < due; turn += 1) {
       const at = turn % clients.length;
@@ -130,7 +130,7 @@ function load(rate: number): void {
     setTimeout(report, lastAnswersMs);
   };
   const report = (): void => {
-    // Every connection is answered or fails, at the latest when its patience ends.
+    // Every connection is answered or fails by its timeout.
     if (connections.answered + connections.failed.length < connections.asked) {
       setTimeout(report, lastAnswersMs);
       return;

@@ -1,4 +1,6 @@
-/** Two nodes that answer one address, and the clients of it. */
+/**
+ * Helpers for the CLUSTERIP lab tests: start servers on both nodes, run clients, and evaluate which server answered.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +13,7 @@ import type { LoadReport } from './shares-main.ts';
 
 const main = fileURLToPath(new URL('./shares-main.js', import.meta.url));
 
-/** 200 addresses of the service network that nobody else has there. */
+/** 200 unused addresses of the service network. */
 export const clientAddresses: readonly string[] = Array.from({ length: 244 }, (_, at) => at + 10)
   .filter((last) => ![100, 200, 201].includes(last))
   .slice(0, 200)
@@ -27,7 +29,7 @@ export async function giveAddresses(client: Machine, addresses: readonly string[
   expectEqual([done.code, done.stderr], [0, ''], 'the client has its addresses');
 }
 
-/** Servers that run on both nodes all the time, as CLUSTERIP wants them. */
+/** Starts a server on each node. With CLUSTERIP they run on both nodes all the time. */
 export async function serve(hosts: readonly Host[], address: string): Promise<void> {
   for (const host of hosts) {
     const server = await host.spawn([process.execPath, main, 'serve', address, host.name]);
@@ -42,7 +44,7 @@ export async function serve(hosts: readonly Host[], address: string): Promise<vo
 export const rulesOf = async (host: Host): Promise<string> =>
   (await host.exec(['nft', '--stateless', 'list', 'ruleset'])).stdout;
 
-/** A part runs before its node has found the other one on the network; until then the director answers every client itself. */
+/** Waits until each node has found its peer on the network. Until then, the director answers every client itself. */
 export async function knowEachOther(hosts: readonly Host[]): Promise<void> {
   for (const host of hosts)
     await eventually(
@@ -84,7 +86,7 @@ export function expectOnce(report: LoadReport, sentence: string): void {
   expectEqual(connections.failed, [], `${sentence}: connections refused`);
 }
 
-/** Clients by the server that answered them, and no client by two. */
+/** Groups the clients by the server that answered them, and checks that no client was answered by both. */
 export function halves(report: LoadReport): Record<string, number> {
   const counts: Record<string, number> = {};
   for (const [client, servers] of Object.entries(report.servers)) {
@@ -94,7 +96,7 @@ export function halves(report: LoadReport): Record<string, number> {
   return counts;
 }
 
-/** `{ director: 'node1', 1: 'node1', 2: 'node2' }` by the status of a node. */
+/** Returns the node of each part from a status report, such as `{ director: 'node1', 1: 'node1', 2: 'node2' }`. */
 export function holdersOf(status: StatusReport | undefined, address: string): Record<string, string> {
   const parts = (status?.groups ?? []).filter(({ key }) => key.startsWith(`${address}#`));
   return Object.fromEntries(

@@ -1,6 +1,6 @@
 /**
- * IPsrcaddr: what servers see. The client machine is a server in the local network, one behind a second device, and router
- * to one behind it; the observer is another router to the same one.
+ * Lab tests of IPsrcaddr, which check the source address that servers see. The client machine acts as a local server, a
+ * server behind a second device, and a router to a remote server. The observer is a second router to that server.
  */
 import { fileURLToPath } from 'node:url';
 import { eventually, expectEqual, expectTrue } from '../expect.ts';
@@ -35,7 +35,7 @@ async function ip(machine: Machine, ...lines: readonly string[]): Promise<void> 
   expectEqual([done.code, done.stderr], [0, ''], `${machine.name}: ip ${lines.join('; ')}`);
 }
 
-/** Routers, servers and default routes. */
+/** Sets up the routers, servers and default routes. */
 async function prepare(lab: Lab): Promise<void> {
   await ip(lab.client, `address add ${remote}/32 dev lo`, `address add ${remote6}/128 dev lo nodad`);
   await ip(lab.observer, 'address add 192.168.1.253/24 dev eth0', `address add ${remote}/32 dev lo`);
@@ -51,7 +51,7 @@ async function prepare(lab: Lab): Promise<void> {
   }
 }
 
-/** By server: the addresses that it saw a connection and a datagram come from. */
+/** Returns, for each server, the source addresses that it saw for a connection and a datagram. */
 async function seenFrom(host: Machine, ...asked: readonly string[]): Promise<Record<string, [string, string]>> {
   const { stdout } = await host.exec([process.execPath, main, 'ask', ...asked]);
   return JSON.parse(stdout);
@@ -61,8 +61,8 @@ const seen = (...pairs: readonly (readonly [string, string])[]): Record<string, 
   Object.fromEntries(pairs.map(([server, address]) => [server, [address, address]]));
 
 /**
- * All tables of both families, in an order of our own, without what counts down and without the kernel's own link-local
- * addresses: they have a route once it has made sure that nobody else has them.
+ * Returns all routes of both families, sorted. It omits lifetimes, and link-local routes, which appear only after
+ * duplicate address detection.
  */
 async function routesOf(host: Machine): Promise<readonly string[]> {
   const tables = await Promise.all(
@@ -116,7 +116,7 @@ export const sourceAddressTests: readonly LabTest[] = [
       await pair.settled();
       await expectActive(node1);
       await expectPassive(node2);
-      // The other node, and a ping node of ha.cf.
+      // These are the peer and a ping node of ha.cf.
       for (const spared of ['192.168.1.8', '192.168.12.237'])
         await eventually(
           `the cluster speaks to ${spared} from the node's own address`,
@@ -136,7 +136,7 @@ export const sourceAddressTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'IPsrcaddr follows a new gateway, a device that was switched off and on, and an address that went and came back',
+    'IPsrcaddr follows a new gateway, a device that went down and up, and an address that was removed and added',
     async (context) => {
       const lab = await context.lab({ client });
       await prepare(lab);
@@ -179,7 +179,7 @@ export const sourceAddressTests: readonly LabTest[] = [
       await leavesFromService();
 
       await ip(node1, 'link set eth0 down', 'link set eth0 up');
-      // The kernel keeps neither default route, and no IPv6 address either: whoever manages the network brings them back.
+      // The kernel drops the default routes and the IPv6 address, so restore them as a network manager would.
       await ip(
         node1,
         'address replace fd00:1::6/64 dev eth0 nodad',

@@ -1,7 +1,9 @@
 /**
- * Which address a server sees. `source-main serve`: answers each TCP connection and each datagram to port 7000 with the address
- * that it came from. `source-main ask ADDRESS...`: what these servers answer, as one line of JSON. `source-main hold ADDRESS`:
- * one connection that asks again and again; prints a line for each answer, and `lost` at its end.
+ * The servers and clients for the IPsrcaddr lab tests.
+ *
+ * - `source-main serve` answers each TCP connection and datagram on port 7000 with its source address.
+ * - `source-main ask ADDRESS...` prints the answers of these servers as one line of JSON.
+ * - `source-main hold ADDRESS` keeps one connection busy. It prints a line for each answer, and `lost` when it ends.
  */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';

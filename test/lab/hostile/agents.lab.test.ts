@@ -1,4 +1,7 @@
-/** S18, F9: agents that write without end, never end, or leave everything behind. Host and daemon stay on time. */
+/**
+ * Lab tests of S18 (bounded resources) with agents that write endlessly, never exit or leave processes behind. The
+ * agent host and the daemon must stay on time.
+ */
 import { eventually, expectAtMost, expectEqual, expectTrue } from '../expect.ts';
 import { sleep } from '../machine.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
@@ -7,7 +10,7 @@ import { usageOf } from './flood.ts';
 
 const growthLimitKb = 48 * 1024;
 
-/** What the monster does, by its action `status`, for as long as it is let; `start` and `stop` are well-behaved. */
+/** The misbehaviours of the agent's `status` action. Its `start` and `stop` behave normally. */
 const tricks = {
   'pours bytes without a newline': 'exec cat /dev/zero',
   'pours noise on both pipes': 'cat /dev/urandom >&2 & exec cat /dev/urandom',
@@ -79,13 +82,14 @@ async function endure(context: LabTestContext, wanted: readonly Trick[], millise
 }
 
 export const hostileAgentTests: readonly LabTest[] = [
-  labTest('agents that write without end and never stop: host and daemon go on and stay small', (context) =>
-    endure(context, ['pours bytes without a newline', 'never ends and hears no signal'], 1200),
+  labTest(
+    'agents that write endlessly and never exit: agent host and daemon keep running in bounded memory',
+    (context) => endure(context, ['pours bytes without a newline', 'never ends and hears no signal'], 1200),
   ),
 ];
 
 export const longHostileAgentTests: readonly LabTest[] = [
-  labTest('every trick of an agent, one after the other', (context) =>
+  labTest('every misbehaviour of an agent, one after the other', (context) =>
     endure(context, Object.keys(tricks) as Trick[], 6000),
   ),
 ];

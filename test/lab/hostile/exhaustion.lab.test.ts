@@ -1,6 +1,7 @@
 /**
- * S18, S19, F16: a machine that has run out of something. Keepalives go on, the takeover works, what was lost is said, and
- * the alarm ends when the trouble does.
+ * Lab tests of S18 (bounded resources) and S19 (defined failure) on a machine that runs out of disk space, inodes,
+ * descriptors or processes. Keepalives and the takeover must work, the problem must be reported, and its alarm must end
+ * with it.
  */
 import { readdirSync } from 'node:fs';
 import { ask } from '../../../src/client/connection.ts';
@@ -18,7 +19,7 @@ import { limitProcesses } from './process-limit.ts';
 const stateDirectory = '/var/lib/heartbeat';
 const places = [stateDirectory, '/var/log'];
 
-/** A file system of its own over the directory, so small that a test can fill it. */
+/** Mounts a file system over the directory that is small enough to fill. */
 async function smallDisk(host: Host, directory: string, options: string): Promise<void> {
   const made = await host.exec(['mount', '-t', 'tmpfs', '-o', options, 'small', directory]);
   expectEqual(made.code, 0, `a small disk on ${directory} of ${host.name}`);
@@ -53,13 +54,13 @@ const fullDisks: Readonly<Record<'full' | 'inodes' | 'readOnly', FullDisk>> = {
   readOnly: {
     name: 'read-only',
     options: 'size=4m',
-    // One over the other: a disk with files open for writing cannot be made read-only by hand.
+    // Mount a read-only file system on top, because one with open files cannot be remounted read-only.
     exhaust: (host, directory) => host.exec(['mount', '-t', 'tmpfs', '-o', 'ro', 'read-only', directory]),
     relieve: (host, directory) => host.exec(['umount', directory]),
   },
 };
 
-/** The survivor's disks take nothing any more when the owner dies. */
+/** Tests a takeover while the survivor's disks accept no writes. */
 async function takeOverWithout(context: LabTestContext, disk: FullDisk): Promise<void> {
   const scene = await openScene(context, { start: false });
   const { pair, node1, node2, probe } = scene;
@@ -95,7 +96,7 @@ async function takeOverWithout(context: LabTestContext, disk: FullDisk): Promise
   expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
 }
 
-/** Before a node has said its first word: it refuses, with the reason, and the exit code of a start that failed. */
+/** Tests that a node with such a disk refuses to start, with the reason and the exit code of a failed start. */
 async function refuseToStart(context: LabTestContext, disk: FullDisk, words: string): Promise<void> {
   const { pair, node2 } = await openScene(context, { start: false });
   await smallDisk(node2, stateDirectory, disk.options);
@@ -112,7 +113,7 @@ async function refuseToStart(context: LabTestContext, disk: FullDisk, words: str
   await pair.startBoth();
 }
 
-/** The run directory is where the agent host writes down what it runs. */
+/** Tests a full run directory, where the agent host keeps its inventory. */
 async function fullRunDirectory(context: LabTestContext): Promise<void> {
   const scene = await openScene(context, { start: false });
   const { pair, node1, node2, probe } = scene;
@@ -138,7 +139,7 @@ async function fullRunDirectory(context: LabTestContext): Promise<void> {
   await eventually('the inventory is whole again', inventory, (read) => read?.complete === true);
 }
 
-/** Node.js itself needs twenty; the daemon's own files are opened all at once. */
+/** Tests a low descriptor limit. Node.js needs twenty, and the daemon opens its own files all at once. */
 async function fewDescriptorsAtStart(context: LabTestContext): Promise<void> {
   const { pair, node2 } = await openScene(context, { start: false });
   for (const limit of [32, 64, 96]) {
@@ -149,7 +150,7 @@ async function fewDescriptorsAtStart(context: LabTestContext): Promise<void> {
   await pair.startBoth();
 }
 
-/** The lowest number that is free: a limit there leaves no descriptor at all. */
+/** Returns the lowest free descriptor number. A limit at that number leaves none free. */
 function firstFreeDescriptor(pid: number): number {
   const open = new Set(readdirSync(`/proc/${pid}/fd`).map(Number));
   let number = 0;
@@ -166,7 +167,7 @@ async function outOfDescriptors(context: LabTestContext): Promise<void> {
   const scene = await openScene(context, { pairbeatConf: 'monitor_interval 200ms\n' });
   const { pair, node1, node2, probe } = scene;
   const [daemon, agentHost] = [pair.daemon(node2).pid, await pair.agentHostPid(node2)];
-  // What is open while they are counted, such as the connection of the last question, may be free a moment later.
+  // A descriptor that is open during the count, such as the last connection, may be free a moment later.
   const askAtTheLimit = async () => {
     for (const pid of [daemon, agentHost]) await limitDescriptors(node2, pid, firstFreeDescriptor(pid));
     return ask(node2.path('/run/heartbeat'), 'status', {}, { timeoutMs: 500 });
@@ -223,14 +224,14 @@ async function outOfProcesses(context: LabTestContext): Promise<void> {
 }
 
 export const exhaustionTests: readonly LabTest[] = [
-  labTest('a full disk on the survivor: it takes over all the same, and the alarm ends with the trouble', (context) =>
+  labTest('a full disk on the survivor: it still takes over, and the alarm ends when space is free', (context) =>
     takeOverWithout(context, fullDisks.full),
   ),
-  labTest('no descriptor left in daemon and agent host: keepalives and takeover go on', outOfDescriptors),
+  labTest('no descriptor left in daemon and agent host: keepalives and takeover still work', outOfDescriptors),
 ];
 
 export const longExhaustionTests: readonly LabTest[] = [
-  labTest('no process can be made: a monitor that cannot run proves nothing', outOfProcesses),
+  labTest('no process can be created: a monitor that cannot run is not a failure', outOfProcesses),
   labTest('a full run directory on the survivor', fullRunDirectory),
   labTest('few descriptors at the start', fewDescriptorsAtStart, 120_000),
   labTest('out of inodes on the survivor', (context) => takeOverWithout(context, fullDisks.inodes)),

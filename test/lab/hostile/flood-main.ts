@@ -1,22 +1,19 @@
 /**
- * Somebody on the service network who can record, forge addresses and send faster than any cluster does, but does not
- * know the key. Records the pair's packets, then sends one kind of flood to everybody on the link:
+ * An attacker on the lab's service network who can record packets, forge addresses and send at a high rate, but does
+ * not know the key. It records the pair's packets and then sends one kind of flood to the whole link:
  *
- *   garbage   random bytes, half of them behind a packet's true beginning
- *   replay    packets recorded just now, from the attacker's own address and many ports
- *   spoofed   the same with the sender's address and port as recorded: as if the peer itself had sent them again; each
- *             node gets its own packets back as well (reflected)
- *   forged    as spoofed, one bit changed: only the MAC can tell
- *   strangers garbage from a new address with every packet
- *   oversized datagrams of 60,000 bytes, as recorded with a tail of noise
- *   mixed     all of them in turns
+ *     garbage     random bytes, half of them after the real beginning of a packet
+ *     replay      recorded packets, from the attacker's address and many ports
+ *     spoofed     recorded packets with their original sender; each node also gets its own packets back
+ *     forged      as spoofed, with one bit changed, which only the MAC reveals
+ *     strangers   garbage from a new address in every packet
+ *     oversized   recorded packets padded with noise to 60,000 bytes
+ *     mixed       all of them in rotation
  *
- * Frames go out through a packet socket with sendmmsg(2), 64 a call. The attacker uses its own hardware address: taking
- * over that of a node is an attack on the switch, which no manager can answer.
+ * It sends 64 frames per sendmmsg(2) call on a packet socket. It uses its own hardware address, because forging a
+ * node's would attack the switch. It runs above the daemons' priority, like an attacker with a machine of its own.
  *
- * An attacker has a machine of its own, which nothing on ours slows down: here it runs above the daemons' priority.
- *
- * Started as: flood-main DEVICE OWN_MAC OWN_ADDRESS BROADCAST KIND PACKETS_PER_SECOND SECONDS
+ * Usage: flood-main DEVICE OWN_MAC OWN_ADDRESS BROADCAST KIND PACKETS_PER_SECOND SECONDS
  */
 import { randomBytes } from 'node:crypto';
 import { createWaiter, fastBootClock, runAtRealTimePriority } from '../libc.ts';
@@ -30,7 +27,7 @@ const batch = Math.min(64, Math.ceil(packetsPerSecond / 50));
 const seconds = Number(secondsText ?? '2');
 const recordedMax = 64;
 const recordingUs = 400_000;
-/** For a first packet, when the machine holds both daemons back. */
+/** How long to wait for the first packet on a busy machine. */
 const patienceUs = 20_000_000;
 const port = 694;
 const noise = randomBytes(60_000);
@@ -68,8 +65,8 @@ function readOn(): void {
 }
 
 /**
- * Keeps to the rate: what the machine held back is made up for, at most a tenth of a second of it. So much is sent in any case,
- * however late it gets.
+ * Sends at the given rate, and catches up at most 0.1 s after a stall. It sends the full number of packets even if that
+ * takes longer.
  */
 function attack(fromUs: number, untilUs: number): { readonly datagrams: number; readonly frames: number } {
   let datagrams = 0;

@@ -1,6 +1,6 @@
 /**
- * L5, S18: twenty thousand hostile packets a second on the link that carries the keepalives. What comes late is counted
- * by the receiving node itself (`late` in its status), what leaves late by a third machine that listens.
+ * Lab tests of L5 and S18 (bounded resources) with 20,000 hostile packets a second on the heartbeat link. The receiver
+ * counts late keepalives (`late` in its status), and a third machine measures when they are sent.
  */
 import { expectAtMost, expectEqual, expectTrue } from '../expect.ts';
 import { Pair } from '../pair.ts';
@@ -9,12 +9,12 @@ import { type FloodKind, type FloodReport, runFlood, type Usage, usageOf, watchW
 
 const keepaliveMs = 100;
 const deadtimeMs = 1000;
-/** A third of deadtime, as the lab's configuration has it. */
+/** A third of the deadtime, as in the lab's configuration. */
 const warntimeMs = 333;
-/** The attacker aims a little higher, so that a hiccup of the machine leaves it above what is demanded. */
+/** The required rate. The attacker aims a little higher, so that a short stall does not drop it below this. */
 const packetsPerSecond = 20_000;
 const aim = 1.06;
-/** 60,000 bytes each, in 41 fragments: as many frames. */
+/** Each oversized packet is 41 fragments, so this gives the same rate of frames. */
 const oversizedPerSecond = 500;
 const growthLimitKb = 48 * 1024;
 const logLinesLimit = 40;
@@ -23,14 +23,14 @@ export interface FloodScene {
   readonly kinds: readonly FloodKind[];
   readonly seconds: number;
   readonly authkeys?: string;
-  /** Holds the limits in time as well, for which the machine must be quiet. */
+  /** Whether the timing limits are checked too, which needs a quiet machine. */
   readonly onTime?: boolean;
 }
 
 const hmacKeys = 'auth 1\n1 sha256 lab-key-of-thirty-two-characters\n';
 
 export const floodTests: readonly LabTest[] = [
-  labTest('20,000 hostile packets a second: both nodes go on hearing each other, and nothing moves', (context) =>
+  labTest('20,000 hostile packets a second: both nodes stay in contact, and nothing moves', (context) =>
     surviveFloods(context, { kinds: ['replay', 'spoofed', 'mixed'], seconds: 1 }),
   ),
 ];
@@ -52,7 +52,7 @@ export const longFloodTests: readonly LabTest[] = [
   }),
 );
 
-/** Each kind of flood in turn on one pair at 100 ms keepalives. Nobody else measures: probes would be flooded as well. */
+/** Runs each kind of flood against one pair with 100 ms keepalives. No probe runs, because it would be flooded too. */
 export async function surviveFloods(context: LabTestContext, scene: FloodScene): Promise<void> {
   const lab = await context.lab();
   const pair = new Pair(lab, { keepaliveMs, deadtimeMs, authkeys: scene.authkeys ?? hmacKeys });
@@ -89,7 +89,7 @@ async function surviveFlood(context: LabTestContext, pair: Pair, kind: FloodKind
       `${kind}: kB that ${host.name} grew by`,
     );
     expectAtMost(last.logLines - first.logLines, logLinesLimit, `${kind}: lines in the log of ${host.name}`);
-    // Without real-time priority the machine may keep any process waiting; then only the outcome counts.
+    // Without real-time priority any process can be delayed, so only the outcome is checked.
     if (!onTime || !wire.realTime) continue;
     const late = (last.counters['late'] ?? 0) - (first.counters['late'] ?? 0);
     expectAtMost(late, 0, `${kind}: keepalives that reach ${host.name} later than warntime`, ...details);

@@ -1,4 +1,4 @@
-/** Runs a flood (flood-main.ts) against a pair, and says what it cost the two daemons. */
+/** Runs a flood (`flood-main.ts`) against a pair, and measures the CPU time and memory that it costs the daemons. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../host.ts';
@@ -20,7 +20,7 @@ export interface FloodOptions {
   readonly seconds: number;
 }
 
-/** From the client's machine, to its end. */
+/** Runs a flood from the client machine and waits for its end. */
 export async function runFlood(client: Machine, options: FloodOptions): Promise<FloodReport> {
   const { kind, packetsPerSecond, seconds } = options;
   const network = ['eth0', client.macAddress('eth0'), '192.168.1.200', '192.168.1.255'];
@@ -33,7 +33,7 @@ export interface WireReport {
   readonly nodes: Readonly<Record<string, { readonly packets: number; readonly longestGapMs: number }>>;
 }
 
-/** What a third machine sees of the two nodes' own packets during these seconds. */
+/** Measures the gaps between the nodes' own packets from a third machine. */
 export function watchWire(observer: Machine, hosts: readonly Host[], seconds: number): Promise<WireReport> {
   const nodes = hosts.map((host) => `${host.name}=${host.macAddress('eth0')}`);
   return runJson(observer, 'wire-watch-main', ['eth0', ...nodes, String(seconds)], {
@@ -53,7 +53,7 @@ async function runJson<Report>(
   return JSON.parse(result.stdout) as Report;
 }
 
-/** What a process has used so far. */
+/** The resources that a process has used so far. */
 export interface Usage {
   readonly cpuMs: number;
   readonly residentKb: number;

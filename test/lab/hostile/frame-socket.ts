@@ -1,4 +1,7 @@
-/** A packet socket for whole frames: sends many with one call, reads what arrives, and can leave the choice to the kernel. */
+/**
+ * A packet socket for whole Ethernet frames. It sends many frames per call, and can filter the received ones in the
+ * kernel.
+ */
 import koffi from 'koffi';
 import { libc } from '../libc.ts';
 
@@ -23,13 +26,13 @@ const sendmmsg = koffi
 
 export interface FrameSocket {
   readonly fd: number;
-  /** Answers how many the kernel took. */
+  /** Sends frames and returns how many the kernel accepted. */
   send(frames: readonly Buffer[]): number;
-  /** The next frame that arrived, `undefined` when there is none. The buffer is used again by the next call. */
+  /** Returns the next frame, or `undefined`. The next call reuses the buffer. */
   read(): Buffer | undefined;
 }
 
-/** `program`: a classic BPF program, four numbers an instruction; only what it passes is read. */
+/** Opens the socket. `program` is a classic BPF filter with four numbers per instruction. */
 export function openFrameSocket(device: string, program: readonly (readonly number[])[] = []): FrameSocket {
   const fd = libc.socket(AF_PACKET, SOCK_RAW, ((ETH_P_ALL & 0xff) << 8) | (ETH_P_ALL >>> 8));
   if (fd < 0) throw new Error('there is no packet socket to be had');

@@ -1,4 +1,4 @@
-/** Ethernet frames with UDP datagrams inside: made with any sender's address, and read back. IPv4 only. */
+/** Builds and parses Ethernet frames that carry IPv4 UDP datagrams, with any sender address. */
 
 export interface Recorded {
   readonly sourceAddress: string;
@@ -15,13 +15,13 @@ export interface UdpFrame extends Recorded {
 const ethernetBytes = 14;
 const addressBytes = 20;
 const udpBytes = 8;
-/** Payload of one frame, a multiple of eight as fragments must be. */
+/** The payload of one frame. Fragment sizes must be multiples of eight. */
 const fragmentBytes = 1480;
 const protocolUdp = 17;
 const moreFragments = 0x2000;
 const toEverybody = 'ffffffffffff';
 
-/** One frame, or the fragments of one datagram. */
+/** Returns the frame of a datagram, or its fragments. */
 export function udpFrames(datagram: UdpFrame): Buffer[] {
   const udp = Buffer.alloc(udpBytes + datagram.bytes.length);
   udp.writeUInt16BE(datagram.sourcePort, 0);
@@ -57,7 +57,7 @@ function headers({ sourceMac, sourceAddress, targetAddress }: UdpFrame, length: 
   return bytes;
 }
 
-/** The UDP datagram to `port` in a frame; `undefined` for everything else. */
+/** Returns the UDP datagram to `port` in a frame, or `undefined` for any other frame. */
 export function readRecorded(frame: Buffer, port: number): Recorded | undefined {
   if (frame.length < ethernetBytes + addressBytes + udpBytes || frame.readUInt16BE(12) !== 0x0800) return undefined;
   const ip = frame.subarray(ethernetBytes);

@@ -1,8 +1,9 @@
 /**
- * Clients of the control sockets and of the FIFO as nobody should write them, all at once, for some seconds. Prints what they were told:
- * how often each problem code came, and how many answers.
+ * Runs misbehaving clients against the control sockets and the FIFO, all at once. It prints the number of answers, and
+ * how often each problem code was returned.
  *
- * Started as: greedy-main RUN_DIRECTORY SECONDS CODE,CODE KIND ...; after the seconds it goes on until each of the codes has come.
+ * Usage: greedy-main RUN_DIRECTORY SECONDS CODE,CODE KIND ... After the seconds, it continues until it has seen each
+ * code.
  */
 import { createWriteStream } from 'node:fs';
 import { createConnection, type Socket } from 'node:net';
@@ -10,7 +11,7 @@ import { join } from 'node:path';
 
 const [, , runDirectory = '/run/heartbeat', secondsText = '2', codesText = '', ...wanted] = process.argv;
 const awaited = codesText.split(',').filter(Boolean);
-/** Then it prints what it has. Before the daemon would close any of them as idle. */
+/** The time after which it prints what it has. It is shorter than the daemon's idle timeout. */
 const patienceMs = 60_000;
 const fifo = '/var/lib/heartbeat/fifo';
 const sockets = ['status.sock', 'oper.sock', 'admin.sock'];
@@ -36,7 +37,7 @@ function countCodes(chunk: Buffer): void {
 
 const request = (id: number, verb = 'status', args: object = {}): string =>
   `${JSON.stringify({ v: 1, id, verb, args })}\n`;
-/** As fast as the daemon takes it. */
+/** Writes as fast as the daemon reads. */
 function pour(socket: Socket, text: string): void {
   const more = (): void => {
     while (!socket.destroyed && socket.write(text));

@@ -1,7 +1,7 @@
 /**
- * `npm run hostile [-- --minutes M] [PART OF A NAME ...]`: everything hostile that the default run has, and the longer
- * forms: every kind of flood under every method of authentication, every trick of an agent, every kind of client by
- * itself, every way in which a disk takes nothing any more. Goes round until the minutes are over; once if none are given.
+ * The entry point of `npm run hostile [-- --minutes M] [PART OF A NAME ...]`. It runs the hostile lab tests and their
+ * long forms: every flood with every authentication method, every misbehaving agent and client, and every kind of
+ * unwritable disk. It repeats them for the given minutes, or runs them once.
  */
 import { parseArgs } from 'node:util';
 import { enterLab } from '../enter.ts';

@@ -1,16 +1,19 @@
-/** Keeps a process and its children from forking, through a control group of version 1 or 2; RLIMIT_NPROC spares root. */
+/**
+ * Prevents a process and its children from forking, through a cgroup (version 1 or 2). RLIMIT_NPROC would not apply to
+ * root.
+ */
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface ProcessLimit {
-  /** No further process or thread from now on. */
+  /** Forbids any further process or thread. */
   none(): void;
   lift(): void;
 }
 
 const roots = ['/sys/fs/cgroup/pids', '/sys/fs/cgroup'];
 
-/** `undefined` where there is no such group or no right to it. `lift` takes the group away again. */
+/** Returns `undefined` if cgroups are missing or not writable. `lift` removes the cgroup again. */
 export function limitProcesses(pid: number): ProcessLimit | undefined {
   const root = roots.find((candidate) => existsSync(join(candidate, 'cgroup.procs')));
   if (root === undefined) return undefined;
@@ -37,6 +40,6 @@ function takeAway(root: string, group: string): void {
       writeFileSync(join(root, 'cgroup.procs'), pid);
     rmdirSync(group);
   } catch {
-    // Something in it still ends; the empty group harms nobody.
+    // A process in it is still exiting. The empty cgroup does no harm.
   }
 }

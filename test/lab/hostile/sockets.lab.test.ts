@@ -1,4 +1,7 @@
-/** S18: slow, greedy and mad clients on every control socket and the FIFO. The daemon stays on time, and others are served. */
+/**
+ * Lab tests of S18 (bounded resources) with slow, greedy and malformed clients on every control socket and the FIFO.
+ * The daemon must stay on time and serve other clients.
+ */
 import { join } from 'node:path';
 import { connect } from '../../../src/client/connection.ts';
 import { defaultLimits } from '../../../src/daemon/control/limits.ts';
@@ -11,18 +14,18 @@ import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { usageOf } from './flood.ts';
 
 const growthLimitKb = 64 * 1024;
-/** A hundred lines of one code at once, then one a second: what the log lets through of anything. */
+/** The log allows a burst of a hundred lines per code, and then one a second. */
 const logLinesLimit = 160;
 
 const everySocket: readonly RightsClass[] = ['read', 'operate', 'admin'];
 
 interface Greed {
-  /** Of greedy-main.ts. */
+  /** The kinds of client, as `greedy-main.ts` names them. */
   readonly kinds: readonly string[];
   readonly seconds: number;
-  /** What some of them must have been told. */
+  /** The problem codes that some clients must receive. */
   readonly told: readonly string[];
-  /** The sockets are full: only those that were connected before are served. */
+  /** Set if the clients fill the sockets, so that only earlier connections are served. */
   readonly crowd?: true;
 }
 
@@ -74,19 +77,19 @@ async function endure(context: LabTestContext, pair: Pair, { kinds, seconds, tol
   expectAtMost(grownKb, growthLimitKb, 'kB that the daemon grew by');
   expectAtMost(after.lines - before.lines, logLinesLimit, 'lines in its log');
   if (crowd === undefined) return;
-  // The crowd has gone when its process has, but the daemon knows only when it has read so from each socket.
-  // The next case needs nearly every place on every socket.
+  // The daemon notices that the clients have gone only when it reads each socket, and the next case needs almost all
+  // connections.
   for (const rights of everySocket)
     await eventually(
       `who comes after the crowd is served with the rights to ${rights}, and is the only client`,
       () => clientsOf(node1, rights),
       (clients) => clients === 1,
-      // Before places that were never given back would fall free as idle.
+      // Time out before leaked connections would be closed as idle.
       defaultLimits.idleMs / 2,
     );
 }
 
-/** On all sockets, as somebody who connects to this one is told, or the problem. */
+/** Returns the number of clients on all sockets, as this socket reports it, or the problem. */
 async function clientsOf(host: Host, rights: RightsClass): Promise<number | string | undefined> {
   const client = await connect(host.path('/run/heartbeat'), rights, patienceMs);
   if (!client.ok) return client.problem.code;
@@ -96,12 +99,12 @@ async function clientsOf(host: Host, rights: RightsClass): Promise<number | stri
 }
 
 export const socketTests: readonly LabTest[] = [
-  labTest('greedy, slow and mad clients: the daemon goes on beating, and others are served', (context) =>
+  labTest('greedy, slow and malformed clients: the daemon keeps sending keepalives and serves others', (context) =>
     serveOthers(context, [crowd, greed]),
   ),
 ];
 
-/** Each by itself, so that a fault has a name. */
+/** One test per kind of client, so that a failure names it. */
 export const longSocketTests: readonly LabTest[] = [...crowd.kinds, ...greed.kinds].map((kind) =>
   labTest(`clients: ${kind}`, (context) => serveOthers(context, [{ kinds: [kind], seconds: 5, told: [] }])),
 );

@@ -1,6 +1,6 @@
 /**
- * S14: real daemons over damaged files. Every file and every damage is gone through in test/daemon/state/malformed-state.test.ts;
- * here is what a whole process makes of some of them: it starts, or it ends at once with a reason and an exit code.
+ * Lab tests of S14 (atomic files) with real daemons and damaged state files. The daemon must start, or exit at once
+ * with a reason and an exit code. test/daemon/state/malformed-state.test.ts covers every file and every kind of damage.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
@@ -13,10 +13,10 @@ import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 
 const noise = Buffer.from(Array.from({ length: 5000 }, (_, at) => (at * 193) & 255));
-/** LSB: an init script's start that failed for a reason of its own. */
+/** The LSB exit code of a failed start. */
 const startFailed = 1;
 
-/** Nothing that runs depends on these. */
+/** Damages files that no running resource depends on. */
 function damageHarmlessly(host: Host): void {
   const state = host.stateDirectory;
   execFileSync('mkfifo', [join(state, 'hostcache')]);
@@ -79,7 +79,7 @@ async function startOrRefuse(context: LabTestContext): Promise<void> {
   expectTrue(lab.host('node1').running, 'node1 runs over what is damaged');
 }
 
-/** Daemon and host are gone at once, and what the host had written down is gone with them. */
+/** Tests the case in which the daemon, the agent host and its inventory are lost together. */
 async function stopWhatIsForgotten(context: LabTestContext): Promise<void> {
   const { pair, node1, node2, probe } = await openScene(context, { start: false, initdeadMs: 2000 });
   node2.crash();
@@ -87,7 +87,7 @@ async function stopWhatIsForgotten(context: LabTestContext): Promise<void> {
   await probe.steady({ owner: 'node1' });
   await eventually('the web server runs', () => pair.httpdRuns(node1), Boolean);
   const before = pair.httpdActions(node1).length;
-  // The daemon first: it would start another host.
+  // Kill the daemon first, or it would start a new agent host.
   pair.daemon(node1).kill('SIGKILL');
   for (const { pid } of node1.processes()) sendSignal(pid, 'SIGKILL');
   await pair.daemon(node1).exited;
@@ -112,6 +112,9 @@ async function stopWhatIsForgotten(context: LabTestContext): Promise<void> {
 }
 
 export const stateTests: readonly LabTest[] = [
-  labTest('damaged files at start: the node starts with what is true, or ends at once and says why', startOrRefuse),
-  labTest('a damaged inventory of what runs: all of it is stopped before anything starts', stopWhatIsForgotten),
+  labTest(
+    'damaged files at start: the node starts with correct state, or exits at once with the reason',
+    startOrRefuse,
+  ),
+  labTest('a damaged inventory: every resource is stopped before any starts', stopWhatIsForgotten),
 ];

@@ -1,9 +1,9 @@
 /**
- * Watches from a third machine when each node's packets really come by, whatever else is on the wire: the kernel passes
- * only frames with a node's own hardware address, so that a flood costs this program nothing. At the end it prints, for
- * each node, the longest gap between two of its packets in milliseconds.
+ * Measures from a third machine when each node's packets pass. The kernel filters frames by the nodes' hardware
+ * addresses, so a flood does not load this program. It prints the longest gap between two packets of each node, in
+ * milliseconds.
  *
- * Started as: wire-watch-main DEVICE NAME=MAC NAME=MAC SECONDS
+ * Usage: wire-watch-main DEVICE NAME=MAC NAME=MAC SECONDS
  */
 import { createWaiter, fastBootClock, runAtRealTimePriority } from '../libc.ts';
 import { openFrameSocket } from './frame-socket.ts';

@@ -1,4 +1,4 @@
-/** What the clients of a recipe notice: errors, and the longest time without an answer. */
+/** Measures what the web clients of a recipe see: errors, and the longest time without an answer. */
 import { fileURLToPath } from 'node:url';
 import { eventually } from '../expect.ts';
 import { bootTimeUs } from '../libc.ts';
@@ -35,7 +35,7 @@ export class Clients {
       .filter(({ atUs }) => atUs >= fromUs);
   }
 
-  /** Until all that was answered for a while was answered well, and some of it since then. */
+  /** Waits until all recent requests have succeeded, and some of them after `sinceUs`. */
   async content(sinceUs = 0): Promise<void> {
     await eventually(
       'clients are answered',
@@ -44,7 +44,7 @@ export class Clients {
     );
   }
 
-  /** Does something, and says what the clients had of it. */
+  /** Performs an action and returns its effect on the clients. */
   async during(what: () => Promise<unknown>): Promise<string> {
     await this.content();
     const fromUs = bootTimeUs();

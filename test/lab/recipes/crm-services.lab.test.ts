@@ -1,4 +1,6 @@
-/** What the first users run, in crm mode and with stock agents: a file system on a device that both nodes see, an address, nginx. */
+/**
+ * Lab test of a typical stack in crm mode with stock agents: a file system on a shared device, an address and nginx.
+ */
 import { execFileSync } from 'node:child_process';
 import { closeSync, ftruncateSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -67,7 +69,7 @@ async function play(context: LabTestContext, device: string): Promise<void> {
   expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
 }
 
-/** The stock agent refuses to work where it is not installed; what it would load is there already. */
+/** Installs a fake modprobe. The stock agent requires the command, although the module is already loaded. */
 async function withModprobe(host: Host): Promise<void> {
   const script = 'mount -t tmpfs none /usr/local/sbin && ln -s /bin/true /usr/local/sbin/modprobe';
   expectEqual((await host.exec(['sh', '-c', script])).code, 0, 'exit code of the preparation');
@@ -84,7 +86,7 @@ async function runsAt({ probe, node1, node2 }: Scene, host: Host): Promise<void>
   );
 }
 
-/** Its first process. */
+/** Returns the process ID of nginx's master process. */
 const nginxOf = (host: Host): number | undefined =>
   host.running
     ? host.processes().find(({ argv }) => argv.some((word) => word.startsWith('nginx: master')))?.pid
@@ -167,7 +169,7 @@ function isMounted(host: Host): boolean {
   try {
     return readFileSync(`/proc/${host.pid}/mounts`, 'utf8').includes(` ${mountPoint} `);
   } catch {
-    // It has just been switched off.
+    // The host has just been powered off.
     return false;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A database on both nodes, walked as its recipe in docs/recipes is written, with the stock agent and the distribution's packages. A
- * client writes all the time; whatever it was told to be written must be there after crashes and switchovers.
+ * Runs a database recipe from docs/recipes on both nodes, with the stock agent and the distribution's packages. A
+ * client writes continuously, and every acknowledged write must survive crashes and switchovers.
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,46 +16,52 @@ import { seedAddress } from '../seed.ts';
 import { databasePatienceMs, type Stall, told, Writers } from './writers.ts';
 
 const recipes = join(import.meta.dirname, '..', '..', '..', '..', 'docs', 'recipes');
-/** As agents call them. */
+/** The folder of the commands that agents call. */
 const commands = join(import.meta.dirname, '..', '..', '..', 'commands');
-/** Agents write into the configuration of the cluster, which reaches the other node under a good key only. */
+/** Agents commit to the CIB, which reaches the peer only with a strong key. */
 export const authkeys = 'auth 1\n1 sha256 8b1f0c5d9e7a4b3c2d1e0f9a8b7c6d5e\n';
-/** Each of a crash and a switchover. */
+/** The number of rounds. Each has one crash and one switchover. */
 const rounds = Number(process.env['LAB_ROUNDS'] ?? 2);
 
 export interface DatabasePair {
-  /** Its directory in docs/recipes. */
+  /** The recipe's directory in docs/recipes. */
   readonly recipe: string;
   readonly needs: readonly string[];
-  /** In the place of words in the recipe. */
+  /** Replacements for text in the recipe. */
   readonly instead?: Readonly<Record<string, string>>;
-  /** After each boot: what the packages make, in directories of this host alone. */
+  /** Creates the package's directories, private to this host, after each boot. */
   readonly prepare: (host: Host) => Promise<void>;
-  /** Its agent calls the other node by name. */
+  /** Whether the agent reaches the peer by its host name. */
   readonly needsNames?: boolean;
-  /** Before the first start. */
+  /** Creates the database before the first start. */
   readonly create: (scene: Scene) => Promise<void>;
-  /** Only the first node has a database until then: the other one is in standby. */
+  /** Set if only the first node has a database at first. The other is in standby until it has a copy. */
   readonly isCopied?: boolean;
-  /** From standby, where a node has what the other one may not know. */
+  /** Prepares a node before it returns from standby, because it may have writes that the primary lacks. */
   readonly beforeReturn?: (host: Host) => Promise<void>;
-  /** `primary standby` in what the agents say of node1 and node2, once the one can take the place of the other. */
+  /**
+   * Returns the states of node1 and node2 according to the agents. It is `primary standby` once the standby can take
+   * over.
+   */
   readonly states: (hosts: readonly Host[]) => Promise<string>;
   readonly inSync: readonly [node1IsPrimary: string, node2IsPrimary: string];
   readonly createTable: (primary: Host) => Promise<void>;
-  /** Shell: writes `$numbers` and prints those that are acknowledged. */
+  /** Shell code that writes `$numbers` and prints the acknowledged ones. */
   readonly write: string;
-  /** Where a node that is alone acknowledges none of these: a write that it takes, to measure how long it is not there. */
+  /**
+   * A write that a lone node accepts, for databases whose normal writes need both nodes. It is used to measure the
+   * outage.
+   */
   readonly writeAlone?: string;
-  /** Shell, on the primary itself: writes `$one`. */
+  /** Shell code that writes `$one` on the primary itself. */
   readonly writeHere?: string;
-  /** Shell, on the primary: prints all that is written there. */
+  /** Shell code that prints all written numbers on the primary. */
   readonly read: string;
-  /** A proxy before it, with a file of its own in the recipe; taken through one round. */
+  /** A proxy in front of the database, with its own file in the recipe. It is tested for one round. */
   readonly behind?: {
     readonly proxy: string;
     readonly statements: string;
-    /** What clients see through it while both nodes are there. */
+    /** Checks what clients see through the proxy while both nodes are up. */
     readonly check: (scene: Scene, primary: Host) => Promise<void>;
   };
 }
@@ -82,7 +88,7 @@ async function walk(context: LabTestContext, database: DatabasePair): Promise<vo
     const crashedAtUs = primary.crash();
     await takesOver(scene, measured, standby);
     stalls.crash.push(measured.stallSince(crashedAtUs));
-    // A node that has to be given a copy first must not start anything before.
+    // A node that needs a copy first must not start anything yet.
     if (database.isCopied === true) await must(standby, ...program('crm', 'node', 'standby', primary.name));
     await primary.boot();
     await prepare(primary, database);
@@ -113,7 +119,7 @@ async function walk(context: LabTestContext, database: DatabasePair): Promise<vo
   for (const host of [node1, node2]) await pair.stop(host);
 }
 
-/** More than the output of a command may be. */
+/** Returns all written numbers, which may exceed the output limit of a command. */
 export async function writtenOn(host: Host, { read }: DatabasePair): Promise<string[]> {
   await must(host, 'sh', '-c', `${read} > /var/log/ledger`);
   const file = join(host.logDirectory, 'ledger');
@@ -139,7 +145,7 @@ async function hasAddress({ pair }: Scene, host: Host): Promise<void> {
 
 const isAddress = (resource: string): boolean => resource.includes(seedAddress);
 
-/** `arrange`: before anything starts, and what it makes of the configuration. */
+/** Starts the database pair. `arrange` runs before anything starts, and may edit the configuration. */
 export async function openDatabase(
   context: LabTestContext,
   database: DatabasePair,
@@ -163,7 +169,7 @@ export async function openDatabase(
   return scene;
 }
 
-/** The time limits of a recipe are for machines that do what they are there for. */
+/** Lengthens the recipe's timeouts, which assume a machine without other load. */
 const patient = (cib: string): string => cib.replaceAll(/ timeout="\d+s"/g, ' timeout="600s"');
 
 export function putCib(host: Host, cib: string): void {
@@ -180,7 +186,7 @@ export async function prepare(host: Host, database: DatabasePair): Promise<void>
   await must(host, 'mount', '--bind', names, '/etc/hosts');
 }
 
-/** A private copy, to which the scripts of a recipe add an agent. */
+/** Gives the host a private copy of the agents, to which a recipe's scripts can add one. */
 export async function ownAgents(host: Host): Promise<void> {
   const agents = join(host.storage, 'agents');
   mkdirSync(agents, { recursive: true });
@@ -197,7 +203,7 @@ async function comeBack({ pair }: Scene, { beforeReturn }: DatabasePair, host: H
 const cibOf = (host: Host, { recipe, instead = {}, isCopied, behind }: DatabasePair): Promise<string> =>
   cibOfRecipe(host, recipe, ['cluster.crm', ...(behind === undefined ? [] : [behind.statements])], instead, isCopied);
 
-/** The statements of a recipe, without the fencing that a laboratory has not. */
+/** Returns the CIB of a recipe, without its fence devices, which the lab lacks. */
 export async function cibOfRecipe(
   host: Host,
   recipe: string,
@@ -218,7 +224,7 @@ export async function cibOfRecipe(
   return readFileSync(cib, 'utf8');
 }
 
-/** The primary, and the node that follows it and may take its place: the agent has to have seen both. */
+/** Waits until the agent has seen a primary and a standby that can take over, and returns both. */
 export async function inSync({ node1, node2 }: Scene, database: DatabasePair): Promise<[Host, Host]> {
   const found = await eventually(
     'the agent calls one node the primary and the other one in sync',
@@ -232,7 +238,7 @@ export async function inSync({ node1, node2 }: Scene, database: DatabasePair): P
   return found === database.inSync[0] ? [node1, node2] : [node2, node1];
 }
 
-/** What `attrd_updater` knows of a node. */
+/** Returns a node attribute, as `attrd_updater` reports it. */
 export async function attribute(host: Host, name: string): Promise<string> {
   const { stdout } = await host.exec([join(commands, 'attrd_updater'), '-Q', '-n', name, '-N', host.name]);
   return /value="([^"]*)"/.exec(stdout)?.[1] ?? '';
@@ -240,7 +246,7 @@ export async function attribute(host: Host, name: string): Promise<string> {
 
 export const recipeFile = (recipe: string, file: string): string => join(recipes, recipe, file);
 
-/** A script of the recipe. */
+/** Runs a script of the recipe. */
 export const runScript = (host: Host, recipe: string, script: string, ...args: readonly string[]): Promise<void> =>
   must(host, recipeFile(recipe, script), ...args);
 

@@ -1,4 +1,7 @@
-/** docs/recipes/drbd/cluster.crm with the stock agents; `drbdadm` and `drbdsetup` are stand-ins, for the kernel need not have DRBD. */
+/**
+ * Tests docs/recipes/drbd/cluster.crm with the stock agents. `drbdadm` and `drbdsetup` are fakes, so the kernel needs
+ * no DRBD.
+ */
 import { existsSync } from 'node:fs';
 import { drbdAgent, installDrbdPair, mountDrbd } from '../drbd-pair.ts';
 import { eventually, expectEqual } from '../expect.ts';
@@ -13,7 +16,7 @@ import { watchMounts } from './crm-services.lab.test.ts';
 import { authkeys, cibOfRecipe, must, putCib } from './database-pair.ts';
 import { openDisk } from './recipes.lab.test.ts';
 
-/** After each boot: what the packages make. */
+/** Creates the package's directories after each boot. */
 async function prepare(host: Host): Promise<void> {
   await must(host, 'mkdir', '-p', '/var/log/nginx', '/run/resource-agents', '/run/disk');
   await mountDrbd(host);

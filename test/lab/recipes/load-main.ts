@@ -1,12 +1,12 @@
 /**
- * Clients of a web service: `load-main URL`. Another one comes every 25 ms, on a new connection, whatever became of those before. One
- * line for each answer: `ok` or `bad`, the microseconds since boot, and what it said or why there was none.
+ * Generates web load: `load-main URL` sends a request on a new connection every 25 ms, without waiting for earlier
+ * ones. It prints one line per request: `ok` or `bad`, the microseconds since boot, and the response or the error.
  */
 import { get } from 'node:http';
 import { bootTimeUs } from '../libc.ts';
 
 const [url = ''] = process.argv.slice(2);
-/** As a browser that is not patient. */
+/** The timeout of an impatient browser. */
 const timeoutMs = 5000;
 const everyMs = 25;
 

@@ -1,4 +1,4 @@
-/** docs/recipes/mariadb with the stock agent and the distribution's MariaDB. */
+/** Tests docs/recipes/mariadb with the stock agent and the distribution's MariaDB. */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from '../expect.ts';
@@ -26,7 +26,7 @@ const configuration = '/etc/mysql/mariadb.conf.d';
 const query = async (host: Host, text: string): Promise<string> =>
   (await host.exec(['mariadb', '--batch', '--skip-column-names', '--execute', text])).stdout.trim();
 
-/** What the packages make, in directories of this host alone that a power cut leaves alone. */
+/** Creates the package's directories, private to this host and kept across a power cut. */
 async function prepare(host: Host): Promise<void> {
   const data = join(host.storage, 'mysql');
   const files = join(host.storage, 'mysql-configuration');
@@ -38,7 +38,7 @@ async function prepare(host: Host): Promise<void> {
   await must(host, 'mount', '--bind', files, configuration);
 }
 
-/** Whether it is written to, how many follow it, and whether these have everything; or whether it follows. */
+/** Returns whether the server is writable with up-to-date replicas, or is a replica itself. */
 async function stateOf(host: Host): Promise<string> {
   const [readOnly, followers, isFollowed, follows] = (
     await query(
@@ -52,13 +52,13 @@ async function stateOf(host: Host): Promise<string> {
   return follows === 'ON' && !(await lacksWrites(host)) ? 'follows' : 'apart';
 }
 
-/** By the word of the agent, which keeps such a node from taking over. */
+/** Returns whether the agent has marked the node as lacking writes, which keeps it from taking over. */
 async function lacksWrites(host: Host): Promise<boolean> {
   const asked = ['--lifetime', 'forever', '--node', host.name, '--name', 'db-behind', '--query', '--quiet'];
   return (await host.exec(program('crm_attribute', ...asked, '--default', 'no'))).stdout.trim() !== 'no';
 }
 
-/** An account of the application, and each batch on a connection of its own. */
+/** Returns shell code that writes with the application's account, one connection per batch. */
 const write = (port: number): string =>
   `for one in $numbers; do echo "insert into ledger values ($one); select $one;"; done |
     timeout 3 mariadb --host=${seedAddress} --port=${port} --user=client --password=client --connect-timeout=1 --skip-column-names --unbuffered shop`;
@@ -86,10 +86,10 @@ const mariadb: DatabasePair = {
   read: "mariadb --batch --skip-column-names --execute 'select number from shop.ledger'",
 };
 
-/** As many rows as take longer to replicate than one is willing to wait. */
+/** Enough rows that replication takes longer than a client would wait. */
 const rows = 1_500_000;
 
-/** The other node has received it by then, but may not have carried it out. */
+/** Tests a large write that the replica has received but may not have applied. */
 async function writeMuch(context: LabTestContext): Promise<void> {
   if (mariadb.needs.some((needed) => !existsSync(needed))) context.skip('MariaDB or its agent is not installed');
   const scene = await openDatabase(context, mariadb);
@@ -108,13 +108,13 @@ async function writeMuch(context: LabTestContext): Promise<void> {
   expectEqual(found, String(rows), `rows of the acknowledged write (${status})`);
 }
 
-/** The node that lacks the write is back first, and must not take over. */
+/** Tests that the node which lacks a write does not take over when it returns first. */
 async function writeAlone(context: LabTestContext): Promise<void> {
   if (mariadb.needs.some((needed) => !existsSync(needed))) context.skip('MariaDB or its agent is not installed');
   const scene = await openDatabase(context, mariadb);
   const [primary, standby] = await inSync(scene, mariadb);
   standby.crash();
-  // At once: a server may keep its last commit in memory for a second.
+  // Crash at once, because a server may keep its last commit in memory for a second.
   await must(primary, 'mariadb', '--execute', 'insert into shop.ledger values (1)');
   primary.crash();
   for (const host of [standby, primary]) {
@@ -128,7 +128,7 @@ async function writeAlone(context: LabTestContext): Promise<void> {
   expectEqual(await query(now, 'select number from shop.ledger'), '1', 'the acknowledged write');
 }
 
-/** Long enough for the agent to have looked around. */
+/** Lets the host run alone for long enough that the agent has checked its state. */
 async function runsAlone(host: Host): Promise<void> {
   await eventually(
     'the database runs',

@@ -1,6 +1,6 @@
 /**
- * A primary whose cables are cut lives on, and clients on the node itself go on writing, until the other node has it switched off and takes
- * over. What they were told to be written must be there then.
+ * Tests a partitioned primary. It keeps running and accepting local writes until the peer fences it and takes over.
+ * Every acknowledged write must then be on the peer.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { installPowerSwitch, type PowerSwitch } from '../power-switch.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { type DatabasePair, inSync, openDatabase, writtenOn } from './database-pair.ts';
 
-/** Longer than a database waits before it gives a silent node up, if it does. */
+/** The fence delay. It is longer than any database waits before it gives up on a silent replica. */
 const fencingMs = 25_000;
 
 const loop = (write: string): string => `

@@ -1,4 +1,4 @@
-/** docs/recipes/postgresql with the stock agent and the distribution's PostgreSQL. */
+/** Tests docs/recipes/postgresql with the stock agent and the distribution's PostgreSQL. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../expect.ts';
@@ -24,7 +24,7 @@ const write = (port: number): string =>
 const postgresql: DatabasePair = {
   recipe: 'postgresql',
   needs: [psql, '/usr/lib/ocf/resource.d/heartbeat/pgsql'],
-  /** A directory of its own for the database, which a power cut leaves alone. */
+  /** Creates a private database directory that survives a power cut. */
   async prepare(host) {
     const directory = join(host.storage, 'postgresql');
     mkdirSync(directory, { recursive: true });
@@ -71,7 +71,7 @@ export const postgresqlTests: readonly LabTest[] = [
           () => ask(addressOfReads, '5432', 'select pg_is_in_recovery()'),
           (answer) => answer === 't',
         );
-        // What a volatile function answers, pgpool asks the primary.
+        // pgpool sends a query with a volatile function to the primary.
         await eventually(
           'reads go there',
           () => ask(seedAddress, '5433', 'select host(inet_server_addr())'),

@@ -1,4 +1,4 @@
-/** Puts a directory of docs/recipes on both hosts, as an administrator would, and starts the pair. */
+/** Installs a directory of docs/recipes on both lab hosts, as an administrator would, and starts the pair. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCommand } from '../enter.ts';
@@ -11,14 +11,14 @@ import { quickTimers } from '../scene.ts';
 const recipes = join(import.meta.dirname, '..', '..', '..', '..', 'docs', 'recipes');
 
 export interface RecipeOptions {
-  /** Commands, or files, that the Debian packages of the recipe bring. */
+  /** The commands or files from Debian packages that the recipe needs. */
   readonly needs: readonly string[];
   readonly lab?: LabOptions;
-  /** Beside the lines of the recipe's own ha.cf. */
+  /** Lines to add to the recipe's ha.cf. */
   readonly extra?: readonly string[];
-  /** In the place of hardware that the lab lacks. */
+  /** Replacements for hardware that the lab lacks. */
   readonly instead?: Readonly<Record<string, string>>;
-  /** Before the pair starts. */
+  /** Runs on each host before the pair starts. */
   readonly prepare?: (host: Host, lab: Lab) => Promise<void>;
 }
 
@@ -58,10 +58,10 @@ export async function cook(context: LabTestContext, name: string, options: Recip
   return { lab, pair, node1: lab.host('node1'), node2: lab.host('node2') };
 }
 
-/** What the packages make at their installation and at boot, in directories that are private to a host of the lab. */
+/** Creates the directories that the packages make at installation and at boot, private to the host. */
 async function makeDirectories(host: Host): Promise<void> {
   await host.exec(['mkdir', '-p', '/var/log/nginx', '/run/haproxy', '/run/resource-agents', '/etc/ha.d/bin']);
-  // A container has no kernel modules, and often no modprobe; agents look for the command all the same.
+  // A container often has no modprobe, but agents require the command.
   host.writeFile('bin/modprobe', '#!/bin/sh\nexit 0\n', 0o755);
   await host.exec(['mount', '--bind', '/etc/ha.d/bin', '/usr/local/sbin']);
 }
@@ -75,7 +75,7 @@ function filesBelow(root: string, directory: string): string[] {
   });
 }
 
-/** Over the file of the package, on this host alone. */
+/** Overlays a file of a package, on this host only. */
 export async function put(host: Host, path: string, text: string): Promise<void> {
   if (path.startsWith('/etc/ha.d/')) return host.writeFile(path.slice('/etc/ha.d/'.length), text);
   host.writeFile(`files${path}`, text);

@@ -1,4 +1,7 @@
-/** Every directory of docs/recipes with the programs of the Debian packages, under load through the address. */
+/**
+ * Tests every directory of docs/recipes with the programs of the Debian packages, under load through the service
+ * address.
+ */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,13 +17,13 @@ import { type Cooked, cook } from './recipe.ts';
 
 const url = 'http://192.168.1.100/';
 const backends = ['192.168.1.202', '192.168.1.203'];
-/** The lab's observer has the other one of the recipes. */
+/** The lab's observer already uses the recipe's other backend address. */
 const otherBackend = { '192.168.1.201': '192.168.1.203' };
-/** Of its package. */
+/** The script that the ldirectord package installs. */
 const ldirectordScript = '/etc/ha.d/resource.d/ldirectord';
 const nginx = ['/usr/sbin/nginx', '/etc/init.d/nginx'];
 
-/** Away from node1 as planned, and back because node2 has lost its power. */
+/** Moves the service from node1 by a handover, and back by a power cut of node2. */
 async function moveTwice(context: LabTestContext, { lab, pair, node1, node2 }: Cooked): Promise<void> {
   const clients = await Clients.open(lab.client, url);
   const planned = await clients.during(() => pair.run(node1, 'hb_standby', '--wait'));
@@ -35,12 +38,12 @@ async function moveTwice(context: LabTestContext, { lab, pair, node1, node2 }: C
   );
 }
 
-/** At boot, where it is no resource. */
+/** Starts nginx outside the cluster, as a boot script would. */
 async function startNginx(host: Host): Promise<void> {
   expectEqual((await host.exec(['/etc/init.d/nginx', 'start'])).code, 0, 'exit code of nginx');
 }
 
-/** Web servers of their own, behind a balancer. */
+/** Starts the web servers behind a load balancer. */
 async function openBackends(client: Machine): Promise<(address: string) => Promise<void>> {
   const code = `require('node:http').createServer((_, answer) => answer.end('well\\n')).listen(8080, process.argv[1], () => console.log('ready'))`;
   const servers = new Map<string, Awaited<ReturnType<Machine['spawn']>>>();
@@ -90,7 +93,7 @@ export const recipeTests: readonly LabTest[] = [
   labTest('recipe: source-address', async (context) => {
     const cooked = await cook(context, 'source-address', {
       needs: nginx,
-      // The routes that it adds stand beside the one to the gateway.
+      // The agent adds its routes in addition to the default route.
       prepare: async (host) => {
         await host.exec(['ip', 'route', 'add', 'default', 'via', '192.168.1.250', 'dev', 'eth0']);
       },
@@ -217,7 +220,7 @@ export const recipeTests: readonly LabTest[] = [
   }),
 ];
 
-/** A disk that both hosts reach, as a device; with the content of a directory. */
+/** Creates a block device that both hosts can use, with the contents of a directory. */
 export function openDisk(content?: string): { readonly device: string; close(): void } {
   const file = join('/dev/shm', `pairbeat-disk-${process.pid}`);
   execFileSync('truncate', ['-s', '256M', file]);
@@ -242,7 +245,7 @@ const tableOf = (host: Host): string[] => {
   }
 };
 
-/** Keeps one virtual server and its real ones in files, and lists them as the kernel's would be. */
+/** A fake ipvsadm that keeps one virtual server and its real servers in files. */
 const ipvsadm = `#!/bin/sh
 table=/run/ipvs
 exec 9>$table.lock

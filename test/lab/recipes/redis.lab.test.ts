@@ -1,4 +1,7 @@
-/** docs/recipes/redis with the stock agent and the distribution's Redis. A write counts when the other node has it: `WAIT 1`. */
+/**
+ * Tests docs/recipes/redis with the stock agent and the distribution's Redis. A write counts as acknowledged when the
+ * replica has it (`WAIT 1`).
+ */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../host.ts';
@@ -9,7 +12,9 @@ import { databaseTest, must, recipeFile } from './database-pair.ts';
 const say = async (host: Host, ...words: readonly string[]): Promise<string> =>
   (await host.exec(['redis-cli', ...words])).stdout.trim();
 
-/** What the package makes, in directories of this host alone that a power cut leaves alone, and the file of the recipe. */
+/**
+ * Creates the package's directories, private to this host and kept across a power cut, and installs the recipe's file.
+ */
 async function prepare(host: Host): Promise<void> {
   const data = join(host.storage, 'redis');
   const files = join(host.storage, 'redis-configuration');
@@ -28,8 +33,8 @@ async function stateOf(host: Host): Promise<string> {
 }
 
 /**
- * Two commands for each number, and the two answers that make it count. Not with redis-cli: that one connects anew when it has lost its
- * server, and the answer to the second command would be another server's.
+ * Sends two commands per number and checks both answers. redis-cli would reconnect in between, and the second answer
+ * could come from another server.
  */
 const eachAnswered = (commands: string, answers: string): string =>
   `timeout 3 bash -c '

@@ -1,4 +1,7 @@
-/** `npm run test:recipes [-- PART OF A NAME ...]`: docs/recipes on hosts of the lab, with what clients notice. */
+/**
+ * The entry point of `npm run test:recipes [-- PART OF A NAME ...]`, which runs docs/recipes on lab hosts and prints
+ * what clients see.
+ */
 import { currentLabMode, enterLab, labAvailability } from '../enter.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from '../runner.ts';
 import { crmServiceTests } from './crm-services.lab.test.ts';

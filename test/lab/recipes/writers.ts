@@ -1,21 +1,21 @@
 /**
- * Clients that write numbers all the time, each batch on a connection of its own, and note which of them were acknowledged. They have
- * a time limit, as any client needs one: an answer that a dead server owes comes never.
+ * Database clients that write numbers continuously, one connection per batch, and record which were acknowledged. Each
+ * has a timeout, because a dead server never answers.
  */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../expect.ts';
 import type { Machine } from '../machine.ts';
 
-/** A database moves by hundreds of calls that its agent makes, one after the other. */
+/** The timeout for a database move, in which the agent makes hundreds of calls one after the other. */
 export const databasePatienceMs = 600_000;
 
 const batch = 20;
 const clients = 3;
-/** Numbers of one client lie so far apart from those of the next one. */
+/** The distance between the number ranges of two clients. */
 const apart = 100_000_000;
 
-/** Each line: when, and a number that was acknowledged, or `-`. */
+/** The client's shell loop. Each output line has a time, and an acknowledged number or `-`. */
 const loop = (write: string): string => `
 number=$2
 while :; do
@@ -32,7 +32,7 @@ done`;
 
 interface Reply {
   readonly atS: number;
-  /** Absent: not all of a batch was written, as far as the client knows. */
+  /** The acknowledged number. It is absent if a batch was not completely acknowledged. */
   readonly number?: string;
 }
 
@@ -48,7 +48,7 @@ export class Writers {
     this.#notes = notes;
   }
 
-  /** `write`: shell that writes `$numbers` and prints each that is acknowledged. */
+  /** Starts the clients. `write` is shell code that writes `$numbers` and prints each acknowledged one. */
   static async open(machine: Machine, name: string, write: string): Promise<Writers> {
     const files = Array.from({ length: clients }, (_, index) => join(machine.storage, `${name}-${index + 1}`));
     for (const [index, file] of files.entries())
@@ -62,7 +62,7 @@ export class Writers {
     return this.#replies().flatMap(({ number }) => number ?? []);
   }
 
-  /** Until more of what they write is acknowledged than a moment ago. */
+  /** Waits until further writes are acknowledged. */
   async goOn(): Promise<void> {
     const before = this.acknowledged().length;
     await eventually(
@@ -73,7 +73,9 @@ export class Writers {
     );
   }
 
-  /** The longest time without an acknowledged write that ended after this instant, and how often somebody was refused since. */
+  /**
+   * Returns the longest time without an acknowledged write that ended after `atUs`, and the number of failures since.
+   */
   stallSince(atUs: number): Stall {
     const atS = atUs / 1e6;
     const all = this.#replies();
@@ -95,7 +97,7 @@ export class Writers {
   }
 }
 
-/** What one client has noted so far; each line is read once. */
+/** The output of one client so far. Each line is parsed once. */
 class Notes {
   readonly #file: string;
   readonly #replies: Reply[] = [];
