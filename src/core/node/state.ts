@@ -86,7 +86,7 @@ export interface NodeState {
   /** The new generation was asked for because the peer refuses this one: nothing is let go of for it. */
   renewing?: boolean;
   /** Of these the configuration is not known yet (crm mode): groups that it brings are held to it. */
-  stuckUnnamed?: readonly string[];
+  deferredFailedStops?: readonly string[];
   split: SplitRecord | undefined;
   readonly reach: ReachState;
   readonly carrier: CarrierState;

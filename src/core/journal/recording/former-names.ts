@@ -98,6 +98,7 @@ export const formerNames: readonly Rename[] = [
   { in: 'attributes.outgoing', from: 'isThere', to: 'isPeerMember' },
   { in: 'peer.heartbeat3', from: 'startingSaidUs', to: 'startingSentUs' },
   { in: 'peer.heartbeat3', from: 'lettingGo', to: 'releasing' },
+  { in: '', from: 'stuckUnnamed', to: 'deferredFailedStops' },
 ];
 
 /** Returns the lines for a decoded report, which used to hold the letters of the wire format. Like a released line, it must never change. */

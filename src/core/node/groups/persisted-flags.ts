@@ -28,15 +28,16 @@ export function adoptTakenUnfenced(state: NodeState, keys: readonly string[]): v
 export function adoptStopFailedAtPeer(state: NodeState, keys: readonly string[]): void {
   state.persisted.stopFailedAtPeer = keys.join(' ');
   for (const group of state.groups) group.stopFailedAtPeer = keys.includes(group.configuration.key);
-  if (state.options.awaitsCib === true) state.stuckUnnamed = keys;
+  if (state.options.awaitsCib === true) state.deferredFailedStops = keys;
 }
 
 /** Applies the failed stops that were restored before the configuration was known to the groups that it has added. */
 export function applyDeferredFailedStops(state: NodeState): void {
-  const { stuckUnnamed = none } = state;
-  if (stuckUnnamed.length === 0 || state.options.awaitsCib === true) return;
-  for (const group of state.groups) if (stuckUnnamed.includes(group.configuration.key)) group.stopFailedAtPeer = true;
-  state.stuckUnnamed = none;
+  const { deferredFailedStops = none } = state;
+  if (deferredFailedStops.length === 0 || state.options.awaitsCib === true) return;
+  for (const group of state.groups)
+    if (deferredFailedStops.includes(group.configuration.key)) group.stopFailedAtPeer = true;
+  state.deferredFailedStops = none;
 }
 
 /**
@@ -63,8 +64,8 @@ export function persistGroupFlags(state: NodeState): void {
     state.persisted.takenUnfenced = takenUnfencedText;
     persist(state, 'taken-on-silence.json', takenUnfenced);
   }
-  const { stuckUnnamed = none } = state;
-  const stopFailed = stuckUnnamed.length === 0 ? keysOf(state, hasStopFailedAtPeer) : stuckUnnamed;
+  const { deferredFailedStops = none } = state;
+  const stopFailed = deferredFailedStops.length === 0 ? keysOf(state, hasStopFailedAtPeer) : deferredFailedStops;
   const stopFailedText = textOf(stopFailed);
   if (stopFailedText !== state.persisted.stopFailedAtPeer) {
     state.persisted.stopFailedAtPeer = stopFailedText;

@@ -273,8 +273,8 @@ describe('every order of reading, starting, offering, withdrawing and restarting
     });
 
     it.each([
-      ['a word counts whatever incarnations it names', { believesEveryWord: true }],
-      ['the guardian speaks before it has stopped it', { speaksTooEarly: true }],
+      ['a word counts whatever incarnations it names', { acceptsEveryGuardianReport: true }],
+      ['the guardian speaks before it has stopped it', { reportsTooEarly: true }],
       ['an ended incarnation goes on', { startsAfterItsEnd: true }],
     ])('starts it twice if %s', (_, broken) => {
       const limits = 'startsAfterItsEnd' in broken ? { ...oneIncarnation, deaths: true } : deaths;
