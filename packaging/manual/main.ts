@@ -1,4 +1,4 @@
-/** A step of `npm run build`: the man pages, into dist/man. */
+/** The step of `npm run build` that generates the man pages, and writes them to dist/man. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { manual } from './manual.ts';

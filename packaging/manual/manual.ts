@@ -1,4 +1,7 @@
-/** Man pages from the reference in docs. */
+/**
+ * Assembles each man page in roff format. The description, options and exit codes come from the Markdown pages in
+ * docs/reference, and the name, synopsis and examples from pages.ts.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Block, blocksOf, partBelow } from './markdown.ts';
@@ -7,7 +10,10 @@ import { code, inline, literal, roffOf } from './roff.ts';
 
 const reference = join(import.meta.dirname, '../../docs/reference');
 
-/** By their paths below `man`, such as `man8/heartbeat.8`. */
+/**
+ * Returns the text of every page by its path, such as `man8/heartbeat.8`. A page with several names gets a redirect for
+ * each further name.
+ */
 export function manual(version: string): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
   for (const page of manualPages) {
@@ -38,7 +44,7 @@ function textOf(page: ManualPage, version: string): string {
     '.SH SEE ALSO',
     `${seeAlso.map((name) => name.replace(/^(.*)(\(\d\))$/, (_, word, number) => `\\fB${literal(word)}\\fP${number}`)).join(', ')}`,
     '.PP',
-    'Pages named *.md are below /usr/share/doc/pairbeat/docs, or below docs in the npm package.',
+    'The *.md pages are in /usr/share/doc/pairbeat/docs, or in the docs directory of the npm package.',
   ];
   return `${lines.join('\n')}\n`;
 }
@@ -46,11 +52,13 @@ function textOf(page: ManualPage, version: string): string {
 const synopsisOf = (line: string): string =>
   line.replace(/^(\S+)(.*)$/, (_, name, rest) => `\\fB${literal(name)}\\fP${literal(rest)}`);
 
-/** Up to the first table it is a description; the table and what follows it have a heading of their own. */
+/**
+ * Converts the reference text. Everything before the first table is the description, and the rest gets its own heading.
+ */
 function descriptionOf({ reference: { page, heading }, tables = 'OPTIONS', section }: ManualPage): string[] {
   const [title, ...all] = blocksOf(readFileSync(join(reference, page), 'utf8'));
   const blocks = heading === undefined ? all : partBelow([title!, ...all], heading);
-  // A man page has its own section of examples, and needs no note on how it was made.
+  // The reference's examples are dropped, because the man page has its own, and so is the note on how it was generated.
   const isExample = (block: Block | undefined): boolean => block?.kind === 'paragraph' && /^Example: /.test(block.text);
   const text = blocks
     .filter((block, index) => !isExample(block) && !isExample(blocks[index - 1]))
@@ -62,7 +70,7 @@ function descriptionOf({ reference: { page, heading }, tables = 'OPTIONS', secti
   return [...text.slice(0, first).flatMap(roffOf), `.SH ${tables}`, ...text.slice(first).flatMap(roffOf)];
 }
 
-/** A page with a heading for each directive: its words are one entry of a list. */
+/** Converts a reference page that has one heading per directive into a list with one entry per directive. */
 function directives(blocks: readonly Block[]): string[] {
   const lines: string[] = [];
   let inEntry = false;
@@ -91,7 +99,7 @@ function exitStatus({ exitStatus: status }: ManualPage): string[] {
   return ['.SH EXIT STATUS', ...(isHeading ? blocks.flatMap(roffOf) : [inline(status)])];
 }
 
-/** Which problem ends with which code fills a page of its own. */
+/** Drops the column of problem codes, which is too long for a man page. */
 function withoutProblems(block: Block): Block {
   if (block.kind !== 'table' || block.head[2] !== 'problems') return block;
   return { ...block, head: block.head.slice(0, 2), rows: block.rows.map((row) => row.slice(0, 2)) };

@@ -1,4 +1,6 @@
-/** As much of Markdown as the pages in docs/reference use, as a list of blocks. */
+/**
+ * Parses the subset of Markdown that docs/reference uses into a list of blocks, from which the man pages are generated.
+ */
 export type Block =
   | { readonly kind: 'heading'; readonly level: number; readonly text: string }
   | { readonly kind: 'paragraph'; readonly text: string }
@@ -45,7 +47,7 @@ export function blocksOf(markdown: string): Block[] {
   return blocks;
 }
 
-/** What stands below a heading, up to the next one of its level. */
+/** Returns the blocks under a heading, up to the next heading of the same or a higher level. */
 export function partBelow(blocks: readonly Block[], heading: string): Block[] {
   const start = blocks.findIndex((block) => block.kind === 'heading' && block.text === heading);
   const found = blocks[start];

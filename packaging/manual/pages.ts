@@ -1,6 +1,7 @@
 /**
- * The man pages of the programs and of the files in /etc/ha.d. What they describe stands in docs/reference, which tests hold against
- * the programs; here is only what a man page has besides: names, synopsis, examples, and where the rest is found.
+ * The list of man pages, for the programs and for the files in /etc/ha.d. Their main text comes from docs/reference,
+ * which tests compare with the programs. This file holds only what a man page adds: names, synopsis, files, examples
+ * and related pages.
  */
 
 import { commonOptions } from '../../src/cli/common/pacemaker/command.ts';
@@ -10,16 +11,16 @@ export interface ManualPage {
   readonly names: readonly string[];
   readonly section: 1 | 5 | 8;
   readonly summary: string;
-  /** Each begins with the name that is typed. */
+  /** Each line begins with the command's name. */
   readonly synopsis: readonly string[];
-  /** Before what the reference says. */
+  /** A paragraph before the text from the reference. */
   readonly introduction?: string;
   readonly reference: { readonly page: string; readonly heading?: string };
-  /** The heading of the part that the tables of the reference make. */
+  /** The heading for the reference's tables. Default: OPTIONS. */
   readonly tables?: string;
-  /** Behind them. */
+  /** A paragraph after the text from the reference. */
   readonly closingNote?: string;
-  /** A heading of exit-codes.md, or the words. */
+  /** A heading in exit-codes.md, or else the text itself. */
   readonly exitStatus?: string;
   readonly files?: readonly (readonly [path: string, meaning: string])[];
   readonly examples: readonly (readonly [meaning: string, lines: string])[];
@@ -27,26 +28,26 @@ export interface ManualPage {
 }
 
 const commands = (heading: string) => ({ page: 'commands.md', heading });
-const doneOrNot = '0 when it is done, else 1, with the reason on standard error.';
+const doneOrNot = '0 on success, otherwise 1, with the reason on standard error.';
 const configuration = [
-  ['/etc/ha.d/ha.cf', 'nodes, times and links'],
-  ['/etc/ha.d/haresources', 'what runs, and where it is at home'],
-  ['/etc/ha.d/authkeys', 'the keys of the pair'],
-  ['/etc/ha.d/pairbeat.conf', 'what Heartbeat does not know; may be missing'],
+  ['/etc/ha.d/ha.cf', 'nodes, timers and links'],
+  ['/etc/ha.d/haresources', 'the resources and their preferred nodes'],
+  ['/etc/ha.d/authkeys', 'the shared keys that authenticate packets'],
+  ['/etc/ha.d/pairbeat.conf', 'settings that Heartbeat does not have; optional'],
 ] as const;
 
-/** Made from the tables of the commands, like their reference. */
+/** These pages are generated from the commands' option tables, like their reference page. */
 const pagesOfCrmMode = Object.entries(crmCommands).map(
   ([name, { summary, synopsis, examples }]): ManualPage => ({
     names: [name],
-    // Pacemaker has its pages in section 8.
+    // Section 1 avoids a clash with Pacemaker's pages in section 8.
     section: 1,
     summary: summary.replace(/\.[\s\S]*$/, '').replace(/^\w/, (letter) => letter.toLowerCase()),
     synopsis: [`${name} ${synopsis}`],
     reference: { page: 'crm-commands.md', heading: name },
     closingNote: `Also: ${commonOptions.map(({ long, value }) => `\`--${long}${value === undefined ? '' : `=${value}`}\``).join(', ')}.`,
     exitStatus:
-      'As Pacemaker: 0; 64 wrong use; 102 no cluster runs here; 105 no such object; crm_error(1) has them all.',
+      'As in Pacemaker: 0 success, 64 wrong usage, 102 the cluster is not running, 105 no such object. `crm_error -X -l` lists all codes.',
     examples,
     seeAlso: ['crm(1)', 'crm_simulate(1)', 'pairbeat(8)'].filter((page) => !page.startsWith(`${name}(`)),
   }),
@@ -57,25 +58,25 @@ export const manualPages: readonly ManualPage[] = [
   {
     names: ['heartbeat'],
     section: 8,
-    summary: 'the daemon of a pair of nodes: keepalives, failover',
+    summary: 'high-availability daemon for a pair of nodes',
     synopsis: [
       'heartbeat [-dfl] [--ha-dir DIR] [--state-dir DIR] [--run-dir DIR]',
       'heartbeat -k | -r | -R | -s | -t | -v | -V | -D [-W]',
     ],
     introduction:
-      'Two nodes send each other signed keepalives. When one falls silent, the other takes over the addresses and services that `haresources` names, after fencing it if `ha.cf` names a device.',
+      'Two nodes send each other signed keepalives. When one stops sending, its peer takes over the addresses and services listed in `haresources`, after fencing it if `ha.cf` names a fence device.',
     reference: commands('heartbeat'),
     exitStatus: 'heartbeat (LSB)',
     files: [
       ...configuration,
-      ['/etc/default/heartbeat', 'variables for heartbeat.service; may be missing'],
-      ['/var/lib/heartbeat', 'identity of the node, and the journal of its decisions'],
-      ['/run/heartbeat', 'the sockets for the other commands'],
+      ['/etc/default/heartbeat', 'environment variables for heartbeat.service; optional'],
+      ['/var/lib/heartbeat', 'the identity of the node, and the journal of its decisions'],
+      ['/run/heartbeat', 'the control sockets that the other commands use'],
     ],
     examples: [
       ['Check the files, then start:', 'heartbeat -t && systemctl start heartbeat'],
-      ['Take up a changed ha.cf or haresources without stopping what stays:', 'heartbeat -r'],
-      ['Replace the running daemon after an upgrade; services and addresses go on:', 'heartbeat -R'],
+      ['Apply a changed ha.cf or haresources; unchanged resources keep running:', 'heartbeat -r'],
+      ['Restart the daemon after an upgrade; the resources keep running:', 'heartbeat -R'],
     ],
     seeAlso: ['pairbeat(8)', 'cl_status(1)', 'hb_standby(8)', 'ha.cf(5)', 'haresources(5)', 'authkeys(5)'],
   },
@@ -88,102 +89,103 @@ export const manualPages: readonly ManualPage[] = [
     exitStatus: "pairbeat (Pacemaker's crm_exit_t)",
     files: configuration,
     examples: [
-      ['Would the pair survive a failure?', 'pairbeat status'],
-      ['Is the configuration right, and the same on both nodes?', 'pairbeat check\npairbeat check --peer'],
-      ['What happened last night, on both nodes:', 'pairbeat timeline --since 22:00'],
+      ['Show whether the pair would survive a failure:', 'pairbeat status'],
+      ["Check the configuration, and compare it with the peer's:", 'pairbeat check\npairbeat check --peer'],
+      ['Show the incidents since last night:', 'pairbeat timeline --since 22:00'],
     ],
     seeAlso: ['heartbeat(8)', 'hb_standby(8)', 'cl_status(1)', 'pairbeat.conf(5)'],
   },
   {
     names: ['cl_status'],
     section: 1,
-    summary: 'answers about the pair, for scripts',
+    summary: 'query the state of the pair from scripts',
     synopsis: ['cl_status SUBCOMMAND [-m | -v | -p | -n] [NODE] [LINK | CLIENT | PARAMETER]'],
     reference: commands('cl_status'),
     exitStatus: 'cl_status, hb_standby, hb_takeover (as Heartbeat 3.0.6)',
     examples: [
-      ['Does the other node live?', 'cl_status nodestatus node2'],
-      ['What does this node hold: all, local, foreign or none?', 'cl_status rscstatus'],
-      ['The deadtime in effect:', 'cl_status hbparameter -p deadtime'],
+      ['Check whether the peer is alive:', 'cl_status nodestatus node2'],
+      ['Print which groups this node holds (all, local, foreign or none):', 'cl_status rscstatus'],
+      ['Print the effective deadtime:', 'cl_status hbparameter -p deadtime'],
     ],
     seeAlso: ['pairbeat(8)', 'heartbeat(8)'],
   },
   {
     names: ['hb_standby', 'hb_takeover'],
     section: 8,
-    summary: 'hand groups over to the other node, fetch them',
+    summary: 'hand resource groups to the peer, or fetch them',
     synopsis: ['hb_standby [all|foreign|local|failback] [--wait]', 'hb_takeover [all|foreign|local|failback] [--wait]'],
     reference: commands('hb_standby, hb_takeover'),
-    exitStatus: '0 when the daemon has accepted the request, with `--wait` when it is done; else 1.',
+    exitStatus: '0 when the daemon has accepted the request, or with `--wait` when the move is complete; otherwise 1.',
     examples: [
-      ['Before work on this node, give everything away and wait for it:', 'hb_standby --wait'],
-      ['Afterwards, fetch what is at home here:', 'hb_takeover local --wait'],
+      ['Before maintenance, hand everything to the peer and wait:', 'hb_standby --wait'],
+      ['Afterwards, fetch the groups that prefer this node:', 'hb_takeover local --wait'],
     ],
     seeAlso: ['heartbeat(8)', 'haresources(5)', 'ResourceManager(8)'],
   },
   {
     names: ['hb_setweight', 'hb_setsite', 'hb_addnode', 'hb_delnode'],
     section: 8,
-    summary: 'what is remembered of a node',
+    summary: 'change the stored facts about a node',
     synopsis: ['hb_setweight NODE WEIGHT', 'hb_setsite NODE SITE', 'hb_addnode NODE ...', 'hb_delnode NODE ...'],
     reference: commands('hb_setweight, hb_setsite, hb_addnode, hb_delnode'),
     exitStatus: doneOrNot,
-    examples: [['A word for the place where node2 stands:', 'hb_setsite node2 cellar']],
+    examples: [['Set the site of node2:', 'hb_setsite node2 cellar']],
     seeAlso: ['cl_status(1)', 'heartbeat(8)'],
   },
   {
     names: ['ResourceManager', 'req_resource', 'mach_down'],
     section: 8,
-    summary: 'single groups, as the scripts of Heartbeat had them',
+    summary: 'query and move single groups, like the scripts of Heartbeat',
     synopsis: ['ResourceManager ACTION [NODE | GROUP | RESOURCE]', 'req_resource RESOURCE', 'mach_down NODE'],
     reference: commands('ResourceManager, req_resource, mach_down'),
     tables: 'CALLS',
-    exitStatus: `${doneOrNot} \`ResourceManager status\`: 0 when it runs here, 3 when not.`,
-    files: [['/usr/share/heartbeat', 'where scripts call these commands']],
-    examples: [['Give one group to the other node:', 'ResourceManager givegroup 192.168.1.100/24/eth0']],
+    exitStatus: `${doneOrNot} \`ResourceManager status\` exits with 0 if the resource runs here, and with 3 if not.`,
+    files: [['/usr/share/heartbeat', 'the directory in which old scripts expect these commands']],
+    examples: [['Hand one group to the peer:', 'ResourceManager givegroup 192.168.1.100/24/eth0']],
     seeAlso: ['hb_standby(8)', 'pairbeat(8)', 'haresources(5)'],
   },
   {
     names: ['cl_respawn', 'ha_logger'],
     section: 1,
-    summary: 'keep a program running; write a line into the log',
+    summary: 'keep a program running, or write a line to the log',
     synopsis: [
       'cl_respawn [-m CODE] [-i MS] [-w MS] [-p FILE] PROGRAM [ARGUMENT ...]',
       'ha_logger [-t TAG] [-D ha-log|ha-debug] MESSAGE ...',
     ],
     reference: commands('cl_respawn, ha_logger'),
-    exitStatus: '0; 1 when the program could not be started, or the line was not written; 2 for wrong use.',
+    exitStatus:
+      '0 on success; 1 if the program could not be started, or the line was not written. Wrong usage gives 2 for `cl_respawn`, and 1 for `ha_logger`.',
     examples: [
-      ['Until it ends with 100:', 'cl_respawn -p /run/feed.pid /usr/local/bin/feed --verbose'],
-      ['In a script of resource.d:', 'ha_logger -t backup "the disk is full"'],
+      ['Restart a program until it exits with 100:', 'cl_respawn -p /run/feed.pid /usr/local/bin/feed --verbose'],
+      ['Log a message from a script in resource.d:', 'ha_logger -t backup "the disk is full"'],
     ],
     seeAlso: ['ha.cf(5)'],
   },
   {
     names: ['crm'],
-    // crmsh has its page in section 8.
+    // Section 1 avoids a clash with crmsh's page in section 8.
     section: 1,
-    summary: 'the shell of crm mode, in the words of crmsh',
+    summary: 'configure and operate crm mode, with the syntax of crmsh',
     synopsis: ['crm [-c FILE] [-f SCRIPT] [-F] [-w] [-n] [--json] [LEVEL] [COMMAND ...]'],
     reference: commands('crm'),
     exitStatus:
-      '0; 1 when a line was wrong or a commit was refused; 64 for wrong use; 105 for what does not exist; 124 when the cluster has not settled in time.',
+      '0 on success, 1 if a line was wrong or a commit was refused, 64 for wrong usage, 105 if an object does not exist, 124 if the cluster did not settle in time.',
     examples: [
-      ['An address, checked and written at once:', 'crm configure primitive vip IPaddr2 params ip=192.0.2.10'],
-      ['What is configured:', 'crm -c cib.xml configure show'],
-      ['Why a resource is where it is:', 'crm explain vip'],
-      ['To the other node, with nothing left behind:', 'crm move vip'],
+      ['Add an IP address, and commit it:', 'crm configure primitive vip IPaddr2 params ip=192.0.2.10'],
+      ['Show the configuration in a file:', 'crm -c cib.xml configure show'],
+      ['Explain why a resource runs where it does:', 'crm explain vip'],
+      ['Move a resource to the other node, without leaving a constraint:', 'crm move vip'],
     ],
     seeAlso: ['crm_simulate(1)', 'pairbeat(8)'],
   },
   {
     names: ['crm_simulate'],
     section: 1,
-    summary: 'what the policy would do about a CIB',
+    summary: 'show what the scheduler would do with a CIB',
     synopsis: ['crm_simulate -x FILE|-p [-R|-S|-X] [options]'],
     reference: commands('crm_simulate'),
-    exitStatus: 'Those of Pacemaker, see above.',
-    examples: [['What would be done if node2 failed:', 'crm_simulate -x cib.xml -S -f node2']],
+    exitStatus: 'As in Pacemaker; see above.',
+    examples: [['Show what would happen if node2 failed:', 'crm_simulate -x cib.xml -S -f node2']],
     seeAlso: ['pairbeat(8)'],
   },
   {
@@ -194,14 +196,17 @@ export const manualPages: readonly ManualPage[] = [
     reference: { page: '../configure/drbd.md', heading: 'dopd' },
     tables: 'EXIT STATUS',
     examples: [
-      ['In the resource of drbd.conf:', 'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 5";\n}'],
+      [
+        'In the resource section of drbd.conf:',
+        'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 5";\n}',
+      ],
     ],
     seeAlso: ['ha.cf(5)', 'heartbeat(8)'],
   },
   {
     names: ['ha.cf'],
     section: 5,
-    summary: 'nodes, times and links of the pair',
+    summary: 'nodes, timers and links of the pair',
     synopsis: ['/etc/ha.d/ha.cf'],
     reference: { page: 'ha.cf.md' },
     examples: [
@@ -215,31 +220,34 @@ export const manualPages: readonly ManualPage[] = [
   {
     names: ['pairbeat.conf'],
     section: 5,
-    summary: 'what Heartbeat does not know',
+    summary: 'settings of Pairbeat that Heartbeat does not have',
     synopsis: ['/etc/ha.d/pairbeat.conf'],
     reference: { page: 'pairbeat.conf.md' },
-    examples: [['Ask nginx every two seconds whether it runs:', 'monitor_interval_of nginx 2']],
+    examples: [['Monitor nginx every two seconds:', 'monitor_interval_of nginx 2']],
     seeAlso: ['ha.cf(5)', 'heartbeat(8)'],
   },
   {
     names: ['haresources'],
     section: 5,
-    summary: 'what the pair runs, and where it is at home',
+    summary: 'the resources of the pair and their preferred nodes',
     synopsis: ['/etc/ha.d/haresources'],
     reference: { page: 'haresources.md' },
     tables: 'RESOURCES',
-    examples: [['An address and a web server, at home on node1:', 'node1 192.168.1.100/24/eth0 systemd::nginx']],
+    examples: [['An address and a web server that prefer node1:', 'node1 192.168.1.100/24/eth0 systemd::nginx']],
     seeAlso: ['ha.cf(5)', 'hb_standby(8)', 'pairbeat(8)'],
   },
   {
     names: ['authkeys'],
     section: 5,
-    summary: 'the keys of the pair',
+    summary: 'the shared keys that authenticate packets',
     synopsis: ['/etc/ha.d/authkeys'],
     reference: { page: 'authkeys.md' },
     tables: 'METHODS',
     examples: [
-      ['Make one, then copy it with its mode:', 'pairbeat keygen --write\nscp -p /etc/ha.d/authkeys node2:/etc/ha.d/'],
+      [
+        'Generate the file, then copy it to the peer with its mode:',
+        'pairbeat keygen --write\nscp -p /etc/ha.d/authkeys node2:/etc/ha.d/',
+      ],
     ],
     seeAlso: ['ha.cf(5)', 'pairbeat(8)'],
   },

@@ -1,7 +1,7 @@
-/** The same blocks in the language of man pages, man(7). */
+/** Converts the Markdown blocks of markdown.ts to roff, the language of man pages (man(7)). */
 import type { Block } from './markdown.ts';
 
-/** Text that is printed as it stands. */
+/** Escapes text so that roff prints it unchanged. */
 export function literal(text: string): string {
   const escaped = text
     .replaceAll('\\', '\\(rs')
@@ -11,7 +11,7 @@ export function literal(text: string): string {
   return escaped.replaceAll('^', '\\(ha').replaceAll('~', '\\(ti').replace(/^\./, '\\&.');
 }
 
-/** Text with `code`, **strong**, *emphasis* and links in it. */
+/** Converts Markdown text that contains code, bold, emphasis and links. */
 export function inline(text: string): string {
   const parts = text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*\s][^*]*\*|\[[^\]]+\]\([^)\s]+\))/);
   const converted = parts.map((part, index) => {
@@ -25,7 +25,7 @@ export function inline(text: string): string {
   return converted.join('').replace(/^([.'])/, '\\&$1');
 }
 
-/** A page of the manual is named: the link itself leads nowhere in a terminal. */
+/** Converts a link to its text and the name of its page, because a terminal cannot follow it. */
 function linked(link: string): string {
   const [, text = '', target = ''] = /^\[([^\]]+)\]\(([^)]+)\)$/.exec(link)!;
   const page = /([\w.-]+\.md)/.exec(target)?.[1];
@@ -56,7 +56,7 @@ export const code = (lines: readonly string[]): string[] => [
   '.RE',
 ];
 
-/** With more than two columns each says what it is. */
+/** Converts the cells after the first. If there are several, each is labelled with its column's heading. */
 function row([, ...heads]: readonly string[], cells: readonly string[]): string[] {
   const filled = cells.map((cell, index) => ({ cell, head: heads[index] ?? '' })).filter(({ cell }) => cell !== '');
   if (filled.length === 0) return ['\\&'];

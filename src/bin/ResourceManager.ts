@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { runAsProcess } from '../cli/common/terminal.ts';
-/** `ResourceManager`. */
+/**
+ * The entry point of Heartbeat's `ResourceManager`, which queries and moves single haresources groups. The command is
+ * implemented in src/cli/heartbeat.
+ */
 import { runResourceManager } from '../cli/heartbeat/resource-manager.ts';
 import { handleOutputErrors } from './output-errors.ts';
 import { resourceServices } from './resource-services.ts';

@@ -1,6 +1,10 @@
 #!/usr/bin/env node
 import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
-/** `agent-face.js IPaddr start`: an own agent as a stand-alone OCF executable (src/io/agents/built-in/executable.ts). */
+/**
+ * Runs a built-in agent as a stand-alone OCF executable, for example `agent-face.js IPaddr start`. It serves callers
+ * outside the agent host, which itself runs these agents in-process. The parameters come from the `OCF_RESKEY_*`
+ * variables.
+ */
 import { runAsExecutable } from '../io/agents/built-in/executable.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';

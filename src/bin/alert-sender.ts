@@ -1,4 +1,8 @@
-/** Tells one alert to one person or program, and ends: the agent host runs it like a hook (src/daemon/alerts). */
+/**
+ * Sends one alert by mail or webhook, and exits. The daemon has the agent host run it like a hook, with the alert as
+ * JSON in `PAIRBEAT_ALERT`. On failure it prints the reason without the webhook's URL, which may contain a token, and
+ * exits with 1.
+ */
 
 import { sendMail } from '../cli/pairbeat/alerts/mail.ts';
 import { callWebhook } from '../cli/pairbeat/alerts/webhook.ts';
@@ -10,7 +14,7 @@ try {
   await (to.kind === 'mail' ? sendMail(message, to.address) : callWebhook(message, to.url));
 } catch (error) {
   const { message: errorText, cause } = error as Error;
-  // `fetch failed` says little; its cause does.
+  // `fetch` only reports "fetch failed". The real reason is in `cause`.
   const reason = cause instanceof Error && cause.message !== '' ? cause.message : errorText;
   console.error(reason.replaceAll(to.kind === 'webhook' ? to.url : '\0', 'the address'));
   process.exitCode = 1;

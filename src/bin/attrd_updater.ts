@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `attrd_updater`. */
+/**
+ * The entry point of the Pacemaker-compatible `attrd_updater`, which manages transient node attributes. The command is
+ * implemented in src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('attrd_updater');

@@ -1,7 +1,8 @@
 /**
- * Runs a program that the build has made one file of (scripts/bundle.mjs), with what V8 compiled of it during the
- * build beside it: a simulation runs most of its functions a few times only, and reading and compiling them is a good
- * part of that. Code compiled by another version of Node is not used; then everything is compiled as always.
+ * Starts a short command quickly. The build (scripts/bundle.mjs) bundles such a command into one file, runs it once,
+ * and saves V8's compiled code next to it. This file runs the bundle with that cache, because loading and compiling
+ * would otherwise be much of the command's run time. V8 rejects a cache from another version of Node.js, and then
+ * compiles as usual.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -11,21 +12,23 @@ import { setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
 import { exitCodes } from '../protocol/exit-codes.ts';
 
-/** @returns false when the build has made no bundle: the program is to be loaded module by module. */
+/** Runs the bundle. It returns false if the build has made none, and the caller then imports the modules normally. */
 export async function runBundle(name: string): Promise<boolean> {
   const path = pathOf(name);
   if (!existsSync(path)) return false;
   try {
     await execute(compile(path), path);
   } catch (error) {
-    // Node would print the line it happened in, and a bundle consists of a few lines of a hundred kilobytes.
+    // Node.js would print the source line of an uncaught error, and a bundle's lines are about 100 kB long.
     process.stderr.write(`${(error as Error).stack}\n`);
     process.exitCode = exitCodes.software;
   }
   return true;
 }
 
-/** For the build: runs the bundle with each list of arguments, and returns what was compiled of it. */
+/**
+ * Runs the bundle once with each list of arguments, and returns the contents of its cache file. The build calls this.
+ */
 export async function compiledBundle(name: string, runs: readonly (readonly string[])[]): Promise<Buffer> {
   const path = pathOf(name);
   const script = compile(path);
@@ -53,7 +56,10 @@ function compile(path: string): Script {
 const digestBytes = 32;
 const digestOf = (source: string): Buffer => createHash('sha256').update(source).digest();
 
-/** V8 itself only compares lengths: code that was compiled of another source must not run in its place. */
+/**
+ * Returns the cached code if it was compiled from this source. The digest is needed because V8 compares only the
+ * source's length.
+ */
 function compiledOf(path: string, source: string): Buffer | undefined {
   const cache = `${path}.cache`;
   if (!existsSync(cache)) return undefined;
@@ -61,15 +67,14 @@ function compiledOf(path: string, source: string): Buffer | undefined {
   return digestOf(source).equals(bytes.subarray(0, digestBytes)) ? bytes.subarray(digestBytes) : undefined;
 }
 
-/** Only flags that this version of Node knows: it complains of others on standard error. */
+/** Sets V8 flags for a short run. They depend on the version, because V8 reports unknown flags on standard error. */
 function tuneForOneRun(): void {
-  // Each function runs a few thousand times and never again: optimizing them costs more than the whole simulation.
+  // No function runs more than a few thousand times, so optimizing it would cost more than it saves.
   const late = process.versions.node.startsWith('20.')
     ? ['--interrupt-budget=2000000']
     : ['--invocation-count-for-maglev=100000', '--invocation-count-for-turbofan=100000'];
   for (const flag of late) setFlagsFromString(flag);
-  // Fresh memory costs more than collecting what is no longer used from the little that there is; and for so little, calling
-  // other threads to help costs more than their help is worth.
+  // With such a small heap, growing it costs more than collecting it, and so does starting helper threads.
   setFlagsFromString('--semi-space-growth-factor=1');
   setFlagsFromString('--no-parallel-scavenge');
 }

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { processTerminal } from '../cli/common/terminal.ts';
-/** `cl_respawn`. */
+/**
+ * The entry point of Heartbeat's `cl_respawn`, which keeps a program running. The command is implemented in
+ * src/cli/heartbeat.
+ */
 import { runClRespawn } from '../cli/heartbeat/cl-respawn.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

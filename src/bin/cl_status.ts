@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { runAsProcess } from '../cli/common/terminal.ts';
-/** `cl_status`. */
+/**
+ * The entry point of Heartbeat's `cl_status`, which answers scripts' queries about the pair. The command is implemented
+ * in src/cli/heartbeat.
+ */
 import { runClStatus } from '../cli/heartbeat/cl-status.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

@@ -1,4 +1,7 @@
-/** The commands of crm mode, dispatched by name: what scripts/bundle.mjs makes one file of. */
+/**
+ * Runs the Pacemaker-compatible command that the first argument names. The build makes one bundle of this file for all
+ * of them, which crm-command.ts starts.
+ */
 
 import { runCrmCommand } from '../cli/common/pacemaker/command.ts';
 import { runAsProcess } from '../cli/common/terminal.ts';

@@ -1,4 +1,7 @@
-/** Runs one of the commands of crm mode, from the bundle where the build has made it. */
+/**
+ * Starts a Pacemaker-compatible command for its entry point, such as crm_mon.ts. It uses the precompiled bundle if the
+ * build has made one (cached-bundle.ts).
+ */
 import { runBundle } from './cached-bundle.ts';
 
 export async function runPacemakerCommand(name: string): Promise<void> {

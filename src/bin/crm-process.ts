@@ -1,4 +1,7 @@
-/** `crm` itself: what scripts/bundle.mjs makes one file of. */
+/**
+ * The main program of `crm`. It connects the shell in src/cli/crm to this machine: the terminal, signals, files,
+ * resource agents and other programs. The build makes one bundle of this file, which crm.ts starts.
+ */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
@@ -19,9 +22,9 @@ const terminal = processTerminal();
 let interruption = new AbortController();
 terminal.interrupted.addEventListener('abort', () => interruption.abort());
 
-/** For putting back what was changed for a while. */
+/** How long an interrupted command may take to undo its temporary changes. */
 const cleanupTimeoutMs = 30_000;
-// A terminal that is closed during "resource restart" ends it as Ctrl-C does: the resource is started again.
+// Closing the terminal acts like Ctrl-C. An interrupted "resource restart" can then still start the resource again.
 for (const [signal, number] of [
   ['SIGHUP', 1],
   ['SIGTERM', 15],
@@ -31,16 +34,22 @@ for (const [signal, number] of [
     setTimeout(() => process.exit(128 + number), cleanupTimeoutMs).unref();
   });
 
-/** Own programs lie beside this one, whatever the search path says. */
+/**
+ * Returns the command line for a program. Pairbeat's own programs are taken from this installation, whatever PATH
+ * contains.
+ */
 function commandFor(program: string, argv: readonly string[]): [string, string[]] {
   const own = ownPrograms.get(program);
   return own === undefined ? [program, [...argv]] : [process.execPath, [own, ...argv]];
 }
 
-/** An editor or ssh at the same terminal gets all keys, and the prompt none of them. */
+/**
+ * Stops the prompt from reading keys, so that an editor or ssh gets all of them. It returns a function that undoes
+ * this.
+ */
 function releaseTerminal(): () => void {
   const { stdin } = process;
-  // Only a prompt reads from it.
+  // Standard input is being read only if there is a prompt.
   if (!stdin.isTTY || stdin.readableFlowing !== true) return () => undefined;
   const wasRaw = stdin.isRaw;
   stdin.setRawMode(false);
@@ -53,13 +62,13 @@ function releaseTerminal(): () => void {
 
 function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe', input?: string | Uint8Array) {
   const restoreTerminal = releaseTerminal();
-  // Ctrl-C is for the program: it ends, and we go on with what it has answered.
+  // Ctrl-C is meant for the child. The shell continues with the child's exit code.
   const ignore = (): void => undefined;
   process.on('SIGINT', ignore);
   return new Promise<{ code: number; output: string }>((resolve) => {
     const from = input === undefined ? 'inherit' : 'pipe';
     const child = spawn(...commandFor(program, argv), { stdio: [from, output, 'inherit'] });
-    // It may end without reading all of it.
+    // The child may exit without reading all of its input.
     child.stdin?.on('error', () => undefined).end(input);
     const chunks: Buffer[] = [];
     child.stdout?.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -74,7 +83,7 @@ function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe
   });
 }
 
-/** An agent is a program: each is asked once. */
+/** Each agent's metadata is fetched only once, because that runs a program. */
 const agentCache = new Map<string, ReturnType<typeof installedAgent>>();
 
 const environment: SystemAccess = {
@@ -106,7 +115,7 @@ const environment: SystemAccess = {
     return agentCache.get(agent);
   },
   agents: { list: installedAgents, metadata: agentMetadata },
-  // Passwords are in it.
+  // The file may contain passwords.
   replaceFile: (path, text) => replaceFile(path, text, 0o600),
   runProgram: async (program, argv, input) => (await run(program, argv, 'inherit', input)).code,
   programOutput: (program, argv, input) => run(program, argv, 'pipe', input),

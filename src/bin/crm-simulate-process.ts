@@ -1,4 +1,4 @@
-/** `crm_simulate` itself: what scripts/bundle.mjs makes one file of. */
+/** The main program of `crm_simulate`. The build makes one bundle of this file, which crm_simulate.ts starts. */
 
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { runCrmSimulate } from '../cli/pacemaker/crm-simulate/crm-simulate.ts';

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_attribute`. */
+/**
+ * The entry point of the Pacemaker-compatible `crm_attribute`, which manages node attributes and cluster options. The
+ * command is implemented in src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crm_attribute');

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_error`. */
+/**
+ * The entry point of the Pacemaker-compatible `crm_error`, which explains exit codes. The command is implemented in
+ * src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crm_error');

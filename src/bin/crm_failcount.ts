@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_failcount`. */
+/**
+ * The entry point of the Pacemaker-compatible `crm_failcount`, which reads and resets fail counts. The command is
+ * implemented in src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crm_failcount');

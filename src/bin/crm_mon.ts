@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_mon`. */
+/**
+ * The entry point of the Pacemaker-compatible `crm_mon`, which shows the cluster status. The command is implemented in
+ * src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crm_mon');

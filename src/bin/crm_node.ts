@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_node`. */
+/**
+ * The entry point of the Pacemaker-compatible `crm_node`, which prints node names and membership. The command is
+ * implemented in src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crm_node');

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_simulate`: one file where the build has made it, like `pairbeat simulate`. */
+/**
+ * The entry point of `crm_simulate`. It runs crm-simulate-process.ts, from the precompiled bundle if the build has made
+ * one.
+ */
 import { runBundle } from './cached-bundle.ts';
 
 if (!(await runBundle('crm-simulate-process'))) await import('./crm-simulate-process.ts');

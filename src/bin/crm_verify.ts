@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crm_verify`. */
+/**
+ * The entry point of the Pacemaker-compatible `crm_verify`, which validates a CIB. The command is implemented in
+ * src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crm_verify');

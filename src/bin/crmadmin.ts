@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `crmadmin`. */
+/**
+ * The entry point of the Pacemaker-compatible `crmadmin`, which prints the coordinator and the nodes. The command is
+ * implemented in src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('crmadmin');

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `ha_logger`. */
+/**
+ * The entry point of Heartbeat's `ha_logger`, which writes a script's message to the daemon's log. The command is
+ * implemented in src/cli/heartbeat.
+ */
 import { writeScriptLog } from '../admin/local/script-log.ts';
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { runHaLogger } from '../cli/heartbeat/ha-logger.ts';

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { runAsProcess } from '../cli/common/terminal.ts';
-/** `hb_addnode`. */
+/**
+ * The entry point of Heartbeat's `hb_addnode`, which the daemon always refuses, because a pair has two nodes. The
+ * command is implemented in src/cli/heartbeat.
+ */
 import { runNodeCommand } from '../cli/heartbeat/node-tools.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { runAsProcess } from '../cli/common/terminal.ts';
-/** `hb_setsite`. */
+/**
+ * The entry point of Heartbeat's `hb_setsite`, which sets the site of a node. The command is implemented in
+ * src/cli/heartbeat.
+ */
 import { runNodeCommand } from '../cli/heartbeat/node-tools.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { runAsProcess } from '../cli/common/terminal.ts';
-/** `hb_setweight`. */
+/**
+ * The entry point of Heartbeat's `hb_setweight`, which sets the weight of a node. The command is implemented in
+ * src/cli/heartbeat.
+ */
 import { runNodeCommand } from '../cli/heartbeat/node-tools.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
 import { runAsProcess } from '../cli/common/terminal.ts';
-/** `hb_standby`. */
+/**
+ * The entry point of Heartbeat's `hb_standby`, which hands resources to the peer. The command is implemented in
+ * src/cli/heartbeat.
+ */
 import { runHandover } from '../cli/heartbeat/handover.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /**
- * `heartbeat`: the daemon, and what init scripts ask of it. A daemon first replaces its own process to get its
- * real-time settings; everything heavier is loaded only after that.
+ * The entry point of `heartbeat`: the daemon itself (`-f`), and the commands with which init scripts start, stop and
+ * query it. A daemon first re-executes Node.js with real-time settings, so everything large is imported only after
+ * that.
  */
 import { readHeartbeatOptions } from '../cli/heartbeat/daemon/heartbeat-options.ts';
 import { replaceProcess } from '../io/system/replace-process.ts';
@@ -16,7 +17,7 @@ if (isDaemon) {
   raiseStartPriority();
   replaceProcess(script, argv);
 }
-// A daemon whose output nobody reads any more goes on.
+// The daemon must keep running if its output is no longer read.
 handleOutputErrors('go on');
 
 const [{ runHeartbeatCommand }, { heartbeatServices }, { ask }] = await Promise.all([
@@ -29,18 +30,23 @@ if (isDaemon) resetPriorityOfChildren();
 const services = heartbeatServices(script, {
   status: (runDir) => ask(runDir, 'status', {}),
   reload: (runDir) => ask(runDir, 'reload', {}, { timeoutMs: 30_000 }),
-  // It waits for what is under way, and for the other node's word.
+  // A restart waits for running operations, and for the peer's agreement.
   restart: (runDir) => ask(runDir, 'restart', {}, { timeoutMs: 60_000 }),
 });
 const code = await runHeartbeatCommand(argv, services);
-// A start that was refused may have opened sockets already: they must not keep the process.
+// A failed start may have left sockets open, which would keep the process alive.
 if (isDaemon && code !== 0) process.exit(code);
 process.exitCode = code;
 
-/** Without its own files there is no catalogue of words either. */
+/**
+ * Reports a failed import. The text is written here because the message catalogue may be among the files that cannot be
+ * read.
+ */
 function exitUnreadable(error: unknown): never {
   const reason = error instanceof Error ? error.message : String(error);
   console.error(`heartbeat cannot read its own program files: ${reason}.`);
-  console.error('Nothing was started. It opens some fifty files at its start: see "ulimit -n" or LimitNOFILE=.');
+  console.error(
+    'Nothing was started. heartbeat opens about fifty files when it starts: check "ulimit -n" or LimitNOFILE=.',
+  );
   process.exit(1);
 }

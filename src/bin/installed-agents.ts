@@ -1,4 +1,7 @@
-/** The resource agents of this machine, for commands that list, describe or call them. */
+/**
+ * Gives commands such as `crm_resource --list-agents` access to the resource agents of this machine. It is here because
+ * src/cli may not import src/io.
+ */
 
 import type { InstalledAgents } from '../cli/common/terminal.ts';
 import { agentNamed, defaultAgentSearch } from '../io/agent-kit/callable-agents.ts';

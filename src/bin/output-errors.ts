@@ -1,15 +1,18 @@
 /**
- * Standard output and error may lead into a pipe whose reader has gone (`heartbeat -D | head -1`), to a terminal that
- * was closed or to a full disk. Without a listener Node turns that into an uncaught exception: a stack trace from a
- * command, the end of a daemon.
+ * Handles write errors on standard output and standard error for every entry point. They occur when a pipe's reader has
+ * exited (`heartbeat -D | head -1`), a terminal is closed, or a disk is full. Without a listener, Node.js would throw:
+ * a command would print a stack trace, and the daemon would exit.
  */
 
-/** What a shell reports of a program that SIGPIPE ended: never 0, that would be an answer of the command. */
+/** The status that a shell reports for a program killed by SIGPIPE. It must not be 0, which would look like success. */
 const exitPipe = 141;
 /** EX_IOERR of sysexits(3). */
 const exitInputOutput = 74;
 
-/** `end`: it may run until somebody stops it. `go on`: it does something or answers with its exit code, whoever reads. */
+/**
+ * Installs the listeners. `'end'` exits at the first error on standard output, for commands that might otherwise run
+ * forever. `'go on'` ignores errors, for commands whose action or exit code matters even if the output is lost.
+ */
 export function handleOutputErrors(whenUnread: 'end' | 'go on'): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (whenUnread === 'end') process.exit(error.code === 'EPIPE' ? exitPipe : exitInputOutput);

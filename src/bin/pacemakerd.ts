@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `pacemakerd`. */
+/**
+ * The entry point of the Pacemaker-compatible `pacemakerd`, which only prints a version for resource agents. The
+ * command is implemented in src/cli/pacemaker.
+ */
 import { runPacemakerCommand } from './crm-command.ts';
 
 await runPacemakerCommand('pacemakerd');

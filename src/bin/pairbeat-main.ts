@@ -1,6 +1,7 @@
 /**
- * `pairbeat`: the umbrella, with what only the daemon's side and the kernel's can do. That is loaded when it is asked
- * for: `pairbeat status` must not wait for the parsers of the configuration.
+ * The main program of `pairbeat`. It supplies the subcommands with `PairbeatServices`: the work that needs the daemon's
+ * code or system adapters, which src/cli does not import. Each service is imported on first use, so that `pairbeat
+ * status` does not load the configuration parsers.
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * `pairbeat`. A simulation is over before Node has found and read a hundred modules one by one, so `simulate` is one file
- * (cached-bundle.ts); everything else, and a build without that file, goes the usual way.
+ * The entry point of `pairbeat`. `pairbeat simulate` runs from a precompiled bundle (cached-bundle.ts), because loading
+ * its modules would take longer than the simulation. Every other subcommand runs through pairbeat-main.ts.
  */
 import { runBundle } from './cached-bundle.ts';
 

@@ -1,4 +1,8 @@
-/** The planner of crm mode. Started by the daemon, and by tools where no daemon runs; not a command for people. */
+/**
+ * The entry point of the planner, the process that stores the CIB and runs the scheduler in crm mode. The daemon starts
+ * it with the store's directory and the node names. If no daemon runs, commands start it with `--stored DIRECTORY` to
+ * reach the CIB on disk. It is not a command for users.
+ */
 import { hostname } from 'node:os';
 import { answerFromDisk } from '../planner/offline-request.ts';
 import { runPlanner } from '../planner/planner-process.ts';
@@ -10,12 +14,12 @@ if (directory === '--stored' && node !== undefined) {
 }
 if (directory === undefined || node === undefined) {
   process.stderr.write(
-    'planner: started by heartbeat, with the directory of the configuration and the names of the two nodes\n',
+    'planner: This program is started by heartbeat, with the configuration directory and the two node names.\n',
   );
   process.exit(2);
 }
 const names = { node, ...(peer === undefined ? {} : { peer }) };
-// Loaded with the first question: most clusters have no agent that asks.
+// The code for `crm_mon` and `cibadmin` is loaded on first use, because most agents never call them.
 await runPlanner(directory, names, async (words, read, file) =>
   (await import('../cli/pacemaker/run-in-process.ts')).runInProcess(words, read, file),
 );

@@ -1,4 +1,7 @@
-/** What `ResourceManager` and `req_resource` need from the daemon's side; loaded when it is asked for. */
+/**
+ * Supplies `ResourceManager` and `req_resource` with the work that src/cli may not import: reading haresources, and
+ * running a resource's status or stop action without a daemon.
+ */
 
 import type { ResourceServices } from '../cli/heartbeat/resource-manager.ts';
 import { failure } from '../core/base/result.ts';

@@ -1,4 +1,4 @@
-/** `pairbeat simulate` alone: what scripts/bundle.mjs makes one file of. */
+/** A main program with only `pairbeat simulate`. The build makes one bundle of this file, which pairbeat.ts starts. */
 
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { runProgram } from '../cli/pairbeat/program.ts';

@@ -1,6 +1,7 @@
 /**
- * What `pairbeat import haresources` reads of a directory. ha.cf may say crm mode, in which haresources is not read otherwise, and
- * may be that of other machines: only what the import needs has to be right.
+ * Reads the input of `pairbeat import haresources` from a configuration directory: the nodes, groups, failback setting
+ * and fence devices, and which scripts exist on this machine. Unlike the daemon's loader, it reads haresources even if
+ * ha.cf selects crm mode, and accepts the files of other machines. Only the parts that the import needs must be valid.
  */
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,7 +52,8 @@ export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource>
   if (hasErrors(ofLines.findings)) return failure('import-haresources-invalid', { findings: errorsIn(ofLines) });
 
   const tuning = parsePairbeatConf(read('pairbeat.conf') ?? '', facts, reporter);
-  // What a line tells its device is read only for the machine that the line names.
+  // The parser reads a fence line's parameters only on the node that the line names, so ha.cf is parsed once as each
+  // node.
   const views = nodes.map((node) => parseHaCf(haCf, { ...facts, nodeName: node }, reporter).fenceLines);
   const fenceLines = parsedHaCf.fenceLines.map((line, at): FenceLine => {
     return views.map((lines) => lines[at]).find((seen) => seen?.parameters !== undefined) ?? line;
@@ -81,7 +83,7 @@ function placesOf(haDir: string): InstalledScripts {
     resourceScript(name) {
       const file = join(haDir, 'resource.d', name);
       if (!isExecutable(file)) return undefined;
-      // Whoever calls an OCF agent has to set these variables for it.
+      // A script that sets these variables is a wrapper around an OCF agent.
       return readFileSync(file, 'latin1').includes('OCF_RESKEY_') ? 'wrapper' : 'script';
     },
     initScript: (name) => isExecutable(join('/etc/init.d', name)),

@@ -1,6 +1,7 @@
 /**
- * `pairbeat report`: what somebody who helps wants to see of this node, in one archive, without secrets. Keys, passwords of fence
- * devices and values of `env` are known from the files: wherever one of them stands, also in a log line, it is blotted out.
+ * Builds the archive of `pairbeat report`: the configuration, status, logs and journal of this node, for a support
+ * request. Keys, passwords of fence devices and the values of `env` lines are taken from the configuration, and masked
+ * wherever they occur, also in logs. A journal that contains one is left out.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -28,22 +29,22 @@ import type { Directories } from '../../protocol/directories.ts';
 export interface ReportOptions {
   readonly directories: Directories;
   readonly hours: number;
-  /** The status as JSON, or why there is none. */
+  /** The daemon's status as JSON, or the reason why it could not be read. */
   readonly status: string;
   /** The output of `pairbeat check`. */
   readonly check: string;
-  /** The archive of the other node. */
+  /** The peer's archive, which is included as a file. */
   readonly peer?: Buffer | undefined;
 }
 
 export interface ReportArchive {
-  /** gzip of a tar archive with one folder. */
+  /** A gzip-compressed tar archive that contains one folder. */
   readonly bytes: Buffer;
   readonly folder: string;
   readonly files: readonly string[];
 }
 
-/** Of each log: the end counts. */
+/** Only this many bytes from the end of each file are included. */
 const logBytes = 4 * 1024 * 1024;
 
 /** Problem codes: report-failed. */
@@ -95,7 +96,7 @@ export async function collectReport({
   }
 }
 
-/** Longer ones first, so that none is left in part. */
+/** Returns the secrets with the longest first, so that masking a short one leaves no part of a longer one. */
 function secretsOf(configuration: Configuration | undefined): string[] {
   if (configuration === undefined) return [];
   const all = (configuration.fencing?.devices ?? []).flatMap((device) => device.parts ?? [device]);
@@ -105,7 +106,7 @@ function secretsOf(configuration: Configuration | undefined): string[] {
       : parameters.text.split(/\s+/).slice(1),
   );
   const keys = configuration.authentication.keys.map(({ secret }) => secret);
-  // Shorter than this it would blot out ordinary words.
+  // Masking shorter values would also hide ordinary text.
   const values = [...keys, ...devices, ...Object.values(configuration.environment)].filter(({ length }) => length >= 4);
   return [...new Set(values)].sort((left, right) => right.length - left.length);
 }
@@ -120,7 +121,10 @@ const isClean = (path: string, secrets: readonly string[]): boolean => {
   return !secrets.some((secret) => text.includes(secret));
 };
 
-/** Of files that do not load nothing is known: then whatever is called like a secret is one, and so is all behind a device. */
+/**
+ * Masks values whose names suggest a secret, and all parameters of fence devices. If the configuration does not load,
+ * this is the only protection.
+ */
 function maskLikelySecrets(text: string): string {
   return text
     .replace(/^(\s*alert_webhook\s+\w+:\/\/)\S*/gim, `$1${mask}`)

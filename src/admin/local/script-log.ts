@@ -1,4 +1,7 @@
-/** Writes one line of a script where ha.cf has the daemon write, in the same forms (`ha_logger`). */
+/**
+ * Writes the message of `ha_logger` to the log destinations that ha.cf configures, in the daemon's format. It needs no
+ * running daemon.
+ */
 import { accessSync, constants, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -12,13 +15,13 @@ export interface ScriptLine {
   readonly message: string;
 }
 
-/** Without a configuration that loads, syslog is the place that every machine has. */
+/** If the configuration does not load, the message goes to syslog, which every machine has. */
 const fallbackLogging: LoggingConfiguration = { facility: 'daemon', debug: 0, syslogFormat: true, badPackets: true };
 
 export async function writeScriptLog(haDir: string, { tag, debug, message }: ScriptLine): Promise<Result<void>> {
   const { configuration } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
   const { logfile, debugfile, ...logging } = configuration?.logging ?? fallbackLogging;
-  // A debug message has only the debug file to go to; where there is none, the log is better than nowhere.
+  // A debug message goes only to the debug file. If there is none, it goes to the log file, so that it is not lost.
   const debugTarget = debugfile ?? (debug ? logfile : undefined);
   const files = {
     ...(logfile === undefined || debug ? {} : { logfile }),
@@ -32,7 +35,7 @@ export async function writeScriptLog(haDir: string, { tag, debug, message }: Scr
     configuration: { ...logging, ...files, debug: debug ? 1 : 0 },
     messageText: (problem) => String(problem.fields['message']),
     identifier: tag.replace(/[^\x21-\x7e]/g, '?').slice(0, 64),
-    // The script's own terminal is no place for it.
+    // The message must not appear on the calling script's terminal.
     standardError: openSync('/dev/null', 'w'),
     environment: {},
   });

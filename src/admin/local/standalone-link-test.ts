@@ -1,7 +1,7 @@
 /**
- * The same test without a daemon: the transport by itself, on a UDP port beside that of the cluster, with the keys and
- * links of the configuration. It must run on both nodes at the same time; they find each other as two daemons would.
- * Nothing is started, nothing is written, and no running Heartbeat listens on that port.
+ * Runs `pairbeat link-test` without a daemon. It drives the transport state machine alone, with the configured keys and
+ * links but on another UDP port, so that no running daemon is disturbed. The command must run on both nodes at the same
+ * time, and they find each other as two daemons would. No resource is started, and no file is written.
  */
 import { randomBytes } from 'node:crypto';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -22,7 +22,7 @@ import type { LinkTestReport } from '../../protocol/link-test.ts';
 export interface LinkTestAloneOptions {
   readonly durationMs: number;
   readonly port: number;
-  /** How long to wait for the other node to begin. */
+  /** How long to wait for the test to begin on the peer. */
   readonly patienceMs: number;
   readonly signal: AbortSignal;
 }
@@ -35,7 +35,7 @@ export async function testLinksAlone(
   configuration: Configuration,
   options: LinkTestAloneOptions,
 ): Promise<Result<LinkTestReport>> {
-  // As the daemon would: otherwise the load of this machine would be taken for the delay of a link.
+  // Without the daemon's priority, load on this machine would be measured as link delay.
   if (configuration.realtime.enabled) setRealtime(configuration.realtime.priority);
   const links = configuration.links.map((link) => movedTo(link, options.port));
   const clock = createClock();
@@ -70,7 +70,7 @@ export async function testLinksAlone(
   }
 }
 
-/** When this process is late, that says nothing about a link. */
+/** Lengthens the timers, so that a delay of this process is not taken for a dead link. */
 function withLongDeadtime(timing: Timing): Timing {
   const deadtimeMs = Math.max(timing.deadtimeMs, testDeadtimeMs);
   return { ...timing, deadtimeMs, warntimeMs: deadtimeMs, initdeadMs: deadtimeMs, deadpingMs: deadtimeMs };
@@ -80,7 +80,10 @@ function movedTo(link: LinkConfiguration, port: number): LinkConfiguration {
   return link.kind === 'serial' ? link : { ...link, port };
 }
 
-/** Feeds the transport and carries its effects out; there is no node machine, so what is for it is dropped. */
+/**
+ * Passes events to the transport, and executes its effects. There is no node state machine, so events for it are
+ * dropped.
+ */
 class TransportLoop {
   readonly #transport: TransportState;
   readonly #network: Network;
@@ -114,7 +117,7 @@ class TransportLoop {
     this.#timer = setTimeout(() => this.dispatch({ type: 'timer', nowUs: this.#clock.nowUs() }), waitMs);
   }
 
-  /** Whether it became so in time. */
+  /** Polls until `met` returns true, and returns false on a timeout or an interruption. */
   async until(met: () => boolean, patienceMs: number, signal: AbortSignal): Promise<boolean> {
     const endUs = this.#clock.nowUs() + patienceMs * 1000;
     while (!met() && !signal.aborted && this.#clock.nowUs() < endUs)
@@ -122,7 +125,7 @@ class TransportLoop {
     return met();
   }
 
-  /** The other node may have begun later: its probes are answered until none came for a while. */
+  /** Keeps answering the peer's probes until none has arrived for a while, because the peer may have begun later. */
   async answerRemainingProbes(signal: AbortSignal): Promise<void> {
     const receivedProbes = (): number => {
       const links = this.#transport.peer?.probes?.links.values() ?? [];
@@ -143,14 +146,14 @@ class TransportLoop {
   #execute(effect: TransportEffect): void {
     const nowUs = this.#clock.nowUs();
     if (effect.type === 'transmit') this.#network.transmit(effect.link, effect.bytes);
-    // Later, not within the step that asked.
+    // The reply is deferred, because the transport is still inside the step that asked for it.
     if (effect.type === 'persistPeerGeneration')
       queueMicrotask(() => this.dispatch({ type: 'peerGenerationPersisted', nowUs, requestId: effect.requestId }));
     if (effect.type === 'drainSockets')
       this.#network.drain(() =>
         this.dispatch({ type: 'socketsDrained', nowUs: this.#clock.nowUs(), token: effect.token }),
       );
-    // It slept: no harm here, a new life and on.
+    // This process has stalled. That is harmless in a test, so it continues with a new generation.
     if (effect.type === 'toNode' && effect.event.type === 'ownPause')
       queueMicrotask(() => this.dispatch({ type: 'rejoin', nowUs, generation: this.#transport.generation + 1 }));
   }

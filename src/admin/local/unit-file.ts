@@ -1,8 +1,14 @@
-/** The systemd unit of this installation: the one that comes with the package, with the paths that hold here. */
+/**
+ * Produces the output of `pairbeat unit`: the systemd unit that ships with Pairbeat, with the paths of this
+ * installation filled in.
+ */
 import { readFileSync } from 'node:fs';
 import { productFile } from '../../io/system/product-files.ts';
 
-/** Node.js itself is named too: systemd has no PATH of nvm and its like, and an upgrade of another Node.js changes nothing. */
+/**
+ * The unit names the Node.js executable by its path. systemd's PATH lacks directories such as nvm's, and another
+ * installed Node.js must not be picked up.
+ */
 export function unitFile(name: 'heartbeat' | 'pairbeat-serve'): string {
   const node = process.execPath;
   return readFileSync(productFile(`systemd/${name}.service`), 'utf8')
@@ -16,7 +22,10 @@ export function unitFile(name: 'heartbeat' | 'pairbeat-serve'): string {
     .replaceAll('/usr/local/lib/node_modules/pairbeat/', productFile(''));
 }
 
-/** systemd.service(5), command lines: a blank would end a word, a percent sign or dollar begin a name. */
+/**
+ * Quotes a path for a command line in a unit (systemd.service(5)), where a space ends a word, and `%` and `$` begin
+ * substitutions.
+ */
 const escaped = (path: string): string => {
   const text = path.replaceAll('%', '%%').replaceAll('$', '$$$$');
   return /[\s"'\\]/.test(text) ? `"${text.replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"` : text;

@@ -1,10 +1,14 @@
-/** Events, effects and evidence of a journal in words, one line each. */
+/**
+ * Describes the events, effects and evidence recorded in a journal, one line each, for `pairbeat replay` and `pairbeat
+ * timeline`. An event is an input of the node's state machine, an effect is its output, and evidence is the reason why
+ * a start was safe.
+ */
 import type { NodeEffect } from '../../core/node/effects.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import { textOf } from '../../core/transport/codec/message.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
 
-/** `evidence` of any version: a kind that is not known is shown as it is called. */
+/** Describes evidence from a journal of any release. A kind that this release does not know is shown by its name. */
 export function evidenceText(evidence: { readonly kind: string }, peer: string): string {
   const fields: Record<string, string | number | boolean> = { peer };
   for (const [name, value] of Object.entries(evidence)) {
@@ -18,17 +22,17 @@ export function eventText(event: NodeEvent): string {
     case 'message':
       return `message "${textOf(event.message, 't') ?? '?'}" from ${event.from}`;
     case 'operationResult':
-      return `answer of operation ${event.result.id}: ${event.result.outcome}${event.result.reason === undefined ? '' : ` (${event.result.reason})`}`;
+      return `result of operation ${event.result.id}: ${event.result.outcome}${event.result.reason === undefined ? '' : ` (${event.result.reason})`}`;
     case 'peerHeard':
-      return `${event.node} is heard${event.returning ? ' again' : ''}, generation ${event.generation}`;
+      return `${event.node} is alive${event.returning ? ' again' : ''}, generation ${event.generation}`;
     case 'peerSilent':
-      return `${event.node} is silent for ${((event.nowUs - event.lastHeardUs) / 1000).toFixed(1)} ms`;
+      return `${event.node} has been silent for ${((event.nowUs - event.lastHeardUs) / 1000).toFixed(1)} ms`;
     case 'command':
-      return `command ${event.command.verb} of ${event.who}`;
+      return `command ${event.command.verb} from ${event.who}`;
     case 'boot':
-      return `the daemon begins, generation ${event.generation}`;
+      return `the daemon starts, generation ${event.generation}`;
     case 'ownPause':
-      return `this node did not send for ${(event.gapUs / 1000).toFixed(0)} ms`;
+      return `this node stalled for ${(event.gapUs / 1000).toFixed(0)} ms`;
     case 'linkState':
       return `link ${event.link} to ${event.node} is ${event.up ? 'up' : 'dead'}`;
     case 'recordPersisted':
@@ -52,15 +56,15 @@ export function effectText(effect: NodeEffect, peer: string): string {
     case 'send':
       return `say "${textOf(effect.message, 't') ?? '?'}"${detail(effect.message.fields)}`;
     case 'advertise':
-      return `tell the peer: ${effect.status}${detail(effect.fields)}`;
+      return `advertise to the peer: ${effect.status}${detail(effect.fields)}`;
     case 'persist':
       return `write ${effect.name}: ${effect.content}`;
     case 'reply':
-      return `answer request ${effect.requestId}: ${effect.ok ? 'ok' : (effect.problem?.code ?? 'no')}${effect.final ? '' : ' (taken)'}`;
+      return `answer request ${effect.requestId}: ${effect.ok ? 'ok' : (effect.problem?.code ?? 'no')}${effect.final ? '' : ' (accepted)'}`;
     case 'record':
       return `milestone ${effect.record.kind}`;
     case 'exit':
-      return `end the daemon with ${effect.code}${effect.keepHost ? ', the agent host stays' : ''}`;
+      return `exit with ${effect.code}${effect.keepHost ? ', keep the agent host' : ''}`;
     case 'fence':
       return `fence ${effect.target} with ${effect.device} (${effect.action})`;
     default:
@@ -75,7 +79,7 @@ function detail(fields: readonly { readonly name: string; readonly value: string
   return shown.length === 0 ? '' : ` (${shown.join(' ')})`;
 }
 
-/** `peerDoesNotHearUs` as `peer does not hear us`. */
+/** Turns a type name into lower-case text: `linkState` becomes `link state`. */
 function splitCamelCase(type: string): string {
   return type.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 }

@@ -1,6 +1,8 @@
 /**
- * How a command ends: the JSON envelope on stdout, also on error, or the words of a problem on stderr. Every command
- * of `pairbeat` goes through here, so that all of them fail alike.
+ * Prints the result of a command and returns its exit code. With `--json`, both success and failure go to standard
+ * output in the envelope `{apiVersion, request, ..., status}`. Otherwise a problem goes to standard error as three
+ * parts: what happened, what it means, and what to do. Every `pairbeat` subcommand ends here, so that all of them fail
+ * in the same way.
  */
 import type { Problem } from '../../core/base/result.ts';
 import { describe } from '../../messages/catalogue.ts';
@@ -9,13 +11,16 @@ import type { Terminal } from './terminal.ts';
 import { paint, wrap } from './text.ts';
 
 export interface Invocation {
-  /** What was asked, for the envelope: `pairbeat status`. */
+  /** The command's name, such as `pairbeat status`. It appears in the envelope and before error messages. */
   readonly request: string;
   readonly json: boolean;
   readonly terminal: Terminal;
 }
 
-/** Data of a command that did what it was asked. `code` other than 0 is an answer ("cannot fail over"), not a failure. */
+/**
+ * Prints the result of a command that has done its work: `data` as JSON, or else `text()`. A non-zero `code` is part of
+ * the answer, such as "no quorum".
+ */
 export function succeed(invocation: Invocation, data: object, text: () => string, code: number = exitCodes.ok): number {
   if (invocation.json) printEnvelope(invocation, data, code, code === 0 ? 'OK' : nameOfExit(code));
   else invocation.terminal.out(text());

@@ -1,33 +1,36 @@
 /**
- * Where a command writes, and what it may assume about the reader. Commands take it as an argument, so that tests see
- * exactly what an administrator sees.
+ * `Terminal` is a command's view of its process: the output streams, the width, the environment and Ctrl-C. Every
+ * command takes it as an argument, so that tests see exactly what an administrator sees. The entry points in src/bin
+ * create the real one with `processTerminal`.
  */
 import type { CibSource } from '../../client/cib-source.ts';
 
-/** For one call of one command. */
 export interface Terminal {
   out(text: string): void;
   error(text: string): void;
-  /** A person is watching: colour and redrawing are welcome. */
+  /** Standard output is a terminal that allows colour and redrawing. */
   readonly interactive: boolean;
   readonly columns: number;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Fires at Ctrl-C: streams end tidily. */
+  /** Fires on Ctrl-C, so that a long-running command can end cleanly. */
   readonly interrupted: AbortSignal;
-  /** Loaded only by a command that wants to know. */
+  /** Loads the list of resource agents on demand, because few commands need it. */
   readonly agents?: () => Promise<InstalledAgents>;
-  /** For a command that is carried out where the cluster's configuration is; others look for it. */
+  /** The CIB, if the command runs inside the planner. Otherwise the command connects to the cluster itself. */
   readonly cluster?: CibSource;
 }
 
-/** The resource agents of this machine, own ones included. */
+/** The resource agents of this machine, including the built-in ones. */
 export interface InstalledAgents {
   readonly ocfRoot: string;
-  /** Of the class `ocf` without a provider: the providers. */
+  /** Lists agent types. For the standard `ocf` without a provider, it lists the providers. */
   list(standard: string, provider?: string): readonly string[];
-  /** As XML. */
+  /** Returns the agent's metadata as XML. */
   metadata(standard: string, provider: string, type: string): string | undefined;
-  /** Before the action. `undefined`: there is no such OCF agent. */
+  /**
+   * Returns the command line of an OCF agent, to which the caller appends the action, or undefined if there is no such
+   * agent.
+   */
   command(provider: string, type: string): readonly [file: string, ...args: string[]] | undefined;
 }
 
@@ -45,13 +48,16 @@ export function processTerminal(): Terminal {
   };
 }
 
-/** For a pipe or a file: a script that reads line by line asks for long ones. */
+/** Returns the width for a pipe or file from `$COLUMNS`. A script that wants unwrapped lines sets it high. */
 function parseColumns(text = ''): number {
   const columns = /^\d{2,5}$/.test(text) ? Number(text) : 80;
   return Math.max(columns, 40);
 }
 
-/** For the entry points in bin: the exit code is set, and Node ends once everything is written. */
+/**
+ * Runs a command with the arguments of this process. It only sets the exit code, so that Node.js exits after all output
+ * is written.
+ */
 export async function runAsProcess(
   command: (argv: readonly string[], terminal: Terminal) => Promise<number>,
 ): Promise<void> {

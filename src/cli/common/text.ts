@@ -1,4 +1,7 @@
-/** Laying out text for 80 columns: tables, wrapped paragraphs, durations, and colour where a person watches. */
+/**
+ * Text layout for commands: tables, wrapped paragraphs, durations, and colour on an interactive terminal. Tables and
+ * paragraphs have their control characters removed, because the text may come from the peer or from an agent.
+ */
 import { styleText } from 'node:util';
 import { plainText } from '../../messages/plain-text.ts';
 import type { Terminal } from './terminal.ts';
@@ -9,7 +12,7 @@ const styles = { good: 'green', bad: 'red', doubtful: 'yellow', quiet: 'gray', s
 
 export function paint(terminal: Terminal, tone: Tone | undefined, text: string): string {
   if (!terminal.interactive || tone === undefined) return text;
-  // The terminal has been asked already.
+  // `terminal.interactive` has already decided whether colour is allowed.
   return styleText(styles[tone], text, { validateStream: false });
 }
 
@@ -18,7 +21,10 @@ export interface Cell {
   readonly tone?: Tone;
 }
 
-/** Columns as wide as their widest cell, two blanks between; the last one is cut to what the terminal has left. */
+/**
+ * Lays out rows in columns as wide as their widest cell, with two spaces between. The last column is truncated at the
+ * terminal's width.
+ */
 export function table(terminal: Terminal, unsafeRows: readonly (readonly Cell[])[]): string {
   const rows = unsafeRows.map((row) => row.map((cell) => ({ ...cell, text: plainText(cell.text) })));
   const widths: number[] = [];
@@ -44,7 +50,10 @@ export function table(terminal: Terminal, unsafeRows: readonly (readonly Cell[])
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Words into lines; every line after the first (or also the first) is indented. */
+/**
+ * Wraps a paragraph at `columns`. The first line begins with `firstIndent`, and the others with `indent`. Empty text
+ * gives ''.
+ */
 export function wrap(text: string, columns: number, indent: string, firstIndent = indent): string {
   const lines: string[] = [];
   let line = firstIndent;
@@ -64,7 +73,7 @@ export function wrap(text: string, columns: number, indent: string, firstIndent 
   return lines.map((wrapped) => `${wrapped}\n`).join('');
 }
 
-/** `0.4 s`, `12 s`, `3 min`, `5 h`, `2 d`: for ages, where the magnitude matters. */
+/** Formats an age, where only the magnitude matters: `0.4 s`, `12 s`, `3 min`, `5 h`, `2 d`. */
 export function age(milliseconds: number): string {
   const seconds = milliseconds / 1000;
   if (seconds < 10) return `${seconds.toFixed(1)} s`;
@@ -74,7 +83,7 @@ export function age(milliseconds: number): string {
   return `${Math.round(seconds / 86_400)} d`;
 }
 
-/** `31.2 ms`, `4.21 s`: for measured spans. */
+/** Formats a measured duration: `31.2 ms`, `4.21 s`. */
 export function span(milliseconds: number): string {
   return milliseconds < 1000 ? `${milliseconds.toFixed(1)} ms` : `${(milliseconds / 1000).toFixed(2)} s`;
 }

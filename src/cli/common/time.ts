@@ -1,9 +1,14 @@
-/** Times as an administrator writes them: `14:30`, `2026-11-25 14:30:05`, or how long ago (`10m`). Local time. */
+/**
+ * Parses and formats the times of `pairbeat timeline` and `pairbeat replay`, in the local time zone. A time is written
+ * as `14:30`, as `2026-11-25 14:30:05`, or as an age such as `10m`.
+ */
 import { failure, type Result, success } from '../../core/base/result.ts';
 
 const secondsOf: Readonly<Record<string, number>> = { s: 1, m: 60, min: 60, h: 3600, d: 86_400 };
 
-/** Seconds of the wall clock. A time of day is the last one that is not in the future. */
+/**
+ * Returns the time in seconds since 1970. A time of day means its most recent occurrence. Problem code: `when-unclear`.
+ */
 export function parseTime(text: string, nowSeconds: number): Result<number> {
   const ago = /^(\d+(?:\.\d+)?)\s*(s|min|m|h|d)(?:\s+ago)?$/.exec(text.trim());
   if (ago !== null) return success(nowSeconds - Number(ago[1]) * (secondsOf[ago[2]!] ?? 1));
@@ -23,7 +28,7 @@ export function parseTime(text: string, nowSeconds: number): Result<number> {
   return Number.isNaN(parsed) ? failure('when-unclear', { text }) : success(parsed / 1000);
 }
 
-/** `2026-11-25 14:30:05.123`, in local time. */
+/** Formats seconds since 1970 as local time: `2026-11-25 14:30:05.123`. */
 export function formatTime(seconds: number, digits: 0 | 3 = 3): string {
   const at = new Date(Math.round(seconds * 1000));
   const two = (value: number): string => String(value).padStart(2, '0');

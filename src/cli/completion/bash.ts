@@ -1,3 +1,7 @@
+/**
+ * Generates the bash completion script from the list in commands.ts. The script is one function with a `case` branch
+ * for each command.
+ */
 import type { Choices, CompletedCommand } from './commands.ts';
 
 export function bashCompletion(commands: readonly CompletedCommand[]): string {

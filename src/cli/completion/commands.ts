@@ -1,4 +1,8 @@
-/** What can stand behind each command of the product. Everything that the commands know of themselves comes from them. */
+/**
+ * Lists every Pairbeat command with the words that can follow it, independently of any shell. bash.ts, zsh.ts and
+ * fish.ts turn the list into completion scripts. Options and subcommands come from the commands' own tables where those
+ * exist, which is why this folder imports the front ends.
+ */
 import type { Command } from 'commander';
 import type { OptionTable } from '../common/options.ts';
 import { clSubcommandNames } from '../heartbeat/cl-status-text.ts';
@@ -7,7 +11,7 @@ import { crmCommands } from '../pacemaker/all-crm-commands.ts';
 import { crmSimulateOptions } from '../pacemaker/crm-simulate/options.ts';
 
 export const nameKinds = ['nodes', 'groups', 'resources', 'links', 'parameters'] as const;
-/** Names of the running pair: `pairbeat completion --names KIND` lists them. */
+/** A kind of name that is looked up while completing, with `pairbeat completion --names KIND`. */
 export type NameKind = (typeof nameKinds)[number];
 
 export interface Choice {
@@ -22,9 +26,9 @@ export interface Choices {
 
 export interface CompletedCommand extends Choices {
   readonly command: string;
-  /** Where the first word decides what follows: `words` and `names` are for the others then. */
+  /** The subcommands, if the first word decides what follows. Otherwise `words` and `names` apply. */
   readonly subcommands: readonly (Choice & Choices)[];
-  /** Behind these options only such a name can stand. */
+  /** Options whose value is a name of the given kind. */
   readonly valued?: readonly { readonly options: readonly string[]; readonly names: NameKind }[];
 }
 
@@ -95,7 +99,7 @@ function pairbeatCompletion(program: Command): CompletedCommand {
     names: [],
     subcommands: [
       ...subcommands,
-      { word: 'help', meaning: 'what a subcommand does', words: names, names: [] },
+      { word: 'help', meaning: 'show the help of a subcommand', words: names, names: [] },
       { word: '--help', words: [], names: [] },
       { word: '--version', words: [], names: [] },
     ],

@@ -1,3 +1,7 @@
+/**
+ * Generates the fish completion script from the list in commands.ts, with one `complete` line for each option,
+ * subcommand and kind of name.
+ */
 import type { Choice, Choices, CompletedCommand, NameKind } from './commands.ts';
 
 export function fishCompletion(commands: readonly CompletedCommand[]): string {
@@ -39,7 +43,9 @@ const namesCommand = (kind: NameKind): string => `(command pairbeat completion -
 
 const named = (option: string): string => (option.startsWith('--') ? `-l ${option.slice(2)}` : `-s ${option.slice(1)}`);
 
-/** Fish keeps options apart from words, and those of one letter from the long ones. */
+/**
+ * Returns the arguments of `complete` for one choice. fish distinguishes long options, short options and plain words.
+ */
 function option({ word, meaning }: Choice): string {
   const kind = word.startsWith('--')
     ? `-l ${word.slice(2)}`

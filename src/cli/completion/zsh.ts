@@ -1,6 +1,10 @@
+/** Generates the zsh completion script from the list in commands.ts, with a `case` branch for each command. */
 import type { Choice, Choices, CompletedCommand } from './commands.ts';
 
-/** A file for a directory of `$fpath`: zsh runs it as the body of a function, with the command in `$service`. */
+/**
+ * Returns a file for a directory in `$fpath`. zsh runs it as the body of a function, with the command's name in
+ * `$service`.
+ */
 export function zshCompletion(commands: readonly CompletedCommand[]): string {
   return `#compdef ${commands.map(({ command }) => command).join(' ')}
 # Completion of Pairbeat's commands for zsh: pairbeat completion zsh > /usr/local/share/zsh/site-functions/_pairbeat
@@ -34,7 +38,7 @@ ${subcommands.map((subcommand) => `      ${subcommand.word}) ${assigned(subcomma
 const assigned = ({ words, names }: Choices): string =>
   `choices=(${words.map(described).join(' ')}) names=(${names.join(' ')})`;
 
-/** \`word:meaning\`, between quotes. */
+/** Returns a choice as a quoted `word:description`, the format of zsh's `_describe`. */
 function described({ word, meaning }: Choice): string {
   const text = meaning ? `${word.replaceAll(':', '\\:')}:${meaning}` : word.replaceAll(':', '\\:');
   return `'${text.replaceAll("'", "'\\''")}'`;

@@ -1,7 +1,7 @@
 /**
- * `cl_respawn`: keeps one program running, as Heartbeat's command of that name: started again whenever it ends, unless
- * with the magic exit code. Its input and output are those of this command. A program that does not live long is started
- * again after a second, so that a mistake does not keep the machine busy; it is never given up.
+ * `cl_respawn`, as in Heartbeat: runs a program in the foreground, and restarts it whenever it exits, unless it exits
+ * with the "magic" exit code. The program inherits this command's input and output. After a short run, the restart is
+ * delayed by a second, so that a broken program does not keep the machine busy. There is no limit on restarts.
  */
 
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -17,26 +17,25 @@ export interface RespawnOptions {
   readonly args: readonly string[];
 }
 
-/** Of the original: 0 done, 1 something failed, 2 wrong use. */
+/** The exit codes of Heartbeat's `cl_respawn`. */
 const exit = { done: 0, failed: 1, usage: 2 } as const;
 
 const usageText = `usage: cl_respawn [-m CODE] [-i MS] [-w MS] [-p FILE] PROGRAM [ARGUMENT ...]
        cl_respawn -h
+Run PROGRAM, and restart it whenever it exits with a code other than CODE.
+  -m CODE   the exit code that prevents a restart, 0 to 255 (default: 100)
+  -p FILE   write a PID file; fail if its process is still running
+  -i, -w    accepted for compatibility; no effect (Pairbeat has no apphbd)
+  -h        print this help
+SIGTERM, SIGINT and SIGHUP are forwarded to PROGRAM, and end both processes.
+Exit codes: 0 PROGRAM exited with CODE or a signal ended it, 1 it could not be
+started, 2 wrong usage.\n`;
 
-  Keeps PROGRAM running: starts it again whenever it ends, until it ends with the magic exit code.
-  -m CODE   the magic exit code, 0 to 255 (default 100): the program does not want to be started again
-  -p FILE   write the process id of cl_respawn to FILE; refused while another one of that file runs
-  -i, -w    intervals of the application heartbeat: accepted, no effect (there is no apphbd here)
-  -h        this text
-  SIGTERM, SIGINT and SIGHUP are handed on to the program and end both.
-Exit: 0 it ended with the magic exit code or was told to end, 1 it could not be started, 2 wrong use.
-`;
-
-/** A life shorter than this is followed by a pause. */
+/** The restart after a run shorter than this is delayed by `pauseMs`. */
 const shortRunMs = 30_000;
 const pauseMs = 1000;
 
-/** `signals`: those that end both; tests have their own. */
+/** Runs the command. `signals` is the source of the signals that end it, which tests replace. */
 export async function runClRespawn(
   argv: readonly string[],
   terminal: Terminal,
@@ -97,15 +96,18 @@ function readOptions(argv: readonly string[], terminal: Terminal): RespawnOption
   };
 }
 
-/** In the form of the original: the number in ten columns. Undefined when it is ours now. */
+/**
+ * Writes the PID file in Heartbeat's format, with the number in ten columns. Returns an error message, or undefined on
+ * success.
+ */
 function takePidFile(path: string | undefined): string | undefined {
   if (path === undefined) return undefined;
   try {
     const other = Number.parseInt(readFileSync(path, 'latin1'), 10);
     if (other > 1 && other !== process.pid && isRunning(other))
-      return `${path} belongs to process ${other}, which runs`;
+      return `${path} belongs to process ${other}, which is still running`;
   } catch {
-    // There is none yet.
+    // The file does not exist yet.
   }
   try {
     writeFileSync(path, `${String(process.pid).padStart(10)}\n`, { mode: 0o644 });
@@ -151,7 +153,7 @@ function keepRunning(
       child.once('exit', (code, signal) => {
         if (ending || code === magicExitCode) return resolve(exit.done);
         terminal.error(
-          `cl_respawn: ${program} ended (${signal === null ? `exit code ${code}` : signal}): it is started again\n`,
+          `cl_respawn: ${program} exited (${signal === null ? `exit code ${code}` : signal}); restarting it\n`,
         );
         pause = setTimeout(start, performance.now() - beganMs < shortRunMs ? pauseMs : 0);
       });

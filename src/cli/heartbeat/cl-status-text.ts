@@ -1,33 +1,36 @@
-/** Pieces of cl_status that are layout: the usage text, and how nodes and links are listed. */
+/**
+ * The usage text of `cl_status`, and its view of nodes and links. Heartbeat lists ping nodes together with cluster
+ * nodes, and names a link after its device, so Pairbeat's status is converted to that form here.
+ */
 import { plainText } from '../../messages/plain-text.ts';
 import type { NodeReport, StatusReport } from '../../protocol/status.ts';
 
 export const clStatusUsage = `Usage: cl_status SUB-COMMAND [OPTIONS] [PARAMETERS]
 
-  hbstatus [-v]                      is heartbeat running here; -v: version, nodes and links
-  listnodes [-p|-n] [-v]             node names; -p ping nodes only, -n cluster nodes only
-  nodestatus NODE                    active, up, init, dead or ping
-  nodetype NODE                      normal or ping
-  nodeweight NODE, nodesite NODE     as hb_setweight and hb_setsite have set them (100, none)
-  listhblinks NODE [-v]              heartbeat links of a node; -v: with their state
-  hblinkstatus NODE LINK             up or dead
-  clientstatus NODE CLIENT [MS]      does ipfail, dopd or pingd run on a node: online or offline
-  rscstatus                          local, foreign, all, none or transition
-  hbparameter -p NAME                value of a directive of ha.cf
+  hbstatus [-v]                   is the daemon running; -v adds nodes and links
+  listnodes [-p|-n] [-v]          list nodes; -p ping nodes, -n cluster nodes
+  nodestatus NODE                 print active, up, init, dead or ping
+  nodetype NODE                   print normal or ping
+  nodeweight NODE                 print the weight from hb_setweight (or 100)
+  nodesite NODE                   print the site from hb_setsite
+  listhblinks NODE [-v]           list the links of a node; -v adds their state
+  hblinkstatus NODE LINK          print up or dead
+  clientstatus NODE CLIENT [MS]   is ipfail, dopd or pingd online or offline
+  rscstatus                       print local, foreign, all, none or transition
+  hbparameter -p NAME             print the value of a directive of ha.cf
 
-  -m           sentences for people instead of words for scripts
-  --run-dir D  run directory of the daemon (PAIRBEAT_RUN_DIR)
+  -m             print sentences instead of single words
+  --run-dir DIR  run directory of the daemon (PAIRBEAT_RUN_DIR)
 
-Exit: 0 yes, 1 no (down, dead, unset, heartbeat not running), 11 wrong sub-command or parameter, 12 no answer
-in time, 13 other error.
-`;
+Exit codes: 0 yes, 1 no (dead, unset, or the daemon is not running), 11 wrong
+sub-command or parameter, 12 timeout, 13 other error.\n`;
 
-/** A node of the cluster, or a ping node, as far as cl_status tells them apart. */
+/** A cluster node or a ping node. */
 export type ListedNode = Pick<NodeReport, 'name' | 'status' | 'self' | 'links' | 'weight' | 'site'> & {
   readonly type: 'normal' | 'ping';
 };
 
-/** Those of the cluster first. A ping node has one link, of its own name. */
+/** Returns the cluster nodes, and then the ping nodes. A ping node has one link, which is named after it. */
 export function listedNodes({ nodes, pingNodes = [] }: StatusReport): ListedNode[] {
   const links = (name: string, up: boolean): NodeReport['links'] => [{ link: name, device: name, up }];
   return [
@@ -42,7 +45,7 @@ export function listedNodes({ nodes, pingNodes = [] }: StatusReport): ListedNode
   ];
 }
 
-/** As the usage lists them. */
+/** The subcommands in the order of the usage text, for shell completion. */
 export const clSubcommandNames: readonly string[] = [
   ...['hbstatus', 'listnodes', 'nodestatus', 'nodetype', 'nodeweight', 'nodesite', 'listhblinks', 'hblinkstatus'],
   ...['clientstatus', 'rscstatus', 'hbparameter'],
@@ -54,14 +57,14 @@ export function nodeNamed(status: StatusReport, name: string): ListedNode | unde
 }
 
 export interface NamedLink {
-  /** What Heartbeat calls a link: its device. */
+  /** Heartbeat's name for the link, which is its device. */
   readonly name: string;
-  /** Our own names of the keepalive paths over it. */
+  /** Pairbeat's IDs of the links that use this device. */
   readonly ids: readonly string[];
   readonly state: 'up' | 'dead';
 }
 
-/** Paths over one device are one link to Heartbeat's tools; it is up as long as one of them is. */
+/** Returns one link per device, as Heartbeat does. It is up while any of Pairbeat's links on that device is. */
 export function links(status: StatusReport, node: ListedNode): readonly NamedLink[] {
   const known = node.links.length > 0 ? node.links : ownLinks(status, node);
   const devices = [...new Set(known.map(({ device }) => device))];
@@ -71,7 +74,7 @@ export function links(status: StatusReport, node: ListedNode): readonly NamedLin
   });
 }
 
-/** A node that says nothing of its own end of a link has the same links as the other one: a pair is wired alike. */
+/** The status lists no links for this node itself, so the peer's are used: both nodes are wired alike. */
 function ownLinks(status: StatusReport, node: ListedNode): NodeReport['links'] {
   return node.self ? (status.nodes.find((other) => !other.self)?.links ?? []) : [];
 }

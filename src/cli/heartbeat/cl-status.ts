@@ -1,6 +1,7 @@
 /**
- * `cl_status`: Heartbeat's status tool. Words, layout and exit codes are those of 3.0.6, observed on a running node,
- * because monitoring plug-ins parse them; only the error texts on stderr are our own.
+ * `cl_status`: Heartbeat's status tool for scripts. Each subcommand asks the daemon, and prints a word or a short list.
+ * The output and exit codes are those observed from Heartbeat 3.0.6, because monitoring plugins parse them. Only the
+ * error texts on standard error differ.
  */
 
 import { ask } from '../../client/connection.ts';
@@ -17,7 +18,7 @@ import type { Terminal } from '../common/terminal.ts';
 import { clStatusUsage, type ListedNode, links, listedNodes, nodeBlock, nodeNamed } from './cl-status-text.ts';
 import { parseToolOptions, type ToolOptions } from './tool-options.ts';
 
-/** The original gives up after 5 s (its own alarm). */
+/** Heartbeat's `cl_status` also gives up after 5 s. */
 const answerTimeoutMs = 5000;
 
 export async function runClStatus(argv: readonly string[], terminal: Terminal): Promise<number> {
@@ -67,7 +68,9 @@ const parameterCounts: Readonly<Record<string, number>> = {
   clientstatus: 3,
 };
 
-/** The original signs on before it looks at its options: without a daemon it says that first. */
+/**
+ * Reports wrong usage. Heartbeat's tool connects before it reads its options, so a stopped daemon is reported first.
+ */
 async function badOption(reason: string, terminal: Terminal): Promise<number> {
   const { runDir } = directoriesFrom({}, terminal.environment);
   const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
@@ -92,7 +95,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
       return ['active', 'up', 'ping'].includes(node.status) ? clStatus.ok : clStatus.negative;
     }),
   nodetype: (call) => withNode(call, (node) => print(call, node.type, `The node ${node.name}'s type: ${node.type}`)),
-  // What every node has that nobody has told otherwise.
+  // 100 is Heartbeat's default weight.
   nodeweight: (call) =>
     withNode(call, ({ name, weight = 100 }) =>
       print(call, String(weight), `The weight of the cluster node ${name} is ${weight}`),
@@ -180,7 +183,7 @@ function linkStatus(call: Call): Promise<number> {
   );
 }
 
-/** The helpers that a `respawn` line of ha.cf asks for: ipfail, dopd, pingd. */
+/** Prints whether ipfail, dopd or pingd, which a `respawn` line of ha.cf turns on, is running on a node. */
 function clientStatus(call: Call): Promise<number> {
   const { words, directories } = call.options;
   const requestedMs = Number(words[2] ?? answerTimeoutMs);

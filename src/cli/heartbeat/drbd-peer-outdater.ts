@@ -1,6 +1,7 @@
 /**
- * `drbd-peer-outdater`: DRBD's fence-peer handler. Asks the daemon to have the other node's copy marked outdated, and
- * ends with the code that DRBD understands: 3 inconsistent, 4 outdated, 5 not reachable, 6 primary, 20 failed.
+ * `drbd-peer-outdater`: the fence-peer handler that DRBD calls when it loses its peer. It asks the daemon to have the
+ * peer's data marked as outdated. The exit code is the answer to DRBD: 3 inconsistent, 4 outdated, 5 unreachable, 6 the
+ * peer is primary, 20 failed.
  */
 
 import { ask } from '../../client/connection.ts';
@@ -13,11 +14,11 @@ import { helpOption, parseToolOptions } from './tool-options.ts';
 const outdated = 4;
 const unreachable = 5;
 const failed = 20;
-/** What a problem may say; that it is outdated is no problem. */
+/** The exit codes that are passed on from a refusal by the peer. 4 is not among them, because it means success. */
 const refusals: readonly number[] = [3, 5, 6, 7];
 const defaultSeconds = 60;
 const longestSeconds = 3600;
-/** The daemon answers when its own time is over; a little more for the way. */
+/** The command waits this much longer than the daemon's own timeout, so that the daemon's answer can arrive. */
 const extraMs = 5000;
 
 const optionTable: OptionTable = [
@@ -64,14 +65,12 @@ function codeOf({ code, fields }: Problem): number {
 
 function usage(terminal: Terminal, code: number): number {
   const text = `usage: drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS] [--run-dir DIR]
-  Has the copy of a DRBD resource on the other node marked outdated, as a fence-peer handler of DRBD.
-  -r RESOURCE  name of the resource (else $DRBD_RESOURCE)
-  -p PEER      name of the other node (else $DRBD_PEER, $DRBD_PEERS)
-  -t SECONDS   how long to wait for its answer, ${defaultSeconds} unless given
-
-Exit: 4 it is outdated; 3 it was inconsistent anyway; 5 the node cannot be reached; 6 it is primary there and stays as
-it is; 20 it could not be done, or nobody knows; 1 wrong arguments.
-`;
+Mark the peer's copy of a DRBD resource as outdated (a fence-peer handler).
+  -r RESOURCE  the DRBD resource (default: $DRBD_RESOURCE)
+  -p PEER      the name of the peer (default: $DRBD_PEER or $DRBD_PEERS)
+  -t SECONDS   how long to wait for the peer (default: ${defaultSeconds})
+Exit codes: 4 outdated, 3 already inconsistent, 5 the peer is unreachable,
+6 the peer is primary and unchanged, 20 failed or unknown, 1 wrong usage.\n`;
   (code === 0 ? terminal.out : terminal.error)(text);
   return code;
 }

@@ -1,7 +1,7 @@
 /**
- * `takegroup` and `givegroup`: one group fetched from the other node, or given to it, by asking the daemon. Without a
- * daemon nothing is started, because nobody here knows whether the other node runs it; stopping can never run a group
- * twice, so it may be done by hand.
+ * `ResourceManager takegroup` and `givegroup`, and `req_resource`: they ask the daemon to fetch one haresources group
+ * from the peer, or to hand it over. Without a daemon nothing is started, because the peer might be running the group.
+ * `givegroup --force` can still stop it, because a stop never makes a resource run twice.
  */
 import { ask } from '../../client/connection.ts';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
@@ -12,12 +12,12 @@ import type { GroupReport, StatusReport } from '../../protocol/status.ts';
 import { printProblem } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 
-/** What lies beside the daemon and the kernel; the entry point brings it. */
+/** The work that needs the daemon's code or runs agents. src/bin/resource-services.ts supplies it. */
 export interface ResourceServices {
   loadGroups(directories: Directories): Promise<Result<ConfiguredGroups>>;
-  /** `running`, `not-running`, or what kept it from answering. */
+  /** Runs the resource's status action. The outcome is `running`, `not-running`, or a failure. */
   status(directories: Directories, resource: ResourceConfiguration): Promise<ResourceAnswer>;
-  /** `done` when it has stopped. */
+  /** Stops the resource. The outcome is `done` on success. */
   stop(directories: Directories, resource: ResourceConfiguration): Promise<ResourceAnswer>;
   resourceNamed(word: string, groups: readonly GroupConfiguration[]): ResourceConfiguration | undefined;
 }
@@ -37,7 +37,7 @@ export interface Call {
   readonly terminal: Terminal;
   readonly services: ResourceServices;
   readonly directories: Directories;
-  /** Of the command, for its complaints. */
+  /** The command's name, for error messages. */
   readonly name: string;
   readonly word: string;
   readonly force: boolean;
@@ -48,7 +48,7 @@ export function takeGroup(call: Call): Promise<number> {
     call,
     (group, status) =>
       group.holdings[status.node] === 'running'
-        ? print(call, `${group.key} runs here already.`)
+        ? print(call, `${group.key} is already running here.`)
         : handOver(call, 'takeover', group.key),
     () => failWithProblem(call.terminal, call.name, failure('take-without-daemon', { group: call.word }).problem),
   );
@@ -61,7 +61,7 @@ export function giveGroup(call: Call): Promise<number> {
     call,
     (group, status) =>
       notHeld.includes(group.holdings[status.node])
-        ? print(call, `${group.key} does not run here.`)
+        ? print(call, `${group.key} is not running here.`)
         : handOver(call, 'standby', group.key),
     () => giveWithoutDaemon(call),
   );
@@ -86,7 +86,7 @@ async function withDaemon(
     return failWithProblem(call.terminal, call.name, status.problem);
   }
   const { groups } = status.value;
-  // By the key of the group, or by a resource in it.
+  // The argument is the group's key, or one of its resources.
   const group =
     groups.find(({ key }) => key === call.word) ?? groups.find(({ resources }) => resources.includes(call.word));
   if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
@@ -94,7 +94,7 @@ async function withDaemon(
 }
 
 async function handOver(call: Call, verb: 'standby' | 'takeover', key: string): Promise<number> {
-  // Scripts may take as long as they take: the daemon's own timeouts are the only ones.
+  // The command has no timeout of its own, because the daemon limits each operation.
   const answer = await ask(
     call.directories.runDir,
     verb,
@@ -105,7 +105,7 @@ async function handOver(call: Call, verb: 'standby' | 'takeover', key: string): 
   return print(call, `${key} was handed over.`);
 }
 
-/** The last resource in the line goes first. */
+/** Stops the group's resources directly, in the reverse order of its haresources line. */
 function giveWithoutDaemon(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
     const group = groups.find(({ key }) => key === call.word);

@@ -1,6 +1,6 @@
 /**
- * `ha_logger`: a line in the log of heartbeat, for scripts. Where that is, ha.cf says; the caller brings the logger,
- * since tools know nothing of files.
+ * `ha_logger`: lets a script write a line to the log destinations that ha.cf configures. This file parses the command
+ * line. The entry point passes in the function that writes (src/admin/local/script-log.ts).
  */
 
 import type { Result } from '../../core/base/result.ts';
@@ -10,7 +10,7 @@ import type { Terminal } from '../common/terminal.ts';
 import { helpOption, parseToolOptions } from './tool-options.ts';
 
 export interface ScriptLogLine {
-  /** The name before the process id. */
+  /** The program name that appears before the process ID. */
   readonly tag: string;
   readonly debug: boolean;
   readonly message: string;
@@ -19,12 +19,11 @@ export interface ScriptLogLine {
 export type WriteScriptLog = (haDir: string, line: ScriptLogLine) => Promise<Result<void>>;
 
 const usageText = `usage: ha_logger [-t TAG] [-D ha-log|ha-debug] MESSAGE ...
-  Writes MESSAGE where ha.cf has heartbeat write: to logfile and debugfile, and to syslog.
-  -t TAG       the name in the line (default: ha_logger)
-  -D ha-debug  as a debug message: to the debugfile only
-  --ha-dir DIR the directory of ha.cf
-Exit: 0 written, 1 wrong use or not written.
-`;
+Write MESSAGE to the logfile, debugfile and syslog facility set in ha.cf.
+  -t TAG        the program name in the log line (default: ha_logger)
+  -D ha-debug   write a debug message, only to the debugfile
+  --ha-dir DIR  the directory of ha.cf
+Exit codes: 0 written, 1 wrong usage or not written.\n`;
 
 const optionTable: OptionTable = [
   helpOption,
@@ -55,7 +54,7 @@ export async function runHaLogger(argv: readonly string[], terminal: Terminal, w
   return 1;
 }
 
-/** Exit code 1, also for -h, as the original. */
+/** Prints the usage and returns 1. Heartbeat's tool also exits with 1 for `-h`. */
 function usage(terminal: Terminal, reason?: string): number {
   if (reason !== undefined) terminal.error(`ha_logger: ${reason}\n`);
   terminal.error(usageText);

@@ -27,12 +27,12 @@ export async function runHandover(
   if (words.length > 1) return usage(command, terminal, 'too many arguments');
   const word = words[0] ?? 'all';
   const scope = scopeOf(command, word);
-  if (scope === undefined) return usage(command, terminal, `"${word}" is none of all, foreign, local, failback`);
+  if (scope === undefined) return usage(command, terminal, `"${word}" is not one of all, foreign, local, failback`);
 
   const wait = options.value.has('wait');
   const began = performance.now();
   const verb = command === 'hb_standby' ? 'standby' : 'takeover';
-  // Stopping a service may take as long as it takes: with --wait the daemon's own timeouts are the only ones.
+  // With `--wait` the command has no timeout of its own, because the daemon limits each operation.
   const answer = await ask(directories.runDir, verb, { scope, wait }, wait ? { timeoutMs: 0 } : {});
   if (!answer.ok) {
     printProblem(terminal, command, answer.problem);
@@ -53,8 +53,8 @@ export async function runHandover(
 }
 
 /**
- * In crm mode the words change what the node may do, and the policy draws the consequences: the daemon has done its part before
- * anything has moved. @param runDir - with `--wait`: where to ask whether it has.
+ * Prints the result in crm mode. There the request only changes whether this node may run resources, and the scheduler
+ * moves them afterwards. So for `--wait`, which sets `runDir`, this polls the status until no resource is left here.
  */
 async function endInCrmMode(
   command: HandoverCommand,
@@ -63,8 +63,8 @@ async function endInCrmMode(
   runDir: string | undefined,
 ): Promise<number> {
   if (command === 'hb_takeover') {
-    terminal.out(`${node} may run resources again. What runs here the configuration decides;\n`);
-    terminal.out(`"crm resource move RESOURCE ${node}" fetches one.\n`);
+    terminal.out(`${node} may run resources again. The scheduler decides which.\n`);
+    terminal.out(`To move one here: crm resource move RESOURCE ${node}\n`);
     return 0;
   }
   terminal.out(`Going standby [all]. ${node} runs nothing until "hb_takeover" or a restart.\n`);
@@ -83,7 +83,7 @@ async function endInCrmMode(
     }
     const names = here.map(({ key }) => key).join(', ');
     if (performance.now() - began > progressAfterMs && names !== reportedNames) {
-      terminal.error(`Still here: ${names}. "crm explain ${here[0]!.key}" says why.\n`);
+      terminal.error(`Still running here: ${names}. For the reason: crm explain ${here[0]!.key}\n`);
       reportedNames = names;
     }
     await pause(pollMs, terminal.interrupted);
@@ -93,26 +93,28 @@ async function endInCrmMode(
 }
 
 const pollMs = 100;
-/** Most handovers are over by then. */
+/** Progress is printed only after this time, by which most handovers are complete. */
 const progressAfterMs = 5000;
 
-/** `failback` gives each group back to the node its line names: the giver's foreign ones, the taker's local ones. */
+/**
+ * Returns the groups to move. `failback` returns groups to their preferred node, so it means `foreign` for the giver,
+ * and `local` for the taker.
+ */
 function scopeOf(command: HandoverCommand, word: string): StandbyScope | undefined {
   if (word === 'failback') return command === 'hb_standby' ? 'foreign' : 'local';
   return word === 'all' || word === 'local' || word === 'foreign' ? word : undefined;
 }
 
-/** Exit code 1, also for --help, as the originals. */
+/** Prints the usage and returns 1. Heartbeat's scripts also exit with 1 for `--help`. */
 function usage(command: HandoverCommand, terminal: Terminal, reason?: string): number {
   const gives = command === 'hb_standby';
   if (reason !== undefined) terminal.error(`${command}: ${reason}\n`);
   terminal.error(`usage: ${command} [all|foreign|local|failback] [--wait] [--run-dir DIR]
-  ${gives ? 'Gives resource groups of this node to the other one.' : 'Fetches resource groups of the other node to this one.'}
-  all       ${gives ? 'every group that runs here' : 'every group that runs there'} (default)
-  local     groups whose haresources line names this node
-  foreign   groups whose haresources line names the other node
-  failback  groups that are not on the node their line names: back to it
-  --wait    return when it is done, and say how long it took
-`);
+${gives ? 'Hand resource groups from this node to the peer.' : 'Fetch resource groups from the peer to this node.'}
+  all       ${gives ? 'every group that runs here' : 'every group that runs on the peer'} (default)
+  local     the groups whose haresources line names this node
+  foreign   the groups whose haresources line names the peer
+  failback  return groups to the node that their line names
+  --wait    wait until the move is complete, and print how long it took\n`);
   return 1;
 }

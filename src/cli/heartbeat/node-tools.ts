@@ -22,7 +22,7 @@ export async function runNodeCommand(
   terminal: Terminal,
 ): Promise<number> {
   const form = forms[name];
-  // A weight may be written -1; it is refused, but as a weight.
+  // A negative weight is passed on, so that the error is about the weight and not about an unknown option.
   const options = parseToolOptions(name, argv, [helpOption], terminal, { negativeNumbersAreWords: true });
   if (!options.ok) return usage(name, terminal, String(options.problem.fields['reason']));
   if (options.value.has('help')) return usage(name, terminal);
@@ -41,35 +41,36 @@ export async function runNodeCommand(
 const forms: Readonly<Record<NodeCommandName, NodeCommandForm>> = {
   hb_addnode: {
     usage: 'NODE ...',
-    summary: 'Takes nodes into the cluster. A pair has two: the daemon refuses a third one and says what to do.',
+    summary:
+      'Add nodes to the cluster. A pair has exactly two, so the daemon refuses this and explains how to replace a node.',
     words: { min: 1, max: 100 },
     ask: (runDir, nodes) => ask(runDir, 'addNode', { nodes: nodes.map((node) => node.toLowerCase()) }),
     done: (nodes) => `Added: ${nodes.join(' ')}.`,
   },
   hb_delnode: {
     usage: 'NODE ...',
-    summary: 'Forgets weight, site and uuid of a node that is dead. ha.cf goes on naming it.',
+    summary: 'Forget the weight, site and UUID of a dead node. The node stays in ha.cf.',
     words: { min: 1, max: 100 },
     ask: (runDir, nodes) => ask(runDir, 'deleteNode', { nodes: nodes.map((node) => node.toLowerCase()) }),
-    done: (nodes) => `Removed: ${nodes.join(' ')}. ha.cf still names it: when it is heard again, it is a member again.`,
+    done: (nodes) => `Removed: ${nodes.join(' ')}. It is still in ha.cf, and rejoins when it comes back.`,
   },
   hb_setweight: {
     usage: 'NODE WEIGHT',
-    summary: 'Sets the weight of a node, 0 to 1000000, on both nodes. Nothing in a pair depends on it.',
+    summary: 'Set the weight of a node (0 to 1000000) on both nodes. Only cl_status uses it.',
     words: { min: 2, max: 2 },
     ask: (runDir, [node = '', weight = '']) => ask(runDir, 'setNode', { node: node.toLowerCase(), weight }),
     done: ([node, weight]) => `The weight of ${node} is ${weight}.`,
   },
   hb_setsite: {
     usage: 'NODE SITE',
-    summary: 'Sets the site of a node, one word, on both nodes. Nothing in a pair depends on it.',
+    summary: 'Set the site of a node (one word) on both nodes. Only cl_status uses it.',
     words: { min: 2, max: 2 },
     ask: (runDir, [node = '', site = '']) => ask(runDir, 'setNode', { node: node.toLowerCase(), site }),
     done: ([node, site]) => `The site of ${node} is ${site}.`,
   },
 };
 
-/** Exit code 1, also for --help, as the originals. */
+/** Prints the usage and returns 1. Heartbeat's scripts also exit with 1 for `--help`. */
 function usage(name: NodeCommandName, terminal: Terminal, reason?: string): number {
   const form = forms[name];
   if (reason !== undefined) terminal.error(`${name}: ${reason}\n`);

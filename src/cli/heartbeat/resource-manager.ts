@@ -45,7 +45,7 @@ export async function runResourceManager(
   return known.run({ terminal, services, directories, name: `ResourceManager ${verb}`, word: word ?? '', force });
 }
 
-/** Asks the other node for the group that a resource belongs to; 0 at once when it runs here. */
+/** `req_resource`: fetches the group of a resource from the peer. It succeeds at once if the group runs here. */
 export async function runReqResource(
   argv: readonly string[],
   terminal: Terminal,
@@ -55,20 +55,25 @@ export async function runReqResource(
   const options = parseToolOptions(name, argv, [helpOption], terminal);
   const words = options.ok ? options.value.words : [];
   if (!options.ok || words.length !== 1 || options.value.has('help')) {
-    terminal.error(`usage: ${name} RESOURCE [--run-dir DIR]\n  Fetches the group of a resource from the other node.\n`);
+    terminal.error(
+      `usage: ${name} RESOURCE [--run-dir DIR]\n  Fetch the group that contains RESOURCE from the peer.\n`,
+    );
     return 1;
   }
   const { directories } = options.value;
   return takeGroup({ terminal, services, directories, name, word: words[0] ?? '', force: false });
 }
 
-/** Heartbeat ran it for a node that had died. The daemon does that by itself; this says whether it has. */
+/**
+ * `mach_down`: Heartbeat ran it to take over from a dead node. Pairbeat's daemon does that itself, so this only prints
+ * the result.
+ */
 export async function runMachDown(argv: readonly string[], terminal: Terminal): Promise<number> {
   const name = 'mach_down';
   const options = parseToolOptions(name, argv, [helpOption], terminal);
   const words = options.ok ? options.value.words : [];
   if (!options.ok || words.length !== 1 || options.value.has('help')) {
-    terminal.error(`usage: ${name} NODE [--run-dir DIR]\n  Says what became of the groups of a node that is dead.\n`);
+    terminal.error(`usage: ${name} NODE [--run-dir DIR]\n  Show the state of the groups after the death of NODE.\n`);
     return 1;
   }
   const status = await ask(options.value.directories.runDir, 'status', {});
@@ -81,7 +86,7 @@ export async function runMachDown(argv: readonly string[], terminal: Terminal): 
   if (node.status !== 'dead') {
     return failWithProblem(terminal, name, failure('mach-down-alive', { node: wanted, status: node.status }).problem);
   }
-  terminal.out(`${wanted} is dead. Its groups are taken over by the daemon, without this command:\n`);
+  terminal.out(`${wanted} is dead. The daemon takes over its groups automatically:\n`);
   for (const group of status.value.groups) {
     terminal.out(`  ${group.key}: ${group.holdings[status.value.node] ?? 'unknown'} on ${status.value.node}\n`);
   }
@@ -116,7 +121,10 @@ function printKeys({ terminal }: Call, groups: readonly GroupConfiguration[]): n
   return 0;
 }
 
-/** The original prints the resources of each line here, with a blank behind each. */
+/**
+ * Prints the resources of each haresources line of this node or of the peer. As in Heartbeat, each is followed by a
+ * space.
+ */
 function printResourceLines({ terminal }: Call, { self, groups }: ConfiguredGroups, ours: boolean): number {
   for (const { owner, resources } of groups) {
     if ((owner === self) === ours) terminal.out(`${resources.map(({ written }) => `${written} `).join('')}\n`);
@@ -124,7 +132,7 @@ function printResourceLines({ terminal }: Call, { self, groups }: ConfiguredGrou
   return 0;
 }
 
-/** LSB: 0 running, 3 stopped. */
+/** Returns the LSB status: 0 if the resource is running, and otherwise 3. */
 function resourceStatus(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
     const resource = call.services.resourceNamed(call.word, groups);
@@ -151,7 +159,7 @@ function groupStatus(call: Call): Promise<number> {
   });
 }
 
-/** What an init script asks before it starts heartbeat: nothing of haresources may run yet. */
+/** Fails if any resource of haresources is running here. Init scripts check this before they start the daemon. */
 function verifyAllIdle(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
     let active = 0;
@@ -165,21 +173,20 @@ function verifyAllIdle(call: Call): Promise<number> {
   });
 }
 
-/** Exit code 1, as the original. */
+/** Prints the usage and returns 1, as Heartbeat's script does. */
 function usage(terminal: Terminal, reason?: string): number {
   if (reason !== undefined) terminal.error(`ResourceManager: ${reason}\n`);
   terminal.error(`usage: ResourceManager VERB [ARGUMENT] [--ha-dir DIR] [--run-dir DIR]
-  listkeys NODE      groups whose haresources line names the node
-  allkeys            groups of both nodes
-  ourkeys            resources of the lines that name this node
-  otherkeys          resources of the lines that name the other node
-  status RESOURCE    exit code 0: runs here; 3: does not
-  statgroup GROUP    each resource of a group: running or stopped here
-  takegroup GROUP    fetches a group from the other node
-  givegroup GROUP    gives a group to the other node; without a daemon and with
-                     --force: stops it
-  verifyallidle      exit code 1 if a resource of haresources runs here
-`);
+  listkeys NODE      list the groups whose haresources line names NODE
+  allkeys            list the groups of both nodes
+  ourkeys            list the resources of the lines that name this node
+  otherkeys          list the resources of the lines that name the peer
+  status RESOURCE    exit with 0 if RESOURCE runs here, and with 3 if not
+  statgroup GROUP    print whether each resource of GROUP runs here
+  takegroup GROUP    fetch GROUP from the peer
+  givegroup GROUP    hand GROUP to the peer; if no daemon is running, --force
+                     stops it here
+  verifyallidle      exit with 1 if a resource of haresources runs here\n`);
   return 1;
 }
 

@@ -1,4 +1,7 @@
-/** The commands of crm mode by name. */
+/**
+ * The table of the Pacemaker-compatible commands, by program name. The entry points, shell completion, the reference
+ * page and the man pages all use it. `crm_simulate` is separate, because it has its own bundle.
+ */
 
 import type { CrmCommand } from '../common/pacemaker/command.ts';
 import { attrdUpdater } from './commands/attrd-updater.ts';

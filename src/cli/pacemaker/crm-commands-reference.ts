@@ -1,4 +1,7 @@
-/** docs/reference/crm-commands.md, from the tables by which the commands read their command lines. */
+/**
+ * Generates docs/reference/crm-commands.md from the option tables of the Pacemaker-compatible commands. A test keeps
+ * the page equal to this output.
+ */
 
 import type { OptionDefinition } from '../common/options.ts';
 import { commonOptions } from '../common/pacemaker/command.ts';

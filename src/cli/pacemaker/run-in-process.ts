@@ -1,4 +1,8 @@
-/** A command of crm mode carried out in the process that has the configuration, with what it would print (src/planner/agent-queries.ts). */
+/**
+ * Runs `crm_mon -1` or `cibadmin -Q` inside the planner, which already has the CIB, and returns the output. Resource
+ * agents reach this through src/commands/quick.sh, so that their monitors start no Node.js process. The result is
+ * undefined for any other command line and after any error, and the script then runs the full program.
+ */
 import type { CibReading, CibSource } from '../../client/cib-source.ts';
 import { failure, type Result } from '../../core/base/result.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
@@ -7,7 +11,7 @@ import type { Terminal } from '../common/terminal.ts';
 import { cibadmin } from './commands/cibadmin.ts';
 import { crmMon } from './crm-mon/crm-mon.ts';
 
-/** Once, to standard output, and nothing else. */
+/** The options allowed here. Each only prints once to standard output. */
 const allowedOptions: Readonly<Record<string, RegExp>> = {
   crm_mon: /^(?:-1|--one-shot|--output-as=xml|--as-xml|-[XnrfA])$/,
   cibadmin: /^(?:-Q|--query)$/,
@@ -28,7 +32,7 @@ export async function runInProcess(
     name: 'the cluster',
     isLive: true,
     read,
-    commit: async () => failure('usage', { reason: 'nothing is changed here' }),
+    commit: async () => failure('usage', { reason: 'the CIB cannot be changed here' }),
   };
   const terminal: Terminal = {
     out(part) {

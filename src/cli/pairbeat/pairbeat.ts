@@ -1,6 +1,7 @@
 /**
- * `pairbeat`: the umbrella over what Heartbeat has no command for. Each subcommand is a file beside this one; this one
- * knows their names, and that every way to fail ends in the same texts, codes and JSON envelope.
+ * The table of `pairbeat`'s subcommands, which cover what Heartbeat has no command for. Each is implemented in a
+ * subfolder, and registers itself with commander. Only the subcommand that was typed is imported, to keep the start
+ * fast. program.ts runs the command line.
  */
 import type { Command } from 'commander';
 import type { Terminal } from '../common/terminal.ts';
@@ -9,7 +10,7 @@ import type { PairbeatServices, Session } from './session.ts';
 
 type AddCommand = (program: Command, session: Session) => void;
 
-/** In the order of the help. Who types one waits for the code of that one only. */
+/** The subcommands in the order of the help, each with the function that imports it. */
 const commands: readonly (readonly [names: readonly string[], load: () => Promise<AddCommand>])[] = [
   [['status'], async () => (await import('./status/status.ts')).addStatus],
   [['attributes'], async () => (await import('./status/attributes.ts')).addAttributes],
@@ -54,22 +55,20 @@ export async function runPairbeat(
   return runProgram(argv, terminal, (program, finish) => {
     const session: Session = { terminal, services, finish };
     program
-      .description('Two nodes, one service: watch it, check it, operate it.')
+      .description('Watch, check and operate a two-node high-availability cluster.')
       .version(services.version, '-V, --version');
     for (const add of adders) add(program, session);
     program.addHelpText('after', helpTail);
   });
 }
 
-/** All of them for help, a word that is none of them, and the script that completes them. */
+/** Returns the subcommands to import. The help, an unknown word and the completion script need all of them. */
 function neededFor(argv: readonly string[]): typeof commands {
   const named = commands.filter(([names]) => names.includes(argv[0] ?? ''));
   const listsAllCommands = argv[0] === 'completion' && !argv.includes('--names');
   return named.length === 0 || listsAllCommands ? commands : named;
 }
 
-const helpTail = `
-Other commands: heartbeat (the daemon), hb_standby and hb_takeover (hand groups
-over), cl_status (answers for scripts), ResourceManager (single groups), hb_setweight
-and hb_setsite. All of them: docs/reference/commands.md. Exit codes: exit-codes.md there.
-`;
+const helpTail = `\nOther commands: heartbeat (the daemon), crm (the shell of crm mode), hb_standby
+and hb_takeover (move resources), and cl_status (queries for scripts).
+See "man pairbeat", or commands.md and exit-codes.md in docs/reference.\n`;

@@ -1,4 +1,7 @@
-/** How every command line of `pairbeat` is run: the same help, the same texts, codes and JSON envelope for every way to fail. */
+/**
+ * Runs a `pairbeat` command line through commander. It sends commander's help to the `Terminal`, and turns its errors
+ * into the problem `usage`, so that they have the same format, exit code and JSON envelope as every other failure.
+ */
 
 import { Command, CommanderError } from 'commander';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
@@ -6,7 +9,7 @@ import { exitCodes } from '../../protocol/exit-codes.ts';
 import { fail, warn } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 
-/** Adds subcommands; `finish` takes the exit code of the one that ran. */
+/** Registers subcommands. The one that runs passes its exit code to `finish`. */
 export type AddCommands = (program: Command, finish: (code: number) => void) => void;
 
 export async function runProgram(argv: readonly string[], terminal: Terminal, add: AddCommands): Promise<number> {
@@ -34,7 +37,7 @@ export async function runProgram(argv: readonly string[], terminal: Terminal, ad
   }
 }
 
-/** `pairbeat help WORD` for a word that is no command. */
+/** Returns the error for `pairbeat help WORD` if WORD is not a subcommand. */
 function unknownSubject(program: Command, argv: readonly string[]): string {
   const words = program.commands.map((command) => command.name());
   const subject = argv[1] ?? '';
@@ -49,7 +52,7 @@ function programFor(terminal: Terminal, add: AddCommands, finish: (code: number)
   for (const command of [program, ...program.commands]) {
     command.exitOverride().configureOutput({
       writeOut: (text) => terminal.out(text),
-      // Errors are printed by `fail`, in the words of the catalogue.
+      // `fail` prints errors, with the text from the message catalogue.
       writeErr: () => {},
       getOutHelpWidth: () => terminal.columns,
       getErrHelpWidth: () => terminal.columns,

@@ -1,4 +1,7 @@
-/** What every subcommand of `pairbeat` is given, and the two questions that most of them ask. */
+/**
+ * What every `pairbeat` subcommand receives: a `Session` with the terminal and the services, and helpers for the common
+ * options `--json`, `--ha-dir` and `--run-dir`.
+ */
 import type { Command } from 'commander';
 import type { ConformanceReport } from '../../core/agent-kit/conformance.ts';
 import type { AgentMetaData } from '../../core/agent-kit/meta-data.ts';
@@ -16,10 +19,13 @@ import type { Invocation } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import type { SeenDatagram } from './observe/observation.ts';
 
-/** What tools cannot do themselves, because it lies in the daemon or next to the kernel; the entry point brings it. */
+/**
+ * The work that needs the daemon's code or system adapters. src/bin/pairbeat-main.ts supplies it, and imports each part
+ * on first use.
+ */
 export interface PairbeatServices {
   readonly version: string;
-  /** To verify and open packets. */
+  /** Used by `observe` to verify and decrypt packets. */
   readonly hashes: Hashes;
   check(
     options: {
@@ -32,24 +38,27 @@ export interface PairbeatServices {
     },
     write: (text: string) => void,
   ): Promise<number>;
-  /** Why a resource, as haresources writes it, could not start on this machine. */
+  /** Returns why a resource, written as in haresources, could not start on this machine, or undefined if it could. */
   whyCannotStart(haDir: string, word: string): Promise<string | undefined>;
-  /** For `import`: what haresources and ha.cf say, and what this machine has for it. */
+  /** For `import`: reads haresources and ha.cf, and finds the scripts installed on this machine. */
   readHaresources(haDir: string): Promise<Result<HaresourcesSource>>;
   /** For `ra`. Problem codes: ra-unknown, ra-no-meta-data. */
   readonly agents: AgentKit;
-  /** For `observe`: links, nodes and port, and the keys where they may be read. */
+  /** For `observe` and `check --peer`: loads the links, nodes and port, and the keys if they are readable. */
   loadLinks(haDir: string): Promise<Result<LinkPlan>>;
-  /** For `link-test` where no daemon runs. */
+  /** For `link-test` when no daemon is running. */
   testLinksAlone(
     haDir: string,
     options: { durationMs: number; port: number; patienceMs: number; signal: AbortSignal },
   ): Promise<Result<LinkTestReport>>;
-  /** For `fence-status` where no daemon runs. */
+  /** For `fence-status` when no daemon is running. */
   probeFenceDevices(directories: Pick<Directories, 'haDir' | 'stateDir'>): Promise<Result<FenceProbeReport>>;
-  /** For `replay` and `timeline`: one segment of a journal, or the directory of one. */
+  /** For `replay` and `timeline`: opens a journal's directory, or one segment file. */
   openJournal(path: string): Promise<Result<AsyncIterable<JournalEntry>>>;
-  /** Writes what happened since then (seconds of the wall clock) into a new file, as one segment. Answers its records. */
+  /**
+   * Writes the records since `sinceSeconds` (seconds since 1970) to a new file as one segment, and returns their
+   * number.
+   */
   exportJournal(path: string, file: string, sinceSeconds: number): Promise<Result<number>>;
   /** For `report`. Problem codes: report-failed. */
   collectReport(options: {
@@ -59,7 +68,7 @@ export interface PairbeatServices {
     readonly check: string;
     readonly peer?: Buffer | undefined;
   }): Promise<Result<{ readonly bytes: Buffer; readonly files: readonly string[] }>>;
-  /** For `unit`: the text for this installation. */
+  /** For `unit`: returns the systemd unit with the paths of this installation. */
   unitFile(name: 'heartbeat' | 'pairbeat-serve'): Promise<string>;
   /** For `serve`: metrics and health over HTTP. Problem codes: serve-address-unusable. */
   serve(options: {
@@ -67,9 +76,12 @@ export interface PairbeatServices {
     readonly address: string;
     readonly port: number;
   }): Promise<Result<{ readonly address: string; readonly port: number; close(): Promise<void> }>>;
-  /** For `prove`: seeds of simulated failures. The findings are errors of the files, as `check` shows them. */
+  /**
+   * For `prove`: simulates failures with the files in `directory`. Errors in the files are returned as findings, as
+   * `check` prints them.
+   */
   prove(directory: string, options: ProveQuestion): Promise<ProveAnswer>;
-  /** For `gmetric`: answers how many figures were handed over. Problem codes: gmetric-missing, gmetric-failed. */
+  /** For `gmetric`: returns the number of metrics sent. Problem codes: gmetric-missing, gmetric-failed. */
   tellGanglia(options: {
     readonly runDir: string;
     readonly program: string;
@@ -86,7 +98,7 @@ export interface PairbeatServices {
 export interface AgentKit {
   list(): Promise<readonly string[]>;
   describe(agent: string): Promise<Result<AgentMetaData>>;
-  /** Starts it and stops it, unless it runs already. */
+  /** Runs the conformance test, which starts and stops the resource unless it is already running. */
   walk(agent: string, parameters: Readonly<Record<string, string>>): Promise<Result<ConformanceReport>>;
 }
 
@@ -102,7 +114,7 @@ export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udppo
 export interface Session {
   readonly terminal: Terminal;
   readonly services: PairbeatServices;
-  /** The exit code of the subcommand that ran. */
+  /** Sets the exit code of the command. */
   finish(code: number): void;
 }
 
@@ -113,7 +125,7 @@ export interface CommonOptions {
   readonly runDir?: string;
 }
 
-/** Adds what every subcommand has. */
+/** Adds `--json`, `--ha-dir` and `--run-dir` to a subcommand. */
 export function withCommonOptions(command: Command): Command {
   return command
     .option('--json', 'print JSON: {apiVersion, request, ..., status: {code, message}}')

@@ -1,6 +1,8 @@
 /**
- * `pairbeat check` and `heartbeat -t`: every finding with its line, then what would run. Changes nothing, needs no
- * daemon. Exit 0, or 6 (LSB: not configured) when the configuration, or with --as-heartbeat Heartbeat, would refuse.
+ * Implements `pairbeat check` and `heartbeat -t`. It loads the configuration files with the daemon's parsers, prints
+ * every finding with its source line, and then summarizes what would run. It changes nothing, and needs no daemon. The
+ * exit code is 0, or 6 (LSB: not configured) if the files would be refused by Pairbeat or, with `--as-heartbeat`, by
+ * Heartbeat 3.0.6.
  */
 
 import { existsSync } from 'node:fs';
@@ -20,14 +22,14 @@ import { wrap } from '../text.ts';
 import { effectiveTuning, summarize } from './check-summary.ts';
 
 export interface CheckOptions {
-  /** Default: PAIRBEAT_HA_DIR, else the usual configuration directory. */
+  /** The configuration directory. Default: `PAIRBEAT_HA_DIR`, or else /etc/ha.d. */
   readonly directory?: string;
   readonly asHeartbeat: boolean;
   readonly json: boolean;
   /** The width at which text is wrapped. Default: 80. */
   readonly columns?: number;
   readonly node?: string;
-  /** A daemon runs with these files and would not take them up: what it says to that. */
+  /** The reason why the daemon that runs with this directory would refuse to reload it. */
   readonly refusal?: Problem;
 }
 
@@ -46,7 +48,7 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   return code;
 }
 
-/** Crm mode knows what to run. */
+/** Returns true if this node has a stored CIB, so that crm mode has resources to run. */
 const hasCib = (): boolean => existsSync(join(directoriesFrom({}, process.env).stateDir, 'crm', 'cib.xml'));
 
 function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptions): string {
@@ -61,12 +63,10 @@ function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptio
   parts.push(`${loaded.directory} is valid${counted === '' ? '' : ` (${counted})`}.\n`);
   if (refusal !== undefined) {
     const { what, meaning, advice } = describe(refusal);
-    parts.push(
-      `heartbeat runs here with these files and would refuse a reload:\n  ${what}\n  ${meaning}\n  -> ${advice}\n`,
-    );
+    parts.push(`The running daemon would refuse to reload these files:\n  ${what}\n  ${meaning}\n  -> ${advice}\n`);
   }
   if (node !== undefined) {
-    parts.push(`Checked as on ${loaded.node}: devices, users and scripts of this machine were not compared.\n`);
+    parts.push(`Checked as on ${loaded.node}. The devices, users and scripts of this machine were not checked.\n`);
   }
 
   return parts.join('');
@@ -85,10 +85,8 @@ function heartbeatText(loaded: LoadedConfiguration): string {
       : `Heartbeat 3.0.6 would not start with these files (exit ${lsb.notConfigured}): ${refusals.length} reason(s) above`,
   );
   if (differences.length > 0)
-    parts.push(`${loads ? ', but' : '; besides,'} it would act differently in ${differences.length} place(s) above`);
-  parts.push(
-    '.\nIt never reads pairbeat.conf. Not asked: its plugins for fencing and crm mode, and the name server.\n',
-  );
+    parts.push(`${loads ? ', but' : '; also,'} it would act differently in ${differences.length} place(s) above`);
+  parts.push('.\nHeartbeat does not read pairbeat.conf. Its fencing and crm plugins and DNS names were not checked.\n');
   return parts.join('');
 }
 
@@ -135,7 +133,7 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
   };
 }
 
-/** Names and types: what a device is told is secret. */
+/** Returns only the names and types of the devices, because their parameters contain passwords. */
 function fencingAnswer(fencing: FencingConfiguration | undefined): object {
   if (fencing === undefined) return {};
   return { fencing: { lines: fencing.lines, devices: fencing.devices.map(({ name, type }) => ({ name, type })) } };

@@ -1,4 +1,7 @@
-/** What a valid configuration would run, in the words that `status` uses while it runs. */
+/**
+ * Formats the summary that `pairbeat check` and `heartbeat -t` print for a valid configuration: one labelled row each
+ * for the nodes, timers, links, resources, keys and fencing. It uses the same terms as `pairbeat status`.
+ */
 
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
@@ -13,7 +16,7 @@ import { wrap } from '../text.ts';
 export function summarize(configuration: Configuration, protection: ConfiguredProtection, columns = 80): string {
   const { nodes, localNode, timing, links, authentication } = configuration;
   const rows: [string, string][] = [
-    ['nodes', nodes.map((node) => (node === localNode ? `${node} (this one)` : node)).join(', ')],
+    ['nodes', nodes.map((node) => (node === localNode ? `${node} (this node)` : node)).join(', ')],
     ['keepalive', `every ${duration(timing.keepaliveMs)}, late after ${duration(timing.warntimeMs)}`],
     ['takeover', takeoverText(configuration)],
     ['links', links.map(linkText).join('\n')],
@@ -43,11 +46,11 @@ function takeoverText({ timing, fencing, tuning }: Configuration): string {
   const silence = `after ${duration(timing.deadtimeMs)} of silence`;
   const boot = `at boot after ${duration(timing.initdeadMs)}`;
   if (fencing === undefined) return `${silence}; ${boot}`;
-  if (fencing.devices.length === 0) return `${silence}, when an operator has confirmed that the other node is off`;
-  return `${silence}, when the other node is fenced${tuning.waitForAll ? '' : `; ${boot}, fenced as well`}`;
+  if (fencing.devices.length === 0) return `${silence}, once an operator has confirmed that the peer is off`;
+  return `${silence}, once the peer is fenced${tuning.waitForAll ? '' : `; ${boot}, also after fencing`}`;
 }
 
-/** With the values that hold where the configuration leaves them to be computed. */
+/** Returns the tuning settings with computed defaults filled in. */
 export function effectiveTuning({ timing, tuning }: Configuration): Tuning {
   return { ...tuning, guardianMarginMs: tuning.guardianMarginMs || guardianMarginMs(timing.deadtimeMs) };
 }
@@ -69,13 +72,16 @@ function linkText(link: LinkConfiguration): string {
 }
 
 function groupsText({ groups, resourceManager }: Configuration): string {
-  if (resourceManager === 'crm') return 'those of the cluster (crm configure show); haresources is not read';
+  if (resourceManager === 'crm') return 'from the CIB (crm configure show); haresources is not read';
   return groups.length === 0
     ? 'none'
     : [...new Set(groups.map((group) => sharedText(group, groups) ?? groupText(group)))].join('\n');
 }
 
-/** The parts of an address that both nodes answer were one line, and are one here. */
+/**
+ * Describes a CLUSTERIP address in one line. The parser has split its haresources line into one group per share.
+ * Returns undefined for any other group.
+ */
 function sharedText({ key }: GroupConfiguration, groups: readonly GroupConfiguration[]): string | undefined {
   const address = clusterAddressPartOf(key)?.ip;
   if (address === undefined) return undefined;
@@ -90,7 +96,7 @@ function sharedText({ key }: GroupConfiguration, groups: readonly GroupConfigura
       .map(({ part }) => part);
     return `${owner} shares ${own.join(',')}`;
   });
-  return `both: ${address}; ${shares.join(', ')}${director === undefined ? '' : `; found at ${director}`}`;
+  return `both: ${address}; ${shares.join(', ')}${director === undefined ? '' : `; director on ${director}`}`;
 }
 
 function groupText(group: Configuration['groups'][number]): string {
@@ -101,8 +107,8 @@ function failbackText({ autoFailback, groups, resourceManager }: Configuration):
   if (resourceManager === 'crm') return 'decided by resource-stickiness and location constraints';
   if (groups.length === 0) return 'nothing to move';
   return autoFailback === 'off'
-    ? 'groups stay where they are when their node comes back'
-    : 'groups return to their node when it comes back';
+    ? 'groups stay where they are when their preferred node returns'
+    : 'groups move back when their preferred node returns';
 }
 
 function connectivityRows({
@@ -121,11 +127,10 @@ function connectivityRows({
       rows.push([
         'ipfail',
         autoFailback === 'legacy'
-          ? 'does nothing with auto_failback legacy'
-          : 'a node that reaches fewer ping nodes gives its groups to the other',
+          ? 'has no effect with auto_failback legacy'
+          : 'the node that reaches fewer ping nodes hands its groups to the peer',
       ]);
-    else if (helper.kind === 'dopd')
-      rows.push(['dopd', 'the copies of DRBD here can be marked outdated by the other node']);
+    else if (helper.kind === 'dopd') rows.push(['dopd', "the peer can mark this node's DRBD data as outdated"]);
     else {
       const { attribute, multiplier, hosts, dampenMs } = helper;
       const what = hosts.length === 0 ? 'the ping nodes' : hosts.join(', ');
@@ -140,30 +145,30 @@ function connectivityRows({
 
 function guardianText(configuration: Configuration): string {
   const { guardianMarginMs: margin } = effectiveTuning(configuration);
-  return `restarted within ${duration(configuration.timing.deadtimeMs - margin)} nothing stops; else everything is released before the peer starts it`;
+  return `nothing stops if it restarts within ${duration(configuration.timing.deadtimeMs - margin)}; otherwise all resources are released before the peer starts them`;
 }
 
 function respawnText({ kind, user, file, args }: Configuration['respawnPrograms'][number]): string {
   const program = `${[file, ...args].join(' ')} as ${user}`;
-  return kind === 'failfast' ? `${program} (failfast: its death reboots this machine)` : program;
+  return kind === 'failfast' ? `${program} (failfast: this machine reboots if it exits)` : program;
 }
 
 function fencingText({ tuning, localNode, nodes }: Configuration, { devices }: FencingConfiguration): string {
   if (devices.length === 0) return 'no device that this node can use';
-  const peer = nodes.find((node) => node !== localNode) ?? 'the other node';
+  const peer = nodes.find((node) => node !== localNode) ?? 'the peer';
   const probed = tuning.fenceProbeIntervalMs === 0 ? 'never' : `every ${duration(tuning.fenceProbeIntervalMs)}`;
   return [
     `${devices.map(({ name }) => name).join(', then ')}: ${tuning.fenceAction} ${peer}, each attempt at most ${duration(tuning.fenceTimeoutMs)}`,
-    `asked ${probed} whether it could; the node that held less waits ${duration(tuning.fenceDelayMs)} first`,
+    `devices are checked ${probed}; the node with fewer resources waits ${duration(tuning.fenceDelayMs)} before it fences`,
     tuning.waitForAll
-      ? 'a node that boots alone waits for the other or an operator (wait_for_all on)'
-      : 'a node that boots alone fences the other, then starts (wait_for_all off)',
+      ? 'a node that boots alone waits for the peer or an operator (wait_for_all on)'
+      : 'a node that boots alone fences the peer, then starts resources (wait_for_all off)',
   ].join('\n');
 }
 
 function watchdogText({ watchdog = '', timing }: Configuration): string {
   const seconds = watchdogTimeoutSeconds(timing.deadtimeMs);
-  return `${watchdog} resets this machine after ${seconds} s without a keepalive\nno protection of the pair: the other node does not count on it`;
+  return `${watchdog} resets this machine after ${seconds} s without a keepalive\nthis does not replace fencing: the peer does not rely on it`;
 }
 
 function signatureText({ authentication }: Configuration): string {

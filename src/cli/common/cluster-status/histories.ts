@@ -1,4 +1,7 @@
-/** What was done with each resource on each node, and what of it went wrong. */
+/**
+ * Reads the operation history and the failed actions of each resource from the CIB's status section. They become the
+ * sections "Operations", "Migration Summary" and "Failed Resource Actions" of `crm_mon` and `crm status`.
+ */
 
 import type { Cib, RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import type { ClusterState, Primitive } from '../../../core/scheduler/model.ts';
@@ -73,7 +76,7 @@ export function historiesIn(cib: Cib, facts: ClusterState): NodeHistory[] {
   });
 }
 
-/** Old histories number the instances of every clone. */
+/** Finds the primitive of a history entry. Old versions of Pacemaker added `:N` to the instances of every clone. */
 const primitiveOf = ({ primitives }: ClusterState, { id }: ResourceHistory): Primitive | undefined =>
   primitives.find((candidate) => candidate.id === id || historyName(candidate) === id) ??
   primitives.find((candidate) => historyName(candidate) === id.replace(/:\d+$/, ''));
@@ -85,7 +88,7 @@ function taskOf(operation: RecordedOperation): string {
   return task === 'monitor' && numberIn(operation, 'interval') === 0 ? 'probe' : task;
 }
 
-/** "It does not run there" is what a probe is expected to say. */
+/** Notifications are hidden, and so are probes that found the resource stopped, which is the normal result. */
 const isShown = (operation: RecordedOperation): boolean =>
   taskOf(operation) !== 'notify' && !(taskOf(operation) === 'probe' && numberIn(operation, 'rc-code') === 7);
 
@@ -104,7 +107,10 @@ function shownOperationOf(operation: RecordedOperation): ShownOperation {
   };
 }
 
-/** The last operation and the last failure of a resource may be one and the same. */
+/**
+ * Returns each failed operation once. The history may record the same one as both the last operation and the last
+ * failure.
+ */
 export function failuresIn(cib: Cib): Failure[] {
   const seen = new Set<string>();
   return allFailures(cib).filter(({ key, node, call }) => {
@@ -149,7 +155,10 @@ const resourceOf = (key: string, operation: string): string | undefined => {
   return at > 0 ? key.slice(0, at) : undefined;
 };
 
-/** Another answer than the cluster expected: the expected one is the third number of the transition key. */
+/**
+ * An operation has failed if its exit code is not the expected one, which is the third field of its transition key.
+ * Pending (-1), cancelled (1) and degraded (190, 191) results are not failures.
+ */
 function isFailure(operation: RecordedOperation): boolean {
   const status = numberIn(operation, 'op-status');
   const rc = numberIn(operation, 'rc-code');
@@ -158,7 +167,7 @@ function isFailure(operation: RecordedOperation): boolean {
   return !(taskOf(operation) === 'probe' && status === 0 && [0, 5, 7, 8].includes(rc));
 }
 
-/** `10s`, `1m`, `500ms` */
+/** Formats an interval as Pacemaker does: `10s`, `1m30s`, `500ms`. */
 export function intervalText(ms: number): string {
   if (ms % 1000 !== 0) return `${ms}ms`;
   const seconds = ms / 1000;

@@ -1,4 +1,7 @@
-/** The text output as a page: headings, nested lists, and colours for what is wrong. */
+/**
+ * Renders the cluster status as an HTML page, for `crm_mon --output-as=html`. It converts the text output: headings
+ * become `<h2>`, indented items become nested lists, and states get colours.
+ */
 
 import type { Snapshot } from './snapshot.ts';
 import { type TextOptions, textOfStatus } from './text.ts';

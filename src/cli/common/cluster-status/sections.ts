@@ -1,4 +1,7 @@
-/** Which parts of the status `crm_mon` shows: a default for each format, changed from left to right by its options. */
+/**
+ * Decides which sections of the cluster status `crm_mon` shows. Each format has a default set, which options such as
+ * `-f`, `--include` and `--exclude` change from left to right.
+ */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ParsedOptions } from '../options.ts';
 
@@ -13,7 +16,7 @@ const defaultSections: readonly string[] = [
 
 export interface SelectedSections {
   readonly sections: ReadonlySet<string>;
-  /** Only constraints whose ids begin like this. */
+  /** The `bans` section shows only constraints whose IDs begin with this. */
   readonly bansPrefix: string;
 }
 
@@ -27,7 +30,7 @@ const sectionOptions: Readonly<Record<string, readonly [include: boolean, sectio
   'hide-headers': [false, 'summary'],
 };
 
-/** Problem code `usage`: no such section. */
+/** Returns the selected sections. An unknown section name gives the problem code `usage`. */
 export function selectSections(options: ParsedOptions, isXml: boolean): Result<SelectedSections> {
   const sections = new Set(isXml ? all : defaultSections);
   let bansPrefix = '';
@@ -50,7 +53,7 @@ export function selectSections(options: ParsedOptions, isXml: boolean): Result<S
       if (name === 'none' || name === 'default') sections.clear();
       if (name === 'default') change(true, isXml ? all : defaultSections);
       else if (name === 'none') continue;
-      else if (named === undefined) return failure('usage', { reason: `No section is called "${name}"` });
+      else if (named === undefined) return failure('usage', { reason: `There is no section "${name}"` });
       else change(long === 'include', named);
       if (name === 'bans') bansPrefix = prefix;
     }

@@ -1,4 +1,7 @@
-/** Everything that `crm_mon` can show, read from a configuration and its status: plain data for text, XML and HTML. */
+/**
+ * Collects everything that `crm_mon` and `crm status` can show into one `Snapshot` of plain data, from a CIB with its
+ * status section. The text, XML and HTML renderers all work from it.
+ */
 
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import type { StatusView } from '../../../admin/status-view.ts';
@@ -11,7 +14,7 @@ import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histo
 
 export interface Snapshot {
   readonly view: StatusView;
-  /** All of them, whatever is left out of `view`. */
+  /** The number of all nodes, even if `--node` has removed some from `view`. */
   readonly nodesConfigured: number;
   readonly stack: string;
   readonly dc: { readonly name: string; readonly id: string; readonly version: string | undefined } | undefined;
@@ -39,7 +42,10 @@ export interface Ban {
   readonly promotedOnly: boolean;
 }
 
-/** The last one first, rules as they hold now. */
+/**
+ * Returns the negative location scores, with rules evaluated for the present time. They are in reverse order of the
+ * configuration, as in Pacemaker.
+ */
 function bansIn({ locations, cib }: ClusterState): Ban[] {
   const named = locations.filter(
     ({ id, resource }) => !locations.some((other) => other.id === id && other.resource === resource.parent),
@@ -54,13 +60,13 @@ function bansIn({ locations, cib }: ClusterState): Ban[] {
   );
 }
 
-/** Where a rule speaks, it is named. */
+/** Returns the ID of the constraint's first rule, which Pacemaker shows instead of the constraint's own ID. */
 function ruleOf({ configuration }: Cib, id: string): string | undefined {
   const constraint = configuration.constraints.find((candidate) => candidate.id === id);
   return constraint?.kind === 'location' ? constraint.rules[0]?.id : undefined;
 }
 
-/** By the attribute that a `ping` resource keeps: its value while every host answers. */
+/** Returns, for the attribute of each `ping` resource, the value that it has while every host answers. */
 function pingsIn({ configuration }: Cib): ReadonlyMap<string, number> {
   const primitives = configuration.resources.flatMap((resource) => {
     const inner = resource.kind === 'clone' ? resource.child : resource;
@@ -115,7 +121,7 @@ export function snapshotOf({ tree, facts, view }: ClusterView): Snapshot {
   };
 }
 
-/** Versions of our own carry ISO 8601. */
+/** Converts the ISO 8601 time that Pairbeat writes in `cib-last-written` to Pacemaker's format. */
 function asWritten(time: string): string {
   return /^\d{4}-\d\d-\d\dT/.test(time) ? ctime(Math.floor(Date.parse(time) / 1000)) : time;
 }

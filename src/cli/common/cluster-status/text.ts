@@ -1,4 +1,7 @@
-/** The status as `crm_mon -1` prints it: scripts and agents look for these words in these places. */
+/**
+ * Renders the cluster status as the text of `crm_mon -1`, one function per section. The wording, order and spacing are
+ * those of Pacemaker 2.1, because scripts and resource agents parse them.
+ */
 
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';

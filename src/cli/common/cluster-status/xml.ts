@@ -1,4 +1,7 @@
-/** The status as Pacemaker's XML has it. Agents and scripts rely on names, and some on the order of attributes. */
+/**
+ * Renders the cluster status as the XML elements of Pacemaker's `crm_mon`. The JSON output is derived from the same
+ * elements. Agents and scripts rely on the names, and some also on the order of the attributes.
+ */
 
 import { type NodeView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -160,7 +163,7 @@ function failureElement(failure: Failure): RawElement {
     failure;
   const changed = new Date(changedS * 1000).toISOString().slice(0, 19).replace('T', ' ');
   return element('failure', {
-    // Histories of old releases have no key.
+    // Histories written by old versions have no operation key.
     ...(hasKey ? { op_key: key } : { id: key }),
     node,
     exitstatus: ocfExitText(code),

@@ -1,4 +1,8 @@
-/** What the commands of crm mode have in common: how they are called, answer and fail, as Pacemaker's do. */
+/**
+ * The framework of the Pacemaker-compatible commands, which `crm status` also uses. A command is a `CrmCommand`: an
+ * option table and a `run` function. `runCrmCommand` parses the command line, and gives `run` a `Call`, through which
+ * it opens the CIB and prints text or XML.
+ */
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { openCib } from '../../../admin/open-cib.ts';
@@ -22,7 +26,7 @@ import { element } from './element.ts';
 import { exitCodeText } from './exit-code-texts.ts';
 import { helpText } from './help.ts';
 
-/** Scripts compare it with the version from which on something is there. */
+/** The Pacemaker version that these commands report. Scripts compare it to find out which features exist. */
 export const pacemakerVersion = '2.1.5';
 export const featureSet = '3.16.1';
 export const apiVersion = '2.25';
@@ -30,12 +34,12 @@ export const apiVersion = '2.25';
 export interface CrmCommand {
   readonly summary: string;
   readonly synopsis: string;
-  /** For the manual: what for, and the lines. */
+  /** Pairs of a description and command lines, for the reference and the man page. */
   readonly examples: readonly (readonly [string, string])[];
   readonly optionTable: OptionTable;
-  /** The command that it is a shorter form of, and under whose name it complains. */
+  /** The name used in error messages, if the command is a shortcut for another one. */
   readonly reportsAs?: string;
-  /** It prints XML by itself, frame and all. */
+  /** The command handles `--output-as` and `--output-to` itself. */
   readonly writesOwnOutput?: true;
   /** Returns true if the command uses arguments that are not options. Without it, any such argument is a usage error. */
   takesWords?(options: ParsedOptions): boolean;
@@ -61,15 +65,17 @@ export const commonOptions: OptionTable = [
 
 const notRunning = 'daemon-not-running';
 
-/** In the words by which scripts know that there is no cluster. */
 const isNotRunning = ({ code }: Problem): boolean => code === notRunning;
 
-/** One call of one command. Lines are gathered, since XML output has a frame around them. */
+/**
+ * One invocation of a command. With XML output, it collects the elements and errors, and `finish` prints them in one
+ * `<pacemaker-result>`.
+ */
 export class Call {
   readonly name: string;
   readonly argv: readonly string[];
   readonly options: ParsedOptions;
-  /** As it was typed. */
+  /** The command line as it was typed. */
   readonly request: string;
   readonly terminal: Terminal;
   readonly #elements: RawElement[] = [];
@@ -91,7 +97,7 @@ export class Call {
     return directoriesFrom({}, this.terminal.environment).runDir;
   }
 
-  /** The line in text output, the elements in XML output. */
+  /** Prints `text` as a line, or adds `elements` to the XML output. */
   print(text: string, ...elements: readonly RawElement[]): void {
     if (this.isXml) this.#elements.push(...elements);
     else this.terminal.out(`${text}\n`);
@@ -107,7 +113,7 @@ export class Call {
     this.terminal.error(`${this.name}: warning: ${text}\n`);
   }
 
-  /** `Error performing operation: ...`, the line by which scripts know a refusal. */
+  /** Prints `Error performing operation: ...`, the line by which scripts recognize a failure, and returns `code`. */
   fail(code: number, reason = exitCodeText(code)): number {
     this.printError(`${this.name}: Error performing operation: ${reason}`);
     return code;
@@ -127,7 +133,10 @@ export class Call {
     return exitCodeOf(problem);
   }
 
-  /** The configuration that the command is about: `CIB_file`, or the cluster's. A misspelt file is no cluster without resources. */
+  /**
+   * Opens the given file, `CIB_file`, or else the cluster's CIB. A missing file is an error, so that a typing mistake
+   * does not look like an empty cluster.
+   */
   async open(file?: string): Promise<Result<CibSource>> {
     const path = file || this.terminal.environment['CIB_file'];
     if (path && !existsSync(path)) return failure('cib-file-missing', { path });
@@ -135,7 +144,7 @@ export class Call {
     return openCib({ environment: this.terminal.environment, file });
   }
 
-  /** Where the question is how things are, and not what is configured, what a stopped cluster has stored is no answer. */
+  /** Like `open`, but fails if the cluster is stopped, because its stored CIB does not describe the present status. */
   async openRunning(): Promise<Result<CibSource>> {
     const source = await this.open();
     const isNamed = Boolean(this.terminal.environment['CIB_file']);
@@ -225,7 +234,9 @@ export function writeOutputFile(name: string, terminal: Terminal, write: () => v
   }
 }
 
-/** A whole number of seconds, or with a unit; undefined: no time. */
+/**
+ * Parses a number of seconds, or a number with a unit such as `500ms`. Returns undefined if the text is not a duration.
+ */
 export function parseMilliseconds(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s*(ms|msec|s|sec|m|min|h|hr)?$/.exec(text.trim().toLowerCase());
   if (match === null) return undefined;

@@ -1,4 +1,7 @@
-/** Elements of the XML output: what is undefined is left out. */
+/**
+ * Builds an element for the XML output of the Pacemaker-compatible commands. Attribute values are converted to strings,
+ * and undefined ones are omitted.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 
 export type Value = string | number | boolean | undefined;

@@ -11,7 +11,7 @@ export interface FailcountLine {
   readonly lastS: number;
 }
 
-/** Those that a node counts, in the order of nodes and configuration. */
+/** Returns the fail counts above zero, by node and then in configuration order. */
 export function failcountsIn({ nodes, primitives }: ClusterState): FailcountLine[] {
   return nodes.flatMap((node) => {
     const seen = new Set<string>();
@@ -26,7 +26,7 @@ export function failcountsIn({ nodes, primitives }: ClusterState): FailcountLine
   });
 }
 
-/** As C's `ctime` has it, in UTC: `Wed Nov 25 21:11:55 2026`. */
+/** Formats a time like C's `ctime`, in UTC: `Wed Nov 25 21:11:55 2026`. */
 export function ctime(epochS: number): string {
   const [, day = '', date = '', month = '', year = '', time = ''] =
     /^(\w+), (\d+) (\w+) (\d+) ([\d:]+)/.exec(new Date(epochS * 1000).toUTCString()) ?? [];

@@ -1,4 +1,7 @@
-/** Nested lists as Pacemaker's tools print them; in the terse form (with scores) there are no headings and no bullets. */
+/**
+ * Builds the nested `  * item` lists of Pacemaker's text output. The terse form, which `crm_simulate` uses when it
+ * prints scores, has no headings and no bullets.
+ */
 export class Outline {
   readonly #terse: boolean;
   #depth = 0;
@@ -8,13 +11,13 @@ export class Outline {
     this.#terse = terse;
   }
 
-  /** A list with a heading; `fill` writes its items. */
+  /** Writes a heading, and then the items that `fill` adds, one level deeper. */
   list(title: string, fill: () => void): void {
     if (!this.#terse) this.item(`${title}:`);
     this.deeper(fill);
   }
 
-  /** Below the last item. */
+  /** Nests the items that `fill` adds under the previous item. */
   deeper(fill: () => void): void {
     this.#depth += 1;
     fill();
@@ -26,7 +29,7 @@ export class Outline {
     this.#text += `${bullet}${text}\n`;
   }
 
-  /** Nodes that have something in common. */
+  /** Writes a line such as `Online: [ node1 node2 ]`, unless there are no names. */
   names(label: string, names: readonly string[]): void {
     if (names.length > 0) this.item(`${label === '' ? '' : `${label}: `}[ ${names.join(' ')} ]`);
   }

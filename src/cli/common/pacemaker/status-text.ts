@@ -1,4 +1,7 @@
-/** Nodes and resources in the layout of Pacemaker's text output. */
+/**
+ * Writes nodes and resources in the text layout of Pacemaker 2.1, for `crm_mon`, `crm_resource`, `crm_simulate` and the
+ * crm shell. Scripts parse this output, so its wording and spacing must not change.
+ */
 
 import type {
   CloneView,
@@ -11,13 +14,13 @@ import type {
 import { pendingRoles } from '../../../core/scheduler/report/state-tables.ts';
 import type { Outline } from './outline.ts';
 
-/** How much `crm_mon` and `crm_resource` show of resources; `crm_simulate` shows all of them with their nodes. */
+/** Selects how resources are shown. By default, all are shown with their nodes. */
 export interface ResourceTextOptions {
-  /** Only what runs. */
+  /** Shows only active resources. */
   readonly activeOnly?: boolean;
-  /** The reader knows the node already. */
+  /** Omits the node names. */
   readonly withoutNodes?: boolean;
-  /** Each instance of a clone in a line of its own. */
+  /** Shows each clone instance on its own line. */
   readonly detailed?: boolean;
 }
 
@@ -34,7 +37,7 @@ export function writeResources(outline: Outline, { nodes, resources }: Pick<Stat
   for (const resource of resources) writeResource(outline, resource, nodes);
 }
 
-/** `1 of 5 resource instances DISABLED and 0 BLOCKED ...`; nothing where nothing is. */
+/** Returns the line `1 of 5 resource instances DISABLED and 0 BLOCKED ...`, or '' if both counts are zero. */
 export function countsText({ counts: { instances, disabled, blocked } }: StatusView): string {
   if (disabled === 0 && blocked === 0) return '';
   const stateText = `resource instances DISABLED and ${blocked} BLOCKED from further action due to failure`;
@@ -131,7 +134,7 @@ interface InstanceSummary {
   hasStopped: boolean;
 }
 
-/** `Clone Set: ms [db] (promotable)` */
+/** Returns a heading such as `Clone Set: ms [db] (promotable)`. */
 export function cloneTitle(clone: CloneView): string {
   const kinds = [...(clone.promotable ? ['promotable'] : []), ...(clone.unique ? ['unique'] : [])];
   return `Clone Set: ${clone.id} [${clone.child}]${headingLabels(clone, ...kinds)}`;
@@ -156,7 +159,10 @@ function writeClone(outline: Outline, clone: CloneView, nodes: readonly NodeView
 const unpromotedLabel = ({ targetRole }: CloneView): string =>
   /^(slave|unpromoted)$/i.test(targetRole ?? '') ? 'Unpromoted (target-role)' : 'Unpromoted';
 
-/** An instance has a line of its own where there is more to say than on which node it is. */
+/**
+ * Adds a healthy instance of an anonymous clone to `summary`, which lists only node names. Any other instance gets its
+ * own line.
+ */
 function writeInstance(
   outline: Outline,
   clone: CloneView,

@@ -1,4 +1,7 @@
-/** Nodes and resources as elements of Pacemaker's XML output (api-result 2.25). */
+/**
+ * Converts nodes and resources to the elements of Pacemaker's XML output (API version 2.25), for `crm_mon`,
+ * `crm_resource` and `crm_simulate`.
+ */
 
 import type { NodeView, PrimitiveView, ResourceView, StatusView } from '../../../admin/status-view.ts';
 import type { RawElement } from '../../../core/cib/model.ts';

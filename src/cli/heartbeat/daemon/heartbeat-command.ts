@@ -1,6 +1,8 @@
 /**
- * `heartbeat`, the command: what init scripts, systemd and administrators call. Everything but the daemon itself is
- * done here, with the texts and LSB exit codes that scripts written for Heartbeat test for.
+ * The actions of the `heartbeat` command, which init scripts, systemd and administrators call: start, stop, reload,
+ * restart, status and the printing of settings. The texts and LSB exit codes are those that scripts written for
+ * Heartbeat expect. Everything that touches processes or loads the daemon comes from `HeartbeatServices`, which tests
+ * replace.
  */
 import { hostname } from 'node:os';
 import type { Problem, Result } from '../../../core/base/result.ts';
@@ -30,17 +32,20 @@ export interface DaemonRequests {
 }
 
 export interface HeartbeatServices {
-  /** Becomes the daemon; resolves once it is up, the process then lives on. */
+  /** Turns this process into the daemon. It resolves once the daemon is up, and the process keeps running. */
   startDaemon(options: HeartbeatOptions, configuration: Configuration): Promise<Result<void>>;
-  /** The same command with `-f`, in a process of its own; resolves when that is up or has ended. */
+  /** Runs `heartbeat -f` in a new process. It resolves with an exit code when that daemon is up or has exited. */
   startInBackground(options: HeartbeatOptions): Promise<number>;
-  /** `heartbeat -t`: every finding and what would run, on stdout; 0 or 6. */
+  /** Prints the findings and the summary of `heartbeat -t`, and returns 0 or 6. */
   check(directories: Directories): Promise<number>;
-  /** Reads the files and prints what is wrong with them on stderr. Without a configuration there were errors. */
+  /**
+   * Loads the configuration, and prints its findings on standard error. After an error, the result has no
+   * `configuration`.
+   */
   load(directories: Directories, purpose: LoadPurpose): Promise<Loaded>;
-  /** The running daemon, for -r and -R. */
+  /** Requests to the running daemon, for `-r` and `-R`. */
   readonly daemon: DaemonRequests;
-  /** Every directive with its default and meaning, for -D. */
+  /** Every directive with its default and meaning, for `-D`. */
   readonly directives: readonly { readonly name: string; readonly default?: string; readonly summary: string }[];
   readonly version: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
@@ -118,12 +123,15 @@ function refuseStart(services: HeartbeatServices, problem: Problem): number {
   return isPermission(problem) ? lsb.insufficientPrivilege : lsb.error;
 }
 
-/** Whatever could not be done, the reason was that this user may not. */
+/** Returns true if the start failed for lack of privileges. */
 function isPermission({ code, fields }: Problem): boolean {
   return code === 'port-forbidden' || ['EACCES', 'EPERM'].includes(String(fields['error'] ?? fields['reason']));
 }
 
-/** Waits for as long as the process exists: a stop that hands services over takes what their stop scripts take. */
+/**
+ * Sends SIGTERM and waits until the daemon has exited. There is no timeout, because the handover takes as long as the
+ * stop scripts do.
+ */
 async function stop({ directories }: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
   const daemon = findDaemon(directories.runDir);
   if (daemon.state !== 'running') {
@@ -162,19 +170,19 @@ function status({ directories }: HeartbeatOptions, services: HeartbeatServices):
     services.out('heartbeat is stopped. No process\n');
     return daemon.state === 'dead' ? lsbStatus.deadWithPidFile : lsbStatus.notRunning;
   }
-  // First the machine's own name, then the name of the node, as 3.0.6 prints them.
+  // Heartbeat 3.0.6 prints the host name first, and then the node name in brackets.
   const node = nodeNameIn(directories.haDir);
   services.out(`heartbeat OK [pid ${daemon.pid} et al] is running on ${hostname()} [${node}]...\n`);
   return lsbStatus.running;
 }
 
-/** All files are checked here first, so that every error is shown with its line; the daemon checks them again. */
+/** Checks the files here first, so that every error is shown with its line. The daemon then checks them again. */
 async function reload(options: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
   const { directories } = options;
   if (findDaemon(directories.runDir).state !== 'running') return start(options, services);
   const loaded = await services.load(directories, 'reload');
   if (loaded.configuration === undefined) {
-    services.error('heartbeat: not reloaded: the running daemon keeps the configuration it has.\n');
+    services.error('heartbeat: not reloaded: the daemon keeps its current configuration.\n');
     return loaded.exitCode;
   }
   const done = await services.daemon.reload(directories.runDir);
@@ -183,13 +191,13 @@ async function reload(options: HeartbeatOptions, services: HeartbeatServices): P
   return lsb.ok;
 }
 
-/** Returns when the new daemon answers: it is another one when its generation is. */
+/** Returns when the restarted daemon answers, which is recognized by its new generation number. */
 async function restart(options: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
   const { directories } = options;
   if (findDaemon(directories.runDir).state !== 'running') return start(options, services);
   const loaded = await services.load(directories, 'reload');
   if (loaded.configuration === undefined) {
-    services.error('heartbeat: not restarted: the running daemon keeps the configuration it has.\n');
+    services.error('heartbeat: not restarted: the daemon keeps its current configuration.\n');
     return loaded.exitCode;
   }
   const { runDir } = directories;
@@ -201,10 +209,10 @@ async function restart(options: HeartbeatOptions, services: HeartbeatServices): 
     await services.pause(restartPollMs);
     const now = await services.daemon.status(runDir);
     if (!now.ok || now.value.generation === before.value.generation) continue;
-    services.out(`heartbeat: restarted (version ${now.value.product.version}); what ran here goes on running.\n`);
+    services.out(`heartbeat: restarted (version ${now.value.product.version}); the resources kept running.\n`);
     return lsb.ok;
   }
-  services.error('heartbeat: it was started again, and does not answer yet.\n  -> Look into its log.\n');
+  services.error('heartbeat: the daemon was restarted, but does not answer yet.\n  -> Check its log.\n');
   return lsb.error;
 }
 

@@ -1,4 +1,7 @@
-/** The options of `heartbeat`: Heartbeat's own letters (heartbeat.md 1.1), and the directories of Pairbeat. */
+/**
+ * Parses the command line of `heartbeat`: the option letters of Heartbeat 3, plus Pairbeat's directory options. The
+ * entry point calls it before anything large is loaded, to find out whether this process is to become the daemon.
+ */
 
 import { resolve } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -21,11 +24,11 @@ export type HeartbeatAction =
 export interface HeartbeatOptions {
   readonly action: HeartbeatAction;
   readonly foreground: boolean;
-  /** `-l`: not at real-time priority. */
+  /** False with `-l`, which turns real-time priority off. */
   readonly realtime: boolean;
-  /** `-d`, once per level. */
+  /** The number of `-d` options, which is added to the configured debug level. */
   readonly debug: number;
-  /** `-W`, with `-D`: as a wiki table. */
+  /** `-W`: `-D` prints a wiki table. */
   readonly wiki: boolean;
   readonly directories: Directories;
 }
@@ -33,24 +36,25 @@ export interface HeartbeatOptions {
 export const heartbeatUsage = `Usage: heartbeat [-dfl] [--ha-dir DIR] [--state-dir DIR] [--run-dir DIR]
        heartbeat -k | -r | -R | -s | -t | -v | -V | -D [-W]
 
-  (none)  start in the background; does nothing when it runs already
-  -f      start in the foreground
-  -k      stop: hand the resources over, stop, and wait until it is gone
-  -r      reload: check the configuration, take up what differs; start if it is not running
-  -R      restart the daemon, after an upgrade say: what runs here goes on running
-  -s      status: is it running
+  (none)  start the daemon in the background, unless it is already running
+  -f      start it in the foreground
+  -k      hand over the resources, stop the daemon, and wait until it exits
+  -r      check and reload the configuration; start the daemon if necessary
+  -R      restart the daemon, e.g. after an upgrade; resources keep running
+  -s      print whether the daemon is running
   -t      check the configuration and exit
-  -v      show the directives in effect
-  -D      show the default of every directive; -W: as a wiki table
-  -V      version
-  -d      more debug messages (may be repeated)
+  -v      print the effective settings
+  -D      print the default of every directive; with -W as a wiki table
+  -V      print the version
+  -d      raise the debug level (may be repeated)
   -l      do not use real-time priority
-  --ha-dir /etc/ha.d, --state-dir /var/lib/heartbeat, --run-dir /run/heartbeat
-          other directories (also PAIRBEAT_HA_DIR, PAIRBEAT_STATE_DIR, PAIRBEAT_RUN_DIR)
+  --ha-dir DIR     default: $PAIRBEAT_HA_DIR or /etc/ha.d
+  --state-dir DIR  default: $PAIRBEAT_STATE_DIR or /var/lib/heartbeat
+  --run-dir DIR    default: $PAIRBEAT_RUN_DIR or /run/heartbeat
 
-Exit (LSB): 0 done or running, 1 error, 2 wrong option, 3 not built in, 4 not permitted, 6 configuration error.
-With -s: 0 running, 1 dead though its pid file exists, 3 not running.
-`;
+Exit codes (LSB): 0 success, 1 error, 2 wrong usage, 3 not supported,
+4 not permitted, 6 configuration error.
+With -s: 0 running, 1 dead but its PID file exists, 3 not running.\n`;
 
 const action = { isShortOnly: true, exclusive: 'action' } as const;
 const startOption = { isShortOnly: true } as const;
@@ -134,7 +138,10 @@ export function readHeartbeatOptions(
   });
 }
 
-/** The daemon works in /, and the background one does so before it reads its options. */
+/**
+ * Makes the paths absolute, because the daemon runs in `/`. A background daemon starts there before it reads its
+ * options.
+ */
 function absolute({ haDir, stateDir, runDir, logDir }: Directories): Directories {
   return { haDir: resolve(haDir), stateDir: resolve(stateDir), runDir: resolve(runDir), logDir: resolve(logDir) };
 }

@@ -1,4 +1,7 @@
-/** What the `heartbeat` command needs from this machine: files, processes, the daemon itself. */
+/**
+ * The real implementation of `HeartbeatServices` for the `heartbeat` command: it loads the configuration files, starts
+ * the daemon in this process or in the background, and sends signals.
+ */
 import { spawn } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Problem } from '../../../core/base/result.ts';
@@ -15,7 +18,7 @@ import { lsb } from '../../../protocol/exit-codes.ts';
 import type { DaemonRequests, HeartbeatServices, LoadPurpose } from './heartbeat-command.ts';
 import type { HeartbeatOptions } from './heartbeat-options.ts';
 
-/** What `heartbeat -s` and the other short questions need not wait for. */
+/** These modules are imported on demand, so that `heartbeat -s` and other short commands do not wait for them. */
 const lazy = {
   daemon: () => import('../../../daemon/startup/start-daemon.ts'),
   check: () => import('../../common/check/check-command.ts'),
@@ -23,11 +26,13 @@ const lazy = {
   lateDevices: () => import('../../../daemon/startup/late-devices.ts'),
 } as const;
 
-/** For who becomes the daemon: what cannot be read is to be known before anything begins. */
+/**
+ * Imports the daemon's modules in advance, so that an unreadable program file is reported before anything has started.
+ */
 export const loadDaemon = (): Promise<unknown> =>
   Promise.all([lazy.daemon(), lazy.configuration(), lazy.lateDevices()]);
 
-/** How long `heartbeat` without -f waits for its child to be up before it says that it does not know. */
+/** How long `heartbeat` without `-f` waits for the background daemon to come up. */
 const backgroundWaitMs = 15_000;
 
 export function heartbeatServices(script: string, daemon: DaemonRequests): HeartbeatServices {
@@ -64,7 +69,7 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
   };
 }
 
-/** A service manager such as systemd has started this process, and repeats a start that fails. */
+/** Returns true if a service manager such as systemd started this process, and will therefore repeat a failed start. */
 const isSupervised = (): boolean => (process.env['NOTIFY_SOCKET'] ?? '') !== '';
 
 async function loadFor(
@@ -96,7 +101,7 @@ function asProblem(finding: Finding): Problem {
   };
 }
 
-/** The same command with `-f`, in a session of its own; done when its sockets answer or when it has ended. */
+/** Runs `heartbeat -f` in a new session, and returns an exit code when that daemon is running or has exited. */
 async function startInBackground(script: string, options: HeartbeatOptions): Promise<number> {
   const child = spawn(
     process.execPath,
@@ -118,14 +123,14 @@ async function startInBackground(script: string, options: HeartbeatOptions): Pro
     if (findDaemon(options.directories.runDir).state === 'running') return lsb.ok;
   }
   process.stderr.write(
-    'heartbeat: started, but not up after 15 s.\n  -> Look into its log; "heartbeat -f" shows on the terminal what it waits for.\n',
+    'heartbeat: the daemon is not up after 15 s.\n  -> Check its log, or run "heartbeat -f" to see what it waits for.\n',
   );
   return lsb.error;
 }
 
 function reportEarlyEnd(exitCode: number): number {
   process.stderr.write(
-    'heartbeat: it ended as soon as it was started.\n  -> The reason is in its log; "heartbeat -f" shows it on the terminal.\n',
+    'heartbeat: the daemon exited right after its start.\n  -> Check its log, or run "heartbeat -f" to see the reason.\n',
   );
   return exitCode === 0 ? lsb.error : exitCode;
 }

@@ -14,11 +14,11 @@ import { element } from '../../common/pacemaker/element.ts';
 const changes = ['update', 'update-both', 'update-delay', 'delete'];
 
 export const attrdUpdater: CrmCommand = {
-  summary: 'Changes and tells attributes of nodes that go when the node leaves the cluster.',
+  summary: 'Sets, deletes or prints a transient node attribute, which lasts until the node leaves the cluster.',
   synopsis: '-n NAME -U VALUE | -B VALUE -d TIME | -D | -Q [-N NODE | -A]',
   examples: [
-    ['Reaches 3 of 3 routers; counts when it has lasted for 5 s:', 'attrd_updater -n pingd -U 3000 -d 5s'],
-    ['What does each node say?', 'attrd_updater -n pingd -Q -A'],
+    ['Set pingd to 3000, once that value has lasted for 5 s:', 'attrd_updater -n pingd -U 3000 -d 5s'],
+    ['Print the value on every node:', 'attrd_updater -n pingd -Q -A'],
   ],
   optionTable: [
     { long: 'name', short: 'n', value: 'NAME', help: 'the name of the attribute' },

@@ -1,11 +1,15 @@
-/** What `cibadmin -C -M -R -D` do to a configuration, on its tree. */
+/**
+ * The edits of `cibadmin --create`, `--modify`, `--replace` and `--delete`, applied in place to the CIB's XML tree.
+ * Elements are matched by their name and ID. The caller validates and commits the result, and turns a `Refusal` into
+ * Pacemaker's error.
+ */
 
 import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
 import { applyIncrement } from '../../../core/base/increment.ts';
 
 export type Refusal = 'exists' | 'missing' | 'old';
 
-/** Where elements belong that nobody has named a section for. */
+/** The section into which each kind of element goes if `--scope` is not given. */
 const sectionOfElement: Readonly<Record<string, string>> = {
   primitive: 'resources',
   group: 'resources',
@@ -33,7 +37,7 @@ const sectionNames = new Set([
   'configuration',
 ]);
 
-/** `<resources>...</resources>` for the section of that name is its content. */
+/** Returns the elements to process. If the input is a whole section, such as `<resources>`, they are its children. */
 function contentOf(input: MutableElement): readonly MutableElement[] {
   return sectionNames.has(input.name) ? input.children : [input];
 }
@@ -94,7 +98,9 @@ export function replace(root: MutableElement, section: string | undefined, input
   return undefined;
 }
 
-/** The first one whose name and attributes are these; that there is none is as good. */
+/**
+ * Deletes the first element that has the input's name and attributes. As in Pacemaker, it is no error if there is none.
+ */
 export function remove(root: MutableElement, section: string | undefined, input: MutableElement): void {
   const place = section === undefined ? root : ensureSection(root, section);
   for (const element of contentOf(input))
@@ -114,7 +120,10 @@ function find(place: MutableElement, input: MutableElement): MutableElement | un
 const isSame = (first: MutableElement, other: MutableElement): boolean =>
   first.name === other.name && first.attributes['id'] === other.attributes['id'];
 
-/** Attributes of `wanted` win; children of the same name and id are merged, others added. */
+/**
+ * Merges `input` into `existing`. The input's attributes win, children with the same name and ID are merged, and others
+ * are added.
+ */
 export function merge(existing: MutableElement, input: MutableElement): void {
   for (const [name, value] of Object.entries(input.attributes))
     existing.attributes[name] = applyIncrement(name, value, existing.attributes[name]);
@@ -126,7 +135,7 @@ export function merge(existing: MutableElement, input: MutableElement): void {
   }
 }
 
-/** An earlier configuration must not win by accident. */
+/** Compares the versions of two CIBs, so that an older one does not replace a newer one by accident. */
 function isOlder(first: MutableElement, other: MutableElement): boolean {
   for (const name of ['admin_epoch', 'epoch', 'num_updates']) {
     const difference = Number(first.attributes[name] ?? '0') - Number(other.attributes[name] ?? '0');

@@ -1,4 +1,7 @@
-/** `cibadmin -P`: the difference that `crm_diff` prints, applied; and `-5`, `-6`: the digests by which Pacemaker knows a configuration. */
+/**
+ * Implements `cibadmin --patch`, which applies a patch in the format of Pacemaker's `crm_diff`, and the MD5 digests of
+ * `cibadmin -5` and `-6`.
+ */
 import { createHash } from 'node:crypto';
 import type { MutableElement } from '../../../admin/cib-session.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -8,10 +11,13 @@ import { findByXpath, type Match } from './xpath.ts';
 
 const versionNames = ['admin_epoch', 'epoch'] as const;
 
-/** All of it, or `root` is of no use any more. `old`: it was made from another version. */
+/**
+ * Applies the patch in place. It returns `old` if the patch was made from another version. After a refusal, `root` may
+ * be half changed, and must be discarded.
+ */
 export function applyPatch(root: MutableElement, patch: MutableElement): Refusal | undefined {
   const source = patch.children.find(({ name }) => name === 'version')?.children.find(({ name }) => name === 'source');
-  // num_updates counts changes of the status, which no patch is about.
+  // `num_updates` is not compared, because it counts changes of the status.
   const isSameVersion = versionNames.every((name) => source?.attributes[name] === (root.attributes[name] ?? '0'));
   if (patch.name !== 'diff' || source === undefined || !isSameVersion) return 'old';
   for (const change of patch.children.filter(({ name }) => name === 'change'))
@@ -57,12 +63,12 @@ const insertionIndex = (siblings: readonly MutableElement[], position: string): 
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 
-/** In one line: indentation is no part of the document. */
+/** Serializes without indentation, which must not affect the digest. */
 const inOneLine = (root: RawElement): string => writeXml(root).replace(/\n */g, '');
 
 export const diskDigest = (root: RawElement): string => md5(` ${inOneLine(root)}\n`);
 
-/** Who wrote it last is left out since the rules of 3.0.1. */
+/** These attributes name the last writer. Since feature set 3.0.1, they are not part of the digest. */
 const origin: ReadonlySet<string> = new Set(['cib-last-written', 'update-origin', 'update-client', 'update-user']);
 
 export function wireDigest(root: RawElement): string {

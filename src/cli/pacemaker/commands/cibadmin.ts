@@ -1,4 +1,8 @@
-/** `cibadmin`: reads and changes the configuration as XML. */
+/**
+ * `cibadmin`: prints and changes the CIB as XML, on the running cluster or in the file that `CIB_file` names. A change
+ * is applied to the XML tree (cib-changes.ts), validated, and then committed as a whole. The messages and exit codes
+ * are Pacemaker's.
+ */
 
 import { readFileSync } from 'node:fs';
 import {
@@ -93,9 +97,11 @@ const optionTable: OptionTable = [
 ];
 
 export const cibadmin: CrmCommand = {
-  summary: 'Reads and changes the configuration of the cluster as XML.',
+  summary: 'Prints and changes the cluster configuration as XML.',
   synopsis: '-Q | -C | -M | -R | -D [-o SECTION] [--xpath XPATH] [-X XML | -x FILE | -p]',
-  examples: [['Everything, and one resource:', 'cibadmin -Q\ncibadmin -Q --xpath "//primitive[@id=\'web\']"']],
+  examples: [
+    ['Print the whole CIB, and then one resource:', 'cibadmin -Q\ncibadmin -Q --xpath "//primitive[@id=\'web\']"'],
+  ],
   optionTable,
   async run(call) {
     const { options } = call;
@@ -114,7 +120,7 @@ export const cibadmin: CrmCommand = {
       return exitCodes.unsafe;
     }
     if (!options.has(...changes, 'query')) {
-      call.printError('cibadmin: say what is to be done: -Q, -C, -M, -R or -D (--help has the rest)');
+      call.printError('cibadmin: Specify a command: -Q, -C, -M, -R or -D. See cibadmin --help.');
       return exitCodes.usage;
     }
     const source = await call.open();
@@ -243,7 +249,10 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   return commit(call, tree);
 }
 
-/** Also what the policy could live with: real Pacemaker would not take the configuration over. */
+/**
+ * Returns true if the CIB has an error or violates the schema. Pairbeat's scheduler tolerates some violations, but
+ * Pacemaker could not load such a CIB.
+ */
 export function isRefused({ cib, positions }: ParsedCib): boolean {
   return validateCib(cib, positions).some(({ severity, againstSchema }) => severity === 'error' || againstSchema);
 }
@@ -256,7 +265,10 @@ async function commit(call: Call, tree: OpenTree): Promise<number> {
   return commitEditedTree(call, tree);
 }
 
-/** The exit code where it ends; undefined: to be committed. */
+/**
+ * Applies the command to the elements that match the XPath. Returns an exit code if the command ends here, or undefined
+ * if the tree is to be committed.
+ */
 function changeMatches(
   call: Call,
   root: MutableElement,

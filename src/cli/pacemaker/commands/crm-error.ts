@@ -37,7 +37,7 @@ export const crmError: CrmCommand = {
   },
 };
 
-/** As strerror(3) has them: with a capital letter. */
+/** Returns the name and description of each errno value, capitalized as by strerror(3). */
 function systemErrors(): Map<number, readonly [string, string]> {
   const texts = new Map([...getSystemErrorMap()].map(([number, [name, text]]) => [name, [-number, text] as const]));
   const known = Object.entries(constants.errno).map(([name, number]): [number, readonly [string, string]] => {

@@ -1,4 +1,7 @@
-/** `crm_verify`: whether a configuration makes sense, by its exit code; `-V` says what does not. */
+/**
+ * `crm_verify`: validates a CIB from a file, an argument, standard input or the cluster. As in Pacemaker, the result is
+ * the exit code, and only `-V` lists the errors.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { ask } from '../../../client/connection.ts';
@@ -14,9 +17,9 @@ import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { cannotCreateExitCode, writeOutputFile } from '../../common/pacemaker/command.ts';
 
 export const crmVerify: CrmCommand = {
-  summary: 'Checks a configuration: silent and 0 when it is right, 78 when not.',
+  summary: 'Validates a CIB. It exits with 0 if the CIB is valid, and with 78 if not.',
   synopsis: '-x FILE | -X XML | -p | -L [-V]',
-  examples: [['What is wrong with it?', 'crm_verify -x cib.xml -V']],
+  examples: [['List the errors in a file:', 'crm_verify -x cib.xml -V']],
   optionTable: [
     { long: 'live-check', short: 'L', exclusive: 'input', help: 'check the configuration of the cluster' },
     { long: 'xml-file', short: 'x', value: 'FILE', exclusive: 'input', help: 'check the CIB in FILE' },
@@ -52,7 +55,10 @@ export const crmVerify: CrmCommand = {
   },
 };
 
-/** Nothing would start, here as with Pacemaker; scripts go by the exit code. The devices of a running pair may be those of its ha.cf. */
+/**
+ * Returns true if fencing is enabled but there is no fence device, so that no resource would start. On a running pair,
+ * the devices of ha.cf also count.
+ */
 async function lacksDevice(call: Call, cib: Cib): Promise<boolean> {
   const { options: clusterOptions, primitives } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
   if (!clusterOptions.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;

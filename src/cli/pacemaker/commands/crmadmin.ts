@@ -87,7 +87,7 @@ async function listNodes(call: Call): Promise<number> {
   return exitCodes.ok;
 }
 
-/** The status section of a running cluster names it. */
+/** Returns the node that the CIB's `dc-uuid` names, or this node if there is none. */
 async function coordinatorOf(call: Call, status: StatusReport): Promise<string> {
   const source = await call.open();
   const tree = source.ok ? await readTree(source.value) : source;

@@ -1,4 +1,7 @@
-/** Who this machine is in the cluster: as the daemon says, else as it calls itself. */
+/**
+ * Finds the name of this node, for commands whose `--node` defaults to it. It asks the daemon, and uses the host name
+ * in lower case if none is running.
+ */
 import { hostname } from 'node:os';
 import { connect } from '../../../client/connection.ts';
 import type { Call } from '../../common/pacemaker/command.ts';

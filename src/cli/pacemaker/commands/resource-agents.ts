@@ -1,4 +1,7 @@
-/** Which agents this machine has, for `crm_resource --list-agents` and its sisters. */
+/**
+ * The options of `crm_resource` that deal with the resource agents of this machine. Some list agents or print their
+ * metadata. Others, such as `--force-start` and `--force-check`, run an OCF agent directly, bypassing the cluster.
+ */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
@@ -10,10 +13,12 @@ import type { InstalledAgents } from '../../common/terminal.ts';
 import { localNode } from './local-node.ts';
 import { resourceElement } from './resource-options.ts';
 
-/** Slow services take longer than their metadata say. */
+/**
+ * The default timeout of a direct call. It is generous, because slow services take longer than their metadata suggests.
+ */
 const agentTimeoutMs = 120_000;
 
-/** What `pairbeat` provides goes by the name of `heartbeat` as well, which everybody writes. */
+/** Lists the OCF providers without `pairbeat`, whose agents are also available under the usual provider `heartbeat`. */
 const providersOf = (installed: InstalledAgents): readonly string[] =>
   installed.list('ocf').filter((name) => name !== 'pairbeat');
 
@@ -24,7 +29,7 @@ function agentsOf(installed: InstalledAgents, spec: string): readonly string[] {
 }
 
 function localAgents({ terminal }: Call): Promise<InstalledAgents> {
-  if (terminal.agents === undefined) throw new Error('This command was started without its agents.');
+  if (terminal.agents === undefined) throw new Error('This command was started without access to the resource agents.');
   return terminal.agents();
 }
 
@@ -35,7 +40,7 @@ function printList(call: Call, names: readonly string[], title: string): number 
   return names.length > 0 ? exitCodes.ok : exitCodes['no-such-object'];
 }
 
-/** The exit code; undefined: nothing of this kind was asked. */
+/** Handles the listing options and `--show-metadata`. Returns the exit code, or undefined if none of them is given. */
 export async function printAgentInformation(call: Call): Promise<number | undefined> {
   const { options } = call;
   const agents = options.get('list-agents');
@@ -56,7 +61,10 @@ export async function printAgentInformation(call: Call): Promise<number | undefi
   return shown === undefined ? undefined : showMetadata(call, shown);
 }
 
-/** Past the cluster, so what runs elsewhere, or may, is not started here: that would be the one thing that must not happen. */
+/**
+ * Starts or promotes a resource here, bypassing the cluster. It refuses if the resource runs or might run on the peer,
+ * so that it never runs on both nodes.
+ */
 export async function forceOnThisNode(
   call: Call,
   cluster: ClusterView,
@@ -75,25 +83,28 @@ export async function forceOnThisNode(
   if ((elsewhere !== undefined || unknown !== undefined || isBeingProbed) && !(isClone && action === 'start')) {
     const why =
       elsewhere !== undefined
-        ? `it runs on ${elsewhere}`
+        ? `it is running on ${elsewhere}`
         : unknown !== undefined
-          ? `nobody knows what ${unknown} runs`
-          : 'its agent is just being asked whether it runs somewhere';
-    call.printError(`${call.name}: ${id} is not to ${action} here: ${why}`);
+          ? `the state of ${unknown} is unknown`
+          : 'it is still being probed';
+    call.printError(`${call.name}: Refusing to ${action} ${id} here: ${why}`);
     return call.fail(exitCodes.unsafe);
   }
   return callAgent(call, cluster, id, action, `force-${action}`);
 }
 
-/** Without fencing a node that is lost counts as off, and may be running all the same. */
+/**
+ * Returns true if the node has disappeared without shutting down. Without fencing it counts as offline, but it may
+ * still be running.
+ */
 function isSilent({ tree: { cib, source } }: ClusterView, name: string): boolean {
   const state = cib.status.nodes.find(({ uname }) => uname === name)?.attributes;
-  // A cluster says nothing of a node that it has not heard yet.
+  // A running cluster has no status entry for a node that it has not yet seen.
   if (state === undefined) return source.isLive;
   return state['crmd'] !== 'online' && state['expected'] === 'member';
 }
 
-/** One call of the agent of a resource on this machine, with the parameters of the configuration. */
+/** Runs one action of a resource's agent on this machine, with the configured parameters. */
 export async function callAgent(
   call: Call,
   cluster: ClusterView,
@@ -104,7 +115,7 @@ export async function callAgent(
   const resource = resourceElement(cluster, id);
   const { class: standard = '', provider = '', type = '' } = resource?.attributes ?? {};
   if (standard !== 'ocf') {
-    call.printError(`${call.name}: only agents of the class ocf can be called like this`);
+    call.printError(`${call.name}: Only agents of the class ocf can be run directly`);
     return exitCodes.unimplemented;
   }
   const timeoutMs = parseMilliseconds(call.options.get('timeout') ?? '') ?? agentTimeoutMs;

@@ -1,4 +1,7 @@
-/** `crm_resource -a` and `-A`: what places a resource, and what is placed with it. */
+/**
+ * `crm_resource -a` and `-A`: print the location and colocation constraints that affect a resource, in Pacemaker's
+ * layout.
+ */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
 import type { ColocationConstraint, Constraint, LocationConstraint } from '../../../core/cib/model.ts';
@@ -9,7 +12,7 @@ import { Outline } from '../../common/pacemaker/outline.ts';
 
 export function printConstraints(call: Call, { tree, view }: ClusterView, id: string): number {
   const { constraints } = tree.cib.configuration;
-  // Where a member is, its group decides.
+  // A member of a group or clone is placed by the constraints of its top-level resource.
   const top = findResource(view.resources, id)!.top.id;
   const outline = new Outline();
   writeLocations(outline, constraints, top);

@@ -1,4 +1,7 @@
-/** `crm_resource --digests`: the hashes of parameters by which Pacemaker sees that a resource has to be restarted. */
+/**
+ * `crm_resource --digests`: prints the hashes of a resource's parameters. The scheduler compares such a hash with the
+ * one recorded at the last start, to decide whether a change needs a restart.
+ */
 
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -22,7 +25,7 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
   }
   const parameters = element('parameters', parametersOf(call, cluster, id));
   const primitive = cluster.facts.primitives.find((candidate) => candidate.id === id);
-  // The order of parameters enters the hash: where nothing is different the policy knows it.
+  // The hash depends on the order of the parameters. Without overrides, the scheduler's own digest is therefore used.
   const isAsConfigured = call.options.words.length === 0 && primitive !== undefined;
   const hash = isAsConfigured ? primitive.digestOf(where, 0, 'start') : diskDigest(parameters);
   const digests = ['all', 'nonprivate'].map((type) => element('digest', { type, hash }, [parameters]));
@@ -33,7 +36,7 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
   return exitCodes.ok;
 }
 
-/** Those of the command line first, `NAME=VALUE`: as they would be. */
+/** Returns the `NAME=VALUE` overrides from the command line, followed by the other configured parameters. */
 function parametersOf({ options }: Call, cluster: ClusterView, id: string): Record<string, string> {
   const overrides = options.words.flatMap((word) => {
     const match = /^([^=]+)=(.*)$/s.exec(word);

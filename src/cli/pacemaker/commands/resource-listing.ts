@@ -1,4 +1,7 @@
-/** What `crm_resource` tells of resources: where they run, what was done with them, how they are configured, why they do not run. */
+/**
+ * The read-only queries of `crm_resource`: `--list`, `--list-raw`, `--locate`, `--query-xml`, `--list-operations` and
+ * `--why`. Each prints Pacemaker's text or XML, which scripts parse.
+ */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
 import { type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
@@ -24,7 +27,7 @@ export function listResources(call: Call, { view }: ClusterView): number {
   return exitCodes.ok;
 }
 
-/** One id a line, instances with their numbers. */
+/** Prints one primitive ID per line. Clone instances have their numbers. */
 export function listIds(call: Call, { facts }: ClusterView): number {
   const ids = facts.primitives.filter(({ removed }) => !removed).map(({ id }) => id);
   const items = ids.map((text) => ({ name: 'item', attributes: { name: 'resource' }, children: [], text }));
@@ -36,7 +39,7 @@ export function listIds(call: Call, { facts }: ClusterView): number {
 export function locate(call: Call, { view }: ClusterView, id: string): number {
   const { found } = findResource(view.resources, id)!;
   const places = new Map<string, boolean>();
-  // As Pacemaker has it: the last instance first.
+  // Pacemaker lists the last instance first.
   for (const { nodes, isPromoted } of [...primitivesIn(found)].reverse())
     for (const { name } of nodes) places.set(name, isPromoted || places.get(name) === true);
   const nodes = [...places].map(([text, isPromoted]) => ({

@@ -1,4 +1,7 @@
-/** The shorter commands: crm_error, crm_node, crmadmin, crm_verify, stonith_admin, pacemakerd. */
+/**
+ * `crm_node`: prints the names, IDs, membership and quorum of the nodes as the daemon sees them, and removes a former
+ * node (`-R`). Inside resource agents, src/commands/quick.sh answers the simple queries without this program.
+ */
 
 import { readTree } from '../../../admin/cib-session.ts';
 import { isNamedMember, readMemberNames, removeFormerNode } from '../../../admin/nodes.ts';
@@ -10,7 +13,7 @@ import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { isMember, statusOf } from './membership.ts';
 
-/** Ids of nodes as the configuration has them: scripts hand them on to other commands. */
+/** Returns the CIB's node IDs by name. Scripts pass these IDs to other commands. */
 async function idsOf(call: Call): Promise<ReadonlyMap<string, string>> {
   const source = await call.open();
   const tree = source.ok ? await readTree(source.value) : source;

@@ -1,4 +1,8 @@
-/** `stonith_admin`: fence devices, who has been fenced, and fencing somebody on demand. */
+/**
+ * `stonith_admin`: fences a node on demand, confirms that one is off, and lists fence devices and the fencing history,
+ * with Pacemaker's options and output. It sends requests to the local daemon, which knows only the devices and the
+ * history for fencing its peer.
+ */
 
 import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
@@ -34,12 +38,12 @@ const defaultTimeoutMs = 120_000;
 const nodeAction = { value: 'NODE', exclusive: 'action' } as const;
 
 export const stonithAdmin: CrmCommand = {
-  summary: 'Fence devices, the nodes that they have put an end to, and fencing one on demand.',
+  summary: 'Fences a node, and shows the fence devices and the fencing history.',
   synopsis: '-B NODE | -F NODE | -U NODE | -C NODE | -H NODE | -Q DEVICE | -L | -l NODE | -I',
   examples: [
-    ['Restart a node that does not answer any more:', 'stonith_admin --reboot node2'],
-    ['Who was fenced, and by which device?', "stonith_admin --history '*' --verbose"],
-    ['You have pulled its plug:', 'stonith_admin --confirm node2'],
+    ['Reboot a node that no longer responds:', 'stonith_admin --reboot node2'],
+    ['Show the complete fencing history:', "stonith_admin --history '*' --verbose"],
+    ['Confirm that you have powered a node off:', 'stonith_admin --confirm node2'],
   ],
   optionTable: [
     {
@@ -127,7 +131,7 @@ export const stonithAdmin: CrmCommand = {
     switch (action?.long as (typeof commands)[number] | undefined) {
       case undefined:
         call.printError(
-          'stonith_admin: say what is to be done: -B, -F, -U, -C, -H, -Q, -L, -l or -I (--help has the rest)',
+          'stonith_admin: Specify a command: -B, -F, -U, -C, -H, -Q, -L, -l or -I. See stonith_admin --help.',
         );
         return exitCodes.usage;
       case 'list-installed':
@@ -165,7 +169,7 @@ async function answerFromStatus(call: Call, action: string, value: string): Prom
   const { fencing, node } = status.value;
   const peer = peerIn(status.value);
   const own = (fencing?.devices ?? []).map(({ name }) => name);
-  // Of the devices against this node only the other one knows; it has named one of them.
+  // Only the peer knows the devices that can fence this node, and it reports one of them.
   const others = fencing?.peer?.device === undefined ? [] : [fencing.peer.device];
   if (action === 'list-targets') {
     const targets = [...(own.includes(value) ? [peer] : []), ...(others.includes(value) ? [node] : [])];
@@ -190,7 +194,9 @@ function refuse(call: Call, problem: Problem): number {
   return exitCodes.disconnected;
 }
 
-/** Ends with 0 only when a device has confirmed it. */
+/**
+ * Asks the daemon to fence the node, and returns 0 only when a device has confirmed it, now or within `--tolerance`.
+ */
 async function requestFencing(call: Call, node: string, action: 'reset' | 'off' | 'on'): Promise<number> {
   const { options, runDir } = call;
   const toleranceMs = parseMilliseconds(options.get('tolerance') ?? '') ?? 0;
@@ -260,13 +266,15 @@ function printList(
 
 const isConfirmed = ({ outcome }: FenceAttemptReport): boolean => outcome === 'confirmed';
 
-/** Newest first. This node fences only the other one. */
+/** Returns the attempts to fence a node, newest first. There are none for this node, which only fences its peer. */
 const historyOf = (status: StatusReport, node: string): readonly FenceAttemptReport[] =>
   node === '*' || node === peerIn(status) ? (status.fencing?.history ?? []) : [];
 
 const epochOf = ({ ageMs }: FenceAttemptReport): number => Math.floor((Date.now() - ageMs) / 1000);
 
-/** The last success of a node, or with --verbose everything. Agents ask for it in XML. */
+/**
+ * Prints a node's last successful fencing, or every attempt with `--verbose` or `*`. Resource agents read the XML form.
+ */
 function printHistory(call: Call, status: StatusReport, asked: string): number {
   const history = historyOf(status, asked);
   const shown = call.options.has('verbose') || asked === '*' ? history : history.filter(isConfirmed).slice(0, 1);
@@ -310,7 +318,7 @@ function printLastFencing(call: Call, status: StatusReport, node: string): numbe
   return exitCodes.ok;
 }
 
-/** As Pacemaker writes it: `2022-12-01 10:00:00 +01:00`. */
+/** Formats the time as Pacemaker does: `2022-12-01 10:00:00 +01:00`. */
 function dateText(attempt: FenceAttemptReport): string {
   const at = new Date(epochOf(attempt) * 1000);
   const minutes = -at.getTimezoneOffset();

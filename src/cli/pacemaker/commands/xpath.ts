@@ -1,7 +1,8 @@
 /**
- * The part of XPath in which people ask for pieces of a configuration: `//primitive[@id='web']/meta_attributes`, names and `*`,
- * conditions on attributes joined by `and` and `or`, numbers, `not()`, `contains()`, `starts-with()`, alternatives with `|`, and
- * `/@name` at the end, which means the element that has it.
+ * The subset of XPath that `cibadmin --xpath` and CIB patches use, for example
+ * `//primitive[@id='web']/meta_attributes`. It supports names, `*`, positions, attribute conditions with `and`, `or`,
+ * `not()`, `contains()` and `starts-with()`, and alternatives with `|`. A final `/@name` selects the element that has
+ * this attribute.
  */
 
 import type { MutableElement } from '../../../admin/cib-session.ts';
@@ -9,7 +10,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 
 export interface Match {
   readonly at: MutableElement;
-  /** From the root to the one around it. */
+  /** The enclosing elements, from the root down to the parent. */
   readonly ancestors: readonly MutableElement[];
 }
 
@@ -19,17 +20,17 @@ interface Step {
   readonly conditions: readonly string[];
 }
 
-/** Problem code `usage`: an expression that is not understood. */
+/** Returns the matching elements. An unsupported expression gives the problem code `usage`. */
 export function findByXpath(root: MutableElement, expression: string): Result<readonly Match[]> {
   const found = new Set<MutableElement>();
   const matches: Match[] = [];
   for (const path of splitOutside(expression, '|')) {
     const steps = stepsOf(path.trim());
-    if (steps === undefined) return failure('usage', { reason: `This XPath is not understood: ${expression}` });
+    if (steps === undefined) return failure('usage', { reason: `Invalid or unsupported XPath: ${expression}` });
     let current: readonly Match[] = [{ at: { name: '', attributes: {}, children: [root] }, ancestors: [] }];
     for (const step of steps) {
       const next = applyStep(current, step);
-      if (next === undefined) return failure('usage', { reason: `This XPath is not understood: ${expression}` });
+      if (next === undefined) return failure('usage', { reason: `Invalid or unsupported XPath: ${expression}` });
       current = next;
     }
     for (const match of current) if (!found.has(match.at)) matches.push(match);
@@ -38,7 +39,7 @@ export function findByXpath(root: MutableElement, expression: string): Result<re
   return success(matches);
 }
 
-/** As `cibadmin -e` prints it: `/cib/configuration/resources/primitive[@id='web']`. */
+/** Returns the path that `cibadmin -e` prints, such as `/cib/configuration/resources/primitive[@id='web']`. */
 export function pathOf({ at, ancestors }: Match): string {
   return [...ancestors, at]
     .filter(({ name }) => name !== '')
@@ -112,7 +113,7 @@ function* candidates(parent: MutableElement, ancestors: readonly MutableElement[
   }
 }
 
-/** undefined: not understood. */
+/** Evaluates the condition inside `[...]`. Returns undefined if it is not supported. */
 function evaluateCondition(element: MutableElement, condition: string): boolean | undefined {
   const text = condition.trim();
   const alternatives = splitOutside(text, ' or ');
@@ -147,7 +148,7 @@ function combineConditions(
   return verdicts.includes(undefined) ? undefined : join(verdicts);
 }
 
-/** At separators that stand in no quotes and no brackets. */
+/** Splits the text at each separator that is outside quotes and brackets. */
 function splitOutside(text: string, separator: string): string[] {
   const parts: string[] = [];
   let quote = '';

@@ -1,6 +1,7 @@
 /**
- * `crm_mon -E PROGRAM`: the program is run for each operation of a resource that has come since the last look, with what it was in
- * variables `CRM_notify_*`. `<alerts>` of the configuration tell at once and miss nothing; this is for what is set up already.
+ * Implements `crm_mon -E PROGRAM`, which runs the program once for each resource operation that has finished since the
+ * last update. The operation is described in `CRM_notify_*` variables. This exists for old setups: the CIB's alerts are
+ * immediate and miss no operation.
  */
 import { spawn } from 'node:child_process';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
@@ -12,7 +13,7 @@ export interface Notification {
   readonly operation: ShownOperation;
 }
 
-/** By node, resource, operation and interval: what it last ended with. */
+/** The last known result of each operation, keyed by node, resource, action and interval. */
 export type SeenOperations = ReadonlyMap<string, string>;
 
 export function newOperationsSince(
@@ -48,7 +49,7 @@ export function environmentOf({ node, resource, operation }: Notification, recip
   };
 }
 
-/** Nobody waits for it. */
+/** Starts the program for each notification, without waiting for it. */
 export function notifyAgent(program: string, recipient: string, fresh: readonly Notification[]): void {
   for (const notification of fresh) {
     const env = { ...process.env, ...environmentOf(notification, recipient) };

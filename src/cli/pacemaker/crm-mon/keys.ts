@@ -1,23 +1,26 @@
-/** Keys of a person who watches `crm_mon`: parts of the picture come and go. */
+/**
+ * The keyboard of an interactive `crm_mon`. Most keys toggle one command-line option, and so show or hide a part of the
+ * status. `?` lists the keys, and `q` quits.
+ */
 import type { ReadStream } from 'node:tty';
 import { type ParsedOptions, parsedOptionsOf } from '../../common/options.ts';
 
 const toggles: Readonly<Record<string, readonly [option: string, words: string]>> = {
   c: ['tickets', 'tickets'],
   f: ['failcounts', 'fail counts'],
-  n: ['group-by-node', 'resources below their nodes'],
-  o: ['operations', 'what was done with each resource'],
-  r: ['inactive', 'what does not run'],
-  t: ['timing-details', 'the same with times'],
-  A: ['show-node-attributes', 'attributes of the nodes'],
-  L: ['neg-locations', 'where resources may not run'],
-  D: ['hide-headers', 'the picture without its summary'],
-  R: ['show-detail', 'ids, and each instance of a clone'],
-  b: ['brief', 'resources of one agent in one line'],
-  m: ['fence-history', 'who was fenced'],
+  n: ['group-by-node', 'group resources by node'],
+  o: ['operations', 'operation history'],
+  r: ['inactive', 'inactive resources'],
+  t: ['timing-details', 'operation history with times'],
+  A: ['show-node-attributes', 'node attributes'],
+  L: ['neg-locations', 'negative location constraints'],
+  D: ['hide-headers', 'hide the summary'],
+  R: ['show-detail', 'node IDs and each clone instance'],
+  b: ['brief', 'one line per agent'],
+  m: ['fence-history', 'fencing sections'],
 };
 
-/** `undefined`: he wants to end. Any other key shows the newest state. */
+/** Returns the options after a key press, or undefined to quit. An unknown key only refreshes the status. */
 export function applyKey(options: ParsedOptions, key: string): ParsedOptions | undefined {
   if (key === 'q' || key === '\u0003' || key === '\u0004') return undefined;
   const option = toggles[key]?.[0];
@@ -27,15 +30,15 @@ export function applyKey(options: ParsedOptions, key: string): ParsedOptions | u
   return parsedOptionsOf(isOn ? order : [...order, { long: option, value: '' }], options.words);
 }
 
-/** With a mark at what is shown now. */
+/** Returns the list of keys, with `*` before those that are on. */
 export function keysText(options: ParsedOptions): string {
   const rows = Object.entries(toggles).map(
     ([key, [option, description]]) => `${options.has(option) ? '*' : ' '} ${key}: ${description}`,
   );
-  return `Keys show and hide parts:\n\n${rows.join('\n')}\n\n  q: end\n\nAny key goes back.\n`;
+  return `Press a key to toggle:\n\n${rows.join('\n')}\n\n  q: quit\n\nPress any key to return.\n`;
 }
 
-/** An arrow is one key, though it comes as several characters, with letters among them. */
+/** Splits input into keys. An escape sequence such as an arrow is one key, although it contains letters. */
 export const keysIn = (text: string): readonly string[] => text.match(/\u001b(?:\[[\d;]*.|O.|.)?|./gs) ?? [];
 
 export class Keyboard {
@@ -53,7 +56,7 @@ export class Keyboard {
     input.on('data', this.#take);
   }
 
-  /** The next one; `undefined`: none within that time. */
+  /** Returns the next key, or undefined if none is pressed within `waitMs`. */
   async next(waitMs: number, signal: AbortSignal): Promise<string | undefined> {
     if (this.#pressed.length === 0 && !signal.aborted)
       await new Promise<void>((resolve) => {

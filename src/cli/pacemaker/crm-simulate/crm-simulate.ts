@@ -1,4 +1,8 @@
-/** `crm_simulate` under its own name: Pacemaker's options, words, layouts and exit codes, Pairbeat's decision. */
+/**
+ * `crm_simulate`: runs Pairbeat's scheduler on a CIB, with the options, output and exit codes of Pacemaker's command.
+ * This file turns the options into a simulation request for src/admin, orders the result as Pacemaker does, and writes
+ * the output and the requested files.
+ */
 
 import { writeFile } from 'node:fs/promises';
 import { type OrderCycle, orderCyclesIn } from '../../../admin/preview/cycles.ts';
@@ -114,7 +118,10 @@ function resultOf(
   };
 }
 
-/** An instance of an anonymous clone is called as its history on the node is, by its number only where it has none. */
+/**
+ * Names an instance of an anonymous clone as the node's history does. It keeps its number only if it has no history
+ * there.
+ */
 function underRecordedNames({ cib }: ClusterState, transition: readonly TransitionEntry[]): TransitionEntry[] {
   const recorded = new Set(
     cib.status.nodes.flatMap(({ id, uname, history }) => history.map((candidate) => `${candidate.id} ${uname ?? id}`)),
@@ -127,7 +134,7 @@ function underRecordedNames({ cib }: ClusterState, transition: readonly Transiti
   });
 }
 
-/** Fencing first; resources as they were placed. */
+/** Sorts fencing first, and then the resources by descending priority. */
 function inOrderOfPriority({ resourceById }: ClusterState, actions: readonly ActionEntry[]): ActionEntry[] {
   const priorityOf = ({ action, instance, resource = '' }: ActionEntry): number => {
     const known = resourceById.get(instance ?? resource);
@@ -153,12 +160,12 @@ function scoresOf({ show }: CrmSimulateOptions, { simulation: { decision } }: Pr
 function cycleText({ actions, dropConstraint }: OrderCycle): string {
   const advice =
     dropConstraint === undefined
-      ? '; none of them is done'
-      : `; none of them is done until the constraint ${dropConstraint} is taken out or made kind=Optional`;
-  return `These are ordered in a circle: ${actions.join(', ')}${advice}`;
+      ? '; none of them will run'
+      : `; none of them will run until the constraint ${dropConstraint} is removed or made kind=Optional`;
+  return `These actions form an ordering cycle: ${actions.join(', ')}${advice}`;
 }
 
-/** Everything that is to be saved, with its text. */
+/** Returns the path and contents of every file that the options ask for. */
 function filesOf(options: CrmSimulateOptions, prepared: PreparedSimulation, text: string): [string, string][] {
   const { save, input, inPlace, outputTo } = options;
   const { cib, simulation } = prepared;

@@ -1,4 +1,7 @@
-/** What -A, -c, -s and -U add: node attributes, fail counts, scores and capacities, as text and as elements. */
+/**
+ * Formats the optional parts of `crm_simulate`'s output, as text and as XML: node attributes (`-A`), fail counts
+ * (`-c`), scores (`-s`) and utilization (`-U`). The wording is Pacemaker's, because scripts parse it.
+ */
 
 import type { StatusView } from '../../../admin/status-view.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -93,7 +96,10 @@ export interface ScoreLine {
   readonly element: RawElement;
 }
 
-/** What the nodes can carry, and what is left of it when everything has its place. */
+/**
+ * Returns each node's capacity, either in full (`Original`) or after the assigned resources are subtracted
+ * (`Remaining`).
+ */
 export function capacityLines({ cluster: facts, placement }: Decision, comment: 'Original' | 'Remaining'): ScoreLine[] {
   return facts.nodes.map((node) => {
     const amounts = new Map(node.capacity);
@@ -112,7 +118,7 @@ export function capacityLines({ cluster: facts, placement }: Decision, comment: 
 const amountsText = (amounts: readonly (readonly [string, number])[]): string =>
   amounts.map(([name, amount]) => ` ${name}=${amount}`).join('');
 
-/** The scores with which each resource was assigned, and who was preferred for promotion. */
+/** Returns the final placement scores, promotion scores and utilization of each resource. */
 export function scoreLines({ cluster: facts, placement }: Decision, show: Show): ScoreLine[] {
   return facts.resources.flatMap((resource) => linesOf(resource, { placement, nodes: facts.nodes, show }));
 }
@@ -123,7 +129,7 @@ interface ScoreContext {
   readonly show: Show;
 }
 
-/** Scripts look for these words. */
+/** Pacemaker prefixes each score with one of these names, and scripts search for them. */
 const functions = { primitive: 'pcmk__primitive_assign', group: 'pcmk__group_assign', clone: 'pcmk__clone_allocate' };
 
 function linesOf(resource: Resource, context: ScoreContext): ScoreLine[] {

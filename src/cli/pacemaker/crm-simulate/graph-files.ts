@@ -1,4 +1,7 @@
-/** The transition graph as files: XML in the form in which Pacemaker's controller reads it, and DOT for a picture. */
+/**
+ * Writes the transition graph for `crm_simulate`: the actions that the scheduler has planned, and which must finish
+ * before which. `-G` saves it in Pacemaker's XML format, and `-D` in the DOT format of Graphviz.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { Action, Decision } from '../../../core/scheduler/model.ts';
@@ -11,7 +14,7 @@ interface Numbered {
   readonly inputs: readonly Numbered[];
 }
 
-/** Steps by their place in the transition; that is their number, too. */
+/** Numbers the actions from 1 in the order of the transition, and links each to the actions that it waits for. */
 function numbered({ transition, after }: Decision): Numbered[] {
   const list: (Numbered & { inputs: Numbered[] })[] = transition.map((step, index) => ({
     step,
@@ -39,7 +42,7 @@ export function graphXml(decision: Decision): string {
   return writeXml(element('transition_graph', head, synapses));
 }
 
-/** What nodes do about a resource; the rest is for the managers. */
+/** Pacemaker's names for the tasks that the cluster performs itself, without a resource agent. */
 const clusterTasks: Partial<Record<Action['task'], string>> = {
   fence: 'stonith',
   shutdown: 'do_shutdown',

@@ -1,4 +1,7 @@
-/** The changes that a simulation begins with: asked for on the command line, made to the CIB, and said to the reader. */
+/**
+ * The changes that `crm_simulate` makes to the CIB before it simulates, such as `--node-fail` or `--ticket-grant`. This
+ * file prints them in Pacemaker's wording, and converts the ticket and watchdog options into CIB changes.
+ */
 import type { Cib, NvSet, RawElement } from '../../../core/cib/model.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import type { Outline } from '../../common/pacemaker/outline.ts';
@@ -60,7 +63,7 @@ export function modificationsElement(events: Events): RawElement {
   );
 }
 
-/** A ticket that is granted, revoked, held back or used again, as its state records it. */
+/** Converts the ticket options into attributes of the tickets' state. */
 export function ticketChanges({ tickets }: Events): { ticket: string; attributes: Record<string, string> }[] {
   const all = (names: readonly string[], attributes: Record<string, string>) =>
     names.map((ticket) => ({ ticket, attributes }));
@@ -72,7 +75,7 @@ export function ticketChanges({ tickets }: Events): { ticket: string; attributes
   ];
 }
 
-/** The same configuration with a cluster option set. */
+/** Returns a copy of the CIB in which a cluster option is set. */
 export function withOption(cib: Cib, name: string, value: string): Cib {
   const { properties } = cib.configuration;
   const [first, ...others] = properties;

@@ -1,4 +1,4 @@
-/** The command line of `crm_simulate`, as Pacemaker 2.1's has it. What only makes sense beside its daemons is refused by name. */
+/** The option table of `crm_simulate`, which follows Pacemaker 2.1, and its conversion into `CrmSimulateOptions`. */
 
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { type OptionTable, optionWarnings, parseOptions } from '../../common/options.ts';
@@ -7,13 +7,13 @@ import { helpText } from '../../common/pacemaker/help.ts';
 
 export interface CrmSimulateOptions {
   readonly input: { readonly kind: 'file'; readonly file: string } | { readonly kind: 'live' } | undefined;
-  /** What is asked for beyond showing the status. */
+  /** `show` prints only the status, `run` also lists the actions, and `simulate` also applies them. */
   readonly task: 'show' | 'run' | 'simulate';
-  /** The result goes back into the file it came from. */
+  /** The resulting CIB replaces the input file. */
   readonly inPlace: boolean;
   readonly quiet: boolean;
   readonly xml: boolean;
-  /** undefined: standard output. */
+  /** The output file, or undefined for standard output. */
   readonly outputTo: string | undefined;
   readonly show: {
     readonly attributes: boolean;

@@ -1,4 +1,7 @@
-/** The two forms of everything that `crm_simulate` says: Pacemaker's text and Pacemaker's XML. */
+/**
+ * Assembles the complete output of `crm_simulate` in Pacemaker's text or XML format: the current status, the requested
+ * changes, the scores, the planned actions and the resulting status.
+ */
 
 import { statusView } from '../../../admin/status-view.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -17,14 +20,14 @@ import { stepText, writeActions } from './summary-text.ts';
 import { actionsElement, stepElement } from './summary-xml.ts';
 
 export interface SimulationResult {
-  /** As it is, before the changes asked for; read from the CIB and not decided on. */
+  /** The state that the input CIB describes, before the requested changes. */
   readonly before: ClusterState;
   readonly scores: readonly ScoreLine[];
   readonly actions: readonly ActionEntry[];
   readonly transition: readonly TransitionEntry[];
   readonly failed: readonly { readonly id: number; readonly rc: number }[];
   readonly after: ClusterState;
-  /** Words of errors that the exit code stands for. */
+  /** The error messages that explain a non-zero exit code. */
   readonly errors: readonly string[];
 }
 
@@ -46,7 +49,7 @@ export function textOf(options: CrmSimulateOptions, result: SimulationResult): s
   return options.task === 'show' ? status : `${status}${decisionText(options, result, time)}`;
 }
 
-/** Which time counts as now, where it is not the clock's. */
+/** Returns the line that names the simulated time, or '' if the clock is used. */
 function timeText({ now }: CrmSimulateOptions, { before: { cib } }: SimulationResult): string {
   if (now !== undefined) return `Setting effective cluster time: ${now}\n`;
   const recordedS = Number(cib.attributes['execution-date'] ?? '0');

@@ -1,4 +1,7 @@
-/** What would be done and the steps that were played, in the layout of Pacemaker's text output. */
+/**
+ * Formats two sections of `crm_simulate`'s text output in Pacemaker's layout: "Transition Summary" (`writeActions`),
+ * and the lines of "Executing Cluster Transition" (`stepText`).
+ */
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import type { Outline } from '../../common/pacemaker/outline.ts';
 
@@ -36,7 +39,9 @@ function detailOf({ from, to, fromRole, toRole }: ActionEntry): string {
   return toRole === undefined ? `${fromRole} ${from} -> ${to}` : `${fromRole} ${from} -> ${toRole} ${to}`;
 }
 
-/** Done by the managers themselves, under the configured name. */
+/**
+ * The tasks that the cluster performs itself, without a resource agent. They are shown with the configured resource ID.
+ */
 export const clusterTasks: ReadonlySet<string> = new Set(['do_shutdown', 'clear_failcount', 'lrm_delete']);
 
 export function stepText(entry: TransitionEntry): string {

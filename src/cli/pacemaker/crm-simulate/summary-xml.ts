@@ -1,4 +1,7 @@
-/** What would be done and the steps that were played, as elements of Pacemaker's XML output. */
+/**
+ * Converts the planned actions and the simulated transition of `crm_simulate` to the elements of Pacemaker's XML
+ * output. summary-text.ts is the text equivalent.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import { element } from '../../common/pacemaker/element.ts';
@@ -22,7 +25,10 @@ function actionElement(entry: ActionEntry): RawElement {
   });
 }
 
-/** Where it begins (`source`) and ends (`dest`); `node` where there is one place only and nothing comes back. */
+/**
+ * Returns the attributes that name the nodes: `source` and `dest` for a move, `node` for a start, stop or recovery, and
+ * otherwise one of the first two.
+ */
 function ends({ action, from, to }: ActionEntry): Record<string, string | undefined> {
   const [begin, end] = [from ?? undefined, to ?? undefined];
   if (begin !== undefined && end !== undefined && begin !== end) return { source: begin, dest: end };

@@ -1,4 +1,7 @@
-/** An alert as a mail. The library encodes headers and text: what a name or a script says can add neither a header nor a recipient. */
+/**
+ * Sends an alert by SMTP, in the short-lived process src/bin/alert-sender.ts. nodemailer encodes the headers and the
+ * text, so a resource name or a script's output cannot inject a header or a recipient.
+ */
 import { createTransport } from 'nodemailer';
 import { plainText } from '../../../messages/plain-text.ts';
 import type { Message } from '../../../protocol/alerts.ts';
@@ -14,7 +17,7 @@ export async function sendMail(message: Message, address: string): Promise<void>
     connectionTimeout: timeoutMs,
     greetingTimeout: timeoutMs,
     socketTimeout: timeoutMs,
-    // On this machine nobody listens; elsewhere it is encrypted where the server offers that, whoever signed its certificate.
+    // Loopback needs no TLS. A remote server gets TLS if it offers it, and its certificate is not verified.
     ignoreTLS: isLoopback(host),
     tls: { rejectUnauthorized: false },
     disableFileAccess: true,
@@ -45,8 +48,8 @@ function textOf({ text, reportedBy, time, sequence, alert }: Message): string {
   return [
     plainText(text),
     '',
-    `Reported by ${reportedBy}, ${time}, alert ${sequence} since its start (${alert.kind}).`,
-    'How the pair is: pairbeat status',
+    `Reported by ${reportedBy} at ${time} (${alert.kind}; alert ${sequence} since the daemon started).`,
+    'For the current state, run: pairbeat status',
     '',
   ].join('\n');
 }

@@ -1,4 +1,7 @@
-/** An alert as JSON, posted to an address. `text` is what chat programs show; the answer is read no further than its code. */
+/**
+ * Posts an alert as JSON to a webhook URL, in the short-lived process src/bin/alert-sender.ts. Chat services display
+ * the field `text`. Only the status code of the response is read.
+ */
 import type { Message } from '../../../protocol/alerts.ts';
 
 export async function callWebhook(message: Message, url: string): Promise<void> {
@@ -7,10 +10,10 @@ export async function callWebhook(message: Message, url: string): Promise<void> 
     method: 'POST',
     headers: { 'content-type': 'application/json; charset=utf-8' },
     body: JSON.stringify({ apiVersion: '1', text: subject, reportedBy, sequence, time, alert }),
-    // Somebody else's address is not told what this one was to be told.
+    // Redirects are not followed, so that the alert reaches only the configured URL.
     redirect: 'manual',
     signal: AbortSignal.timeout(timeoutMs),
   });
   await response.body?.cancel();
-  if (!response.ok) throw new Error(`it answered ${response.status}`);
+  if (!response.ok) throw new Error(`HTTP status ${response.status}`);
 }

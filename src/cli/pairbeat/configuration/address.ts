@@ -1,4 +1,8 @@
-/** `pairbeat add-address` and `remove-address`: haresources of this node is edited, and the running daemon takes it up. */
+/**
+ * `pairbeat add-address` and `remove-address`: edit one line of this node's haresources, and have the running daemon
+ * reload it. If the daemon refuses, the old file is restored. The peer's file is not changed, so the command prints
+ * what to run there.
+ */
 import { copyFileSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -20,17 +24,17 @@ interface AddressOptions extends CommonOptions {
 type Edit = (text: string, address: string, group?: string) => Result<HaresourcesEdit>;
 
 export function addAddressCommands(program: Command, session: Session): void {
-  addEditCommand(program, session, 'add-address', 'an address for a group, while it runs', addAddress);
-  addEditCommand(program, session, 'remove-address', 'take an address from a group, while it runs', removeAddress);
+  addEditCommand(program, session, 'add-address', 'add an address to a running group', addAddress);
+  addEditCommand(program, session, 'remove-address', 'remove an address from a running group', removeAddress);
 }
 
 function addEditCommand(program: Command, session: Session, name: string, description: string, edit: Edit): void {
   const command = program
     .command(name)
-    .argument('<address>', 'as in haresources: 192.168.1.101/24/eth0')
+    .argument('<address>', 'written as in haresources: 192.168.1.101/24/eth0')
     .description(description)
-    .option('--group <key>', 'which group, where haresources has several')
-    .option('--dry-run', 'show the new line, change nothing');
+    .option('--group <key>', 'the group to change, if haresources has several')
+    .option('--dry-run', 'print the new line, and change nothing');
   withCommonOptions(command).action(async (address: string, options: AddressOptions) => {
     const invocation = invocationOf(session, name, options);
     const { haDir, runDir } = directoriesOf(session, options);
@@ -44,18 +48,22 @@ function addEditCommand(program: Command, session: Session, name: string, descri
     if (!edited.ok) return session.finish(fail(invocation, edited.problem));
     const { group, line, backup } = edited.value;
     if (options.dryRun === true)
-      return session.finish(succeed(invocation, { group, line }, () => `${path} would say for ${group}:\n  ${line}\n`));
+      return session.finish(
+        succeed(invocation, { group, line }, () => `The line of ${group} in ${path} would be:\n  ${line}\n`),
+      );
     const reloaded = await ask(runDir, 'reload', {}, { timeoutMs: reloadTimeoutMs });
     if (!reloaded.ok && reloaded.problem.code !== 'daemon-not-running') {
-      // Nothing was taken up: the file says again what holds.
+      // The daemon has applied nothing, so the file must match the active configuration again.
       renameSync(backup, path);
       return session.finish(fail(invocation, reloaded.problem));
     }
     const peerCommand = `pairbeat ${name} ${address} --group ${group}`;
     const text = (): string =>
-      `${path} says for ${group} now:\n  ${line}\n(before: ${backup})\n` +
-      (reloaded.ok ? reloadText(reloaded.value) : 'heartbeat does not run here: it counts from its next start on.\n') +
-      `On the other node: ${peerCommand}\n`;
+      `The line of ${group} in ${path} is now:\n  ${line}\n(previous file: ${backup})\n` +
+      (reloaded.ok
+        ? reloadText(reloaded.value)
+        : 'heartbeat is not running here. The change takes effect at its next start.\n') +
+      `Now run on the peer: ${peerCommand}\n`;
     const reload = reloaded.ok ? { reload: reloaded.value } : {};
     session.finish(succeed(invocation, { group, line, backup, onTheOtherNode: peerCommand, ...reload }, text));
   });
@@ -63,12 +71,15 @@ function addEditCommand(program: Command, session: Session, name: string, descri
 
 interface EditedFile {
   readonly group: string;
-  /** The line that was changed, as it is now. */
+  /** The changed line, after the change. */
   readonly line: string;
   readonly backup: string;
 }
 
-/** Whole or not at all: written beside it, then renamed; what was there before stays as `.before`. */
+/**
+ * Replaces the file atomically, and keeps the previous version as `FILE.before`. With `dryRun`, it only computes the
+ * result.
+ */
 function editFile(path: string, edit: (text: string) => Result<HaresourcesEdit>, dryRun: boolean): Result<EditedFile> {
   const backup = `${path}.before`;
   try {

@@ -1,6 +1,7 @@
 /**
- * `pairbeat check --peer`: would the files here, as they are now, mean the same as what the other node runs with? Asked
- * of the running daemon, which has it from the other one; nothing is read over the network.
+ * `pairbeat check --peer`: compares the configuration files on this node with the settings that the peer is running
+ * with. It compares effective settings, not text. The local daemon has already received the peer's, so the command
+ * itself does not use the network.
  */
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -29,12 +30,12 @@ export async function checkPeer(
   const isSame = difference.onlyHere.length + difference.onlyThere.length === 0;
   const text = () =>
     isSame
-      ? `The files in ${directories.haDir} mean the same as what ${peer} runs with.\n`
-      : `The files in ${directories.haDir} and what ${peer} runs with differ:\n${differenceText(invocation.terminal, { here: node, there: peer }, difference)}`;
+      ? `The files in ${directories.haDir} match the active settings of ${peer}.\n`
+      : `The files in ${directories.haDir} differ from the active settings of ${peer}:\n${differenceText(invocation.terminal, { here: node, there: peer }, difference)}`;
   return succeed(invocation, { node, peer, isSame, difference }, text, isSame ? exitCodes.ok : exitCodes.digest);
 }
 
-/** Problem codes: those of the daemon's connection and of reading the files, peer-configuration-unknown. */
+/** Fails if the daemon or the files cannot be read, or with `peer-configuration-unknown`. */
 async function compare(services: PairbeatServices, { haDir, runDir }: Directories): Promise<Result<Comparison>> {
   const answer = await ask(runDir, 'configuration', {});
   if (!answer.ok) return answer;

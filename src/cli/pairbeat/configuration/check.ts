@@ -1,4 +1,8 @@
-/** `pairbeat check`: the daemon's own parsers on a directory, before anything is started or reloaded. */
+/**
+ * `pairbeat check`: validates a configuration directory with the daemon's own parsers, before a start or reload. This
+ * file handles the options, and asks a running daemon whether it would accept a reload. The check itself is in
+ * src/cli/common/check.
+ */
 
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -8,7 +12,7 @@ import { warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { checkPeer } from './check-peer.ts';
 
-/** The check itself needs no daemon, and waits for none that hangs. */
+/** The check works without a daemon, so it does not wait long for one that hangs. */
 const answerTimeoutMs = 3000;
 
 interface CheckOptions extends CommonOptions {
@@ -21,9 +25,9 @@ export function addCheck(program: Command, session: Session): void {
   const command = program
     .command('check')
     .argument('[dir]', 'configuration directory')
-    .description('check ha.cf, haresources, authkeys and pairbeat.conf, and say what they would do')
-    .option('--as-heartbeat', 'would Heartbeat 3.0.6 still load these files, and act alike')
-    .option('--peer', 'do these files mean the same as what the other node runs with (needs the daemon)')
+    .description('check ha.cf, haresources, authkeys and pairbeat.conf, and summarize their effect')
+    .option('--as-heartbeat', 'check whether Heartbeat 3.0.6 would load these files and behave the same')
+    .option('--peer', "compare these files with the peer's active settings (needs the daemon)")
     .option('--node <name>', 'check as if on this node');
   withCommonOptions(command).action(async (argument: string | undefined, options: CheckOptions) => {
     const directory = argument ?? options.haDir;
@@ -57,7 +61,10 @@ export function addCheck(program: Command, session: Session): void {
   });
 }
 
-/** What the daemon that runs with this directory would say to a reload; only root may ask it. */
+/**
+ * Returns the problem if the daemon that runs with this directory would refuse a reload because a resource cannot
+ * start. Only root may ask that.
+ */
 async function refusedReload(haDir: string, runDir: string): Promise<Problem | undefined> {
   const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
   if (!status.ok || resolve(status.value.configuration.directory) !== resolve(haDir)) return undefined;

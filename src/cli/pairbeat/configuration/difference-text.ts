@@ -1,4 +1,7 @@
-/** Which lines of the configuration only one of the nodes has. What the other one says is its text, not ours. */
+/**
+ * Formats the configuration lines that only one of the two nodes has, for `pairbeat status` and `pairbeat check
+ * --peer`. The peer's lines are untrusted text, so they pass through `wrap`, which removes control characters.
+ */
 import type { ConfigurationDifferenceReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { wrap } from '../../common/text.ts';

@@ -1,4 +1,8 @@
-/** `pairbeat import haresources`: the groups of haresources as a CIB, for crm mode. Nothing is started or stopped by it. */
+/**
+ * `pairbeat import haresources`: converts the groups of haresources to a CIB for crm mode. It writes the CIB to this
+ * node's store, a file or standard output, and prints remarks and the next steps. It starts and stops nothing itself,
+ * but a running crm-mode cluster applies the new CIB.
+ */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,9 +31,9 @@ export function addImport(program: Command, session: Session): void {
     .command('import')
     .argument('<what>', 'haresources')
     .argument('[dir]', 'configuration directory')
-    .description('write the cluster configuration (CIB) that does what haresources does, for crm mode')
-    .option('--output <file>', "where to (this node's own configuration of crm mode; - for standard output)")
-    .option('--replace', 'also over a configuration that is there');
+    .description('convert haresources to a cluster configuration (CIB) for crm mode')
+    .option('--output <file>', "write to this file, or - for standard output (default: this node's CIB)")
+    .option('--replace', 'overwrite an existing configuration');
   withCommonOptions(command).action(async (what: string, directory: string | undefined, options: ImportOptions) => {
     const invocation = invocationOf(session, 'import', options);
     if (what !== 'haresources') {
@@ -78,7 +82,10 @@ async function runImport(session: Session, directory: string | undefined, option
   });
 }
 
-/** Over what somebody has configured only when that is wanted. */
+/**
+ * Commits the CIB. Without `--replace`, it refuses to overwrite an existing file or a CIB that has resources or
+ * constraints.
+ */
 async function write(target: CibSource, cib: Cib, { output, replace }: ImportOptions): Promise<Result<CibCommitted>> {
   const alreadyExists = failure('import-configuration-there', { target: target.name });
   if (output !== undefined && existsSync(output) && replace !== true) return alreadyExists;
@@ -95,7 +102,7 @@ function isEmpty(text: string): boolean {
   return resources.length === 0 && constraints.length === 0;
 }
 
-/** The command that changes what has been written. */
+/** Returns the `crm` command that edits the imported CIB. */
 const crmOn = ({ output }: ImportOptions): string => (output === undefined ? 'crm' : `crm -c ${output}`);
 
 function listOf({ configuration }: Cib): string {
@@ -108,7 +115,7 @@ function listOf({ configuration }: Cib): string {
   );
   const lines = configuration.resources.flatMap((resource) => {
     const preferred = preferredNodes.get(resource.id);
-    const where = preferred === undefined ? '' : `, at home on ${preferred}`;
+    const where = preferred === undefined ? '' : `, prefers ${preferred}`;
     if (resource.kind === 'group')
       return [`  ${resource.id}${where}`, ...resource.members.map((member) => `    ${textOf(member)}`)];
     return [`  ${textOf(resource)}${where}`];
@@ -130,12 +137,12 @@ function remarkText(terminal: Terminal, remark: Parameters<typeof describe>[0]):
 }
 
 function nextSteps({ output }: ImportOptions, stateDir: string, nodes: readonly string[], isLive: boolean): string {
-  if (isLive) return '\nIt is in force: "pairbeat status" shows what becomes of it.\n';
+  if (isLive) return '\nThe configuration is active. Run "pairbeat status" to see the result.\n';
   const file = output ?? join(stateDir, 'crm', 'cib.xml');
   const run =
     output === undefined
-      ? 'To run it: "crm respawn" in ha.cf of both nodes, then heartbeat -R. The other node gets the configuration by itself.'
-      : 'To run it: the same import without --output on one of the nodes.';
+      ? 'To activate it, add "crm respawn" to ha.cf on both nodes, then run heartbeat -R. The peer receives the CIB automatically.'
+      : 'To activate it, repeat the import without --output on one of the nodes.';
   return `
 What would run where:
   pairbeat simulate --cib ${file} ${nodes.map((node) => `--node-up ${node}`).join(' ')}

@@ -1,4 +1,7 @@
-/** `pairbeat push-config`: the files of this node to the other one; the difference first. */
+/**
+ * `pairbeat push-config`: shows how this node's configuration files differ from the peer's, and with `--yes` copies
+ * them over ssh. push.ts does the comparing and copying.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -16,13 +19,11 @@ interface PushOptions extends CommonOptions {
 export function addPushConfig(program: Command, session: Session): void {
   const command = program
     .command('push-config')
-    .argument('[host]', 'how ssh reaches the other node (its node name)')
-    .description(
-      'copy ha.cf, haresources, authkeys and pairbeat.conf to the other node over ssh; shows the difference first',
-    )
-    .option('--yes', 'copy, check and reload over there; without it nothing is changed')
-    .option('--dry-run', 'only the difference, also with --yes')
-    .option('--peer-dir <dir>', 'configuration directory there (as here)');
+    .argument('[host]', "the peer's host name for ssh (default: its node name)")
+    .description("compare ha.cf, haresources, authkeys and pairbeat.conf with the peer's, and copy them over ssh")
+    .option('--yes', 'copy the files, then check and reload them on the peer')
+    .option('--dry-run', 'only show the differences, even with --yes')
+    .option('--peer-dir <dir>', 'configuration directory on the peer (default: the same as here)');
   withCommonOptions(command).action(async (argument: string | undefined, options: PushOptions) => {
     const invocation = invocationOf(session, 'push-config', options);
     const { haDir, runDir } = directoriesOf(session, options);
@@ -35,14 +36,13 @@ export function addPushConfig(program: Command, session: Session): void {
     const shown = differenceText(differences, host.value);
     const names = differences.filter(({ missing }) => missing !== 'here').map(({ name }) => name);
     if (options.yes !== true || options.dryRun === true || names.length === 0) {
-      const more =
-        names.length > 0 ? 'Nothing was changed. With --yes they are copied, checked and taken up there.\n' : '';
+      const more = names.length > 0 ? 'Nothing was changed. Use --yes to copy, check and reload the files.\n' : '';
       return session.finish(succeed(invocation, { host: host.value, differences }, () => shown + more));
     }
     if (!invocation.json) session.terminal.out(shown);
     const pushed = await push(haDir, target, names);
     if (!pushed.ok) return session.finish(fail(invocation, pushed.problem));
-    const text = (): string => `Copied to ${host.value}, checked and taken up there: ${names.join(', ')}.\n`;
+    const text = (): string => `Copied to ${host.value}, checked and reloaded: ${names.join(', ')}.\n`;
     session.finish(succeed(invocation, { host: host.value, differences, copied: names }, text));
   });
 }
@@ -51,17 +51,19 @@ async function peerName(runDir: string): Promise<Result<string>> {
   const status = await ask(runDir, 'status', {});
   if (!status.ok) return status;
   const other = status.value.nodes.find(({ self }) => !self);
-  return other === undefined ? failure('usage', { reason: 'Say which host.' }) : success(other.name);
+  return other === undefined
+    ? failure('usage', { reason: 'Name the host to copy the files to.' })
+    : success(other.name);
 }
 
 function differenceText(differences: readonly FileDifference[], host: string): string {
   if (differences.length === 0) return `${host} has the same files.\n`;
   return differences
     .map(({ name, missing, lines }) => {
-      if (missing === 'there') return `${name}: ${host} has none\n`;
-      if (missing === 'here') return `${name}: only ${host} has one; it is left alone\n`;
+      if (missing === 'there') return `${name}: missing on ${host}\n`;
+      if (missing === 'here') return `${name}: exists only on ${host}; it is not changed\n`;
       if (name === 'authkeys') return `${name}: the keys differ (not shown)\n`;
-      return `${name}: - as on ${host}, + as here\n${lines.map((line) => `  ${plainText(line)}\n`).join('')}`;
+      return `${name}: - only on ${host}, + only here\n${lines.map((line) => `  ${plainText(line)}\n`).join('')}`;
     })
     .join('');
 }

@@ -1,9 +1,10 @@
 /**
- * Copies the configuration of this node to the other one, over ssh: first the difference is shown, then, when told to,
- * the files are copied beside those that are there, put into place, checked with `pairbeat check` over there, and taken
- * up. A check that fails puts everything back. Secrets of authkeys are never shown.
+ * Compares the configuration files with the peer's and copies them, over ssh, for `pairbeat push-config`. Each file is
+ * uploaded as `FILE.new`, the old one is saved as `FILE.before`, and the new one is moved into place. The peer then
+ * runs `pairbeat check` and reloads. If either fails, the old files are restored.
  *
- * ssh is the administrator's own: host keys are checked as he has it set up, nothing is typed in for him.
+ * Differences never show keys or fence passwords. ssh runs with the administrator's own configuration, and never
+ * prompts.
  */
 
 import { spawn } from 'node:child_process';
@@ -20,15 +21,15 @@ type FileName = (typeof pushedFiles)[number];
 
 export interface FileDifference {
   readonly name: FileName;
-  /** The whole file is missing there, or here. */
+  /** The node on which the whole file is missing. */
   readonly missing?: 'here' | 'there';
-  /** `+` as here, `-` as there; nothing of authkeys. */
+  /** Lines that are only here (`+`) or only on the peer (`-`). It is empty for authkeys. */
   readonly lines: readonly string[];
 }
 
 export interface Target {
   readonly host: string;
-  /** The configuration directory there. */
+  /** The configuration directory on the peer. */
   readonly directory: string;
 }
 
@@ -51,7 +52,10 @@ export async function comparePush(haDir: string, target: Target): Promise<Result
   return success(differences);
 }
 
-/** Problem codes: ssh-failed, push-check-failed, push-reload-failed. Both of the last put the old files back. */
+/**
+ * Copies the files, and activates them. Problem codes: ssh-failed, push-check-failed, push-reload-failed. After the
+ * last two, the old files are restored.
+ */
 export async function push(haDir: string, target: Target, names: readonly FileName[]): Promise<Result<string>> {
   const paths = names.map((name) => shellQuote(join(target.directory, name)));
   for (const [at, name] of names.entries()) {
@@ -62,7 +66,7 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
     const put = await ssh(target, `umask 077 && cat > ${paths[at]}.new && chmod ${mode} ${paths[at]}.new`, text);
     if (!put.ok) return put;
   }
-  // All old files are safe before the first of them is replaced: otherwise putting them back could lose one.
+  // All old files are saved before any is replaced. Otherwise a restore could lose one.
   const save = paths.map((path) => `rm -f ${path}.before && { [ ! -e ${path} ] || cp -p ${path} ${path}.before; }`);
   const saved = await ssh(target, save.join(' && '));
   if (!saved.ok) return saved;
@@ -96,7 +100,7 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
   });
 }
 
-/** The stricter of both modes: a password in ha.cf that one side keeps to itself stays that way. */
+/** Returns the stricter of the two file modes, so that a ha.cf with passwords stays private. */
 function modeFor(name: FileName, haDir: string, remote: string): number {
   if (name === 'authkeys') return 0o600;
   const local = statSync(join(haDir, name), { throwIfNoEntry: false })?.mode ?? 0o644;
@@ -111,7 +115,7 @@ function readLocal(haDir: string, name: string): string | undefined {
   }
 }
 
-/** Undefined where there is no such file. */
+/** Reads a file on the peer. The value is undefined if it does not exist. */
 async function readRemote(target: Target, name: string): Promise<Result<string | undefined>> {
   const path = shellQuote(join(target.directory, name));
   const read = await ssh(target, `[ -e ${path} ] || exit 44; cat ${path}`, '', [0, 44]);
@@ -122,14 +126,17 @@ async function readRemote(target: Target, name: string): Promise<Result<string |
 interface Answer {
   readonly code: number;
   readonly stdout: string;
-  /** Both streams. */
+  /** Standard output and standard error together. */
   readonly output: string;
 }
 
 const answerTimeoutMs = 60_000;
 const outputMax = 1 << 20;
 
-/** The words for the shell over there are ours, and paths are quoted. `allowed`: exit codes that are answers. */
+/**
+ * Runs a shell command on the peer. The caller must quote its paths. An exit code outside `allowed` is a failure, and
+ * so is ssh's own 255.
+ */
 function ssh(
   target: Target,
   command: string,
@@ -162,13 +169,13 @@ function ssh(
 
 const lastLines = (text: string): string => text.trim().split('\n').slice(-3).join(' / ').slice(0, 400);
 
-/** As `check` shows it: without the passwords of fence devices. */
+/** Masks the passwords of fence devices, as `pairbeat check` does. */
 function masked(name: FileName, line: string): string {
   if (name !== 'ha.cf') return line;
   return line.slice(0, 2) + sourceOf(withoutFenceSecrets({ file: name, number: 1, text: line.slice(2) }));
 }
 
-/** Lines that only one of them has, in their order. */
+/** Returns the lines that only one of the two texts has, in their original order. */
 function lineDifference(local: string, remote: string): string[] {
   const [ours, theirs] = [local.split('\n'), remote.split('\n')];
   const only = (lines: readonly string[], others: readonly string[]): string[] => {

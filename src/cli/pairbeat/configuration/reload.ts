@@ -1,18 +1,21 @@
-/** `pairbeat reload`: the running daemon reads all its files again, or says what that would do. */
+/**
+ * `pairbeat reload`: makes the running daemon reread all its configuration files, and prints the changes. With
+ * `--dry-run`, it only prints them.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { reloadText } from '../../../protocol/reload-text.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-/** Scripts that are asked for nothing, but files that are read from slow disks. */
+/** This allows for reading the files from a slow disk. */
 export const reloadTimeoutMs = 30_000;
 
 export function addReload(program: Command, session: Session): void {
   const command = program
     .command('reload')
-    .description('read the configuration again; a file with an error changes nothing')
-    .option('--dry-run', 'say what it would do, and do nothing');
+    .description('reload the configuration; if a file has an error, nothing changes')
+    .option('--dry-run', 'show what would change, and change nothing');
   withCommonOptions(command).action(async (options: CommonOptions & { readonly dryRun?: boolean }) => {
     const invocation = invocationOf(session, 'reload', options);
     const { runDir } = directoriesOf(session, options);

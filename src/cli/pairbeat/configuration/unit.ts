@@ -1,4 +1,7 @@
-/** `pairbeat unit`: the systemd unit with the paths of this installation. */
+/**
+ * `pairbeat unit`: prints the systemd unit of the daemon or of `pairbeat serve` with the paths of this installation, or
+ * installs it with `--write`. It is meant for installations without the Debian package.
+ */
 import type { Command } from 'commander';
 import { replaceFile } from '../../../admin/replace-file.ts';
 import { fail, succeed } from '../../common/report.ts';
@@ -10,14 +13,14 @@ export function addUnit(program: Command, session: Session): void {
   program
     .command('unit')
     .argument('[which]', 'heartbeat (the daemon) or serve (metrics and health)', 'heartbeat')
-    .description('the systemd unit with the paths of this installation, on standard output or in its place')
-    .option('--write', 'write it to /etc/systemd/system')
+    .description('print or install a systemd unit with the paths of this installation')
+    .option('--write', 'install it in /etc/systemd/system')
     .option('--json', 'print JSON: {unit, path, text}')
     .action(async (which: string, options: { readonly write?: boolean; readonly json?: boolean }) => {
       const invocation = invocationOf(session, 'unit', options);
       const name = which === 'serve' || which === 'heartbeat' ? units[which] : undefined;
       if (name === undefined) {
-        const reason = `There is a unit for heartbeat and one for serve, none for '${which}'.`;
+        const reason = `There is no unit '${which}'. Use heartbeat or serve.`;
         return session.finish(fail(invocation, { code: 'usage', fields: { reason } }));
       }
       const text = await session.services.unitFile(name);
@@ -25,7 +28,7 @@ export function addUnit(program: Command, session: Session): void {
       if (options.write !== true) return session.finish(succeed(invocation, { unit: name, path, text }, () => text));
       const written = replaceFile(path, text, 0o644);
       if (!written.ok) return session.finish(fail(invocation, written.problem));
-      const next = `${path} written. Now: systemctl daemon-reload && systemctl enable --now ${name}\n`;
+      const next = `${path} written. Now run: systemctl daemon-reload && systemctl enable --now ${name}\n`;
       session.finish(succeed(invocation, { unit: name, path, text }, () => next));
     });
 }

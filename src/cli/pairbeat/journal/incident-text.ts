@@ -1,4 +1,8 @@
-/** What both journals tell of an incident, for the terminal: when, who, which phase, what and why. */
+/**
+ * Formats the incidents that `pairbeat timeline` has read from the journals of one or both nodes. An incident, such as
+ * a crash or a handover, is a list of moments, each with its time, node, phase and description. The end of the output
+ * states how well the clocks were aligned, and whether a resource was ever owned by both nodes.
+ */
 import type { ClockDifference } from '../../../core/journal/timeline/clocks.ts';
 import type { Incident, MergedTimeline, OwnedByBoth, TimedMoment } from '../../../core/journal/timeline/merged.ts';
 import { describe } from '../../../messages/catalogue.ts';
@@ -15,7 +19,7 @@ export function mergedText(terminal: Terminal, timeline: MergedTimeline): string
   return `${incidentsText}\n${clocksText(terminal, nodes, clocks)}${doubleOwnershipText(terminal, clocks, both)}`;
 }
 
-/** The same for `--json`: every moment with its words. */
+/** Returns the timeline for `--json`, with a description added to each moment. */
 export function withMomentTexts(timeline: MergedTimeline): object {
   const { nodes, incidents } = timeline;
   return {
@@ -30,16 +34,15 @@ export function withMomentTexts(timeline: MergedTimeline): object {
   };
 }
 
-const otherThan = (node: string, nodes: readonly string[]): string =>
-  nodes.find((name) => name !== node) ?? 'the other node';
+const otherThan = (node: string, nodes: readonly string[]): string => nodes.find((name) => name !== node) ?? 'the peer';
 
 const kinds = {
-  split: 'and the other node did not hear each other',
+  split: 'lost contact with the peer',
   crash: 'went silent',
   handover: 'handed over',
   stop: 'stopped',
   start: 'started',
-  pause: 'stood still',
+  pause: 'stalled',
   other: 'changed',
 } as const;
 
@@ -49,8 +52,7 @@ function incidentText(terminal: Terminal, incident: Incident, nodes: readonly st
     failover === undefined || failover.groups.length === 0
       ? ''
       : `; ${failover.groups.join(', ')} back after ${span(failover.totalMs)}${failover.protection === '' ? '' : ` (${failover.protection})`}`;
-  const what =
-    kind === 'split' && nodes.length > 1 ? `${nodes.join(' and ')} did not hear each other` : `${from} ${kinds[kind]}`;
+  const what = kind === 'split' && nodes.length > 1 ? `${nodes.join(' and ')} lost contact` : `${from} ${kinds[kind]}`;
   const title = `${formatTime(fromWallSeconds)}  ${what}${back}`;
   const bars = failover === undefined ? '' : phaseBars(terminal, failover);
   const width = Math.max(0, ...nodes.map(({ length }) => length));
@@ -65,7 +67,7 @@ function momentText(terminal: Terminal, moment: TimedMoment, width: number, node
   return paint(terminal, toneOf(moment), wrap(text, terminal.columns, ' '.repeat(head.length), head));
 }
 
-/** One sentence, and for a start the reason. */
+/** Describes a moment in one sentence. For a start, it adds the evidence that made it safe. */
 export function describeMoment({ code, fields, evidence }: TimedMoment, peer: string): string {
   const shown = Object.fromEntries(
     Object.entries(fields).map(([name, value]) => [
@@ -85,15 +87,15 @@ function toneOf({ code, evidence }: TimedMoment): Tone | undefined {
 }
 
 function clocksText(terminal: Terminal, nodes: readonly string[], clocks: ClockDifference | undefined): string {
-  const [own = 'this node', other = 'the other node'] = nodes;
+  const [own = 'this node', other = 'the peer'] = nodes;
   if (clocks === undefined) {
-    const text = `Only the journal of ${own}: what the other node did is not in it. There: pairbeat timeline --export FILE; here: --peer FILE.`;
+    const text = `This is only the journal of ${own}. To add the peer's, run "pairbeat timeline --export FILE" there, and use --peer FILE here.`;
     return wrap(text, terminal.columns, '  ', '');
   }
   const text =
     clocks.by === 'messages'
-      ? `Times are those of ${own}. The clock of ${other} was compared by ${clocks.messages} messages that both journals tell of: its times are right to within ${uncertainty(clocks)}.`
-      : `Times are those of ${own}. Both journals tell of no messages in both directions, so ${other} is placed by the wall clocks: how wrong those are nobody knows.`;
+      ? `Times are by the clock of ${own}. The clock of ${other} was aligned using ${clocks.messages} messages in both journals, to within ${uncertainty(clocks)}.`
+      : `Times are by the clock of ${own}. The journals share no messages in both directions, so ${other} is aligned by wall clock, with an unknown error.`;
   return wrap(text, terminal.columns, '  ', '');
 }
 
@@ -109,20 +111,20 @@ function doubleOwnershipText(
   if (clocks === undefined) return '';
   if (both.length === 0)
     return wrap(
-      'No resource was owned by both nodes at any time that both journals tell of.',
+      'No resource was owned by both nodes in the period that both journals cover.',
       terminal.columns,
       '  ',
       '',
     );
   const ends = {
     stopped: (node: string) => `until ${node} had stopped it`,
-    guardian: (node: string) => `at the latest until the guardian of ${node} had let go of it`,
-    ends: (node: string) => `until the journal of ${node} ends: what its machine did after that is not in it`,
+    guardian: (node: string) => `at most until the guardian of ${node} had released it`,
+    ends: (node: string) => `until the journal of ${node} ends; what that machine did afterwards is unknown`,
   };
   return both
     .map(({ resource, fromWallSeconds, ms, uncertaintyMs, endedOn, end }) => {
       const doubtful =
-        ms <= uncertaintyMs ? ' That is no more than the clocks allow to tell: perhaps it was not at all.' : '';
+        ms <= uncertaintyMs ? 'This is within the clock uncertainty, so there may have been no overlap.' : '';
       const text = `BOTH OWNED ${resource} for ${span(ms)} (+/- ${uncertaintyMs.toFixed(1)} ms) from ${formatTime(fromWallSeconds)}, ${ends[end](endedOn)}.${doubtful}`;
       return paint(terminal, 'bad', wrap(text, terminal.columns, '  ', ''));
     })

@@ -1,4 +1,8 @@
-/** What a replay found, for the terminal: that all is the same, or the first thing that is not. */
+/**
+ * Formats the result of `pairbeat replay`: how much was replayed, any gaps in the journal, and either "Identical" or
+ * the first event at which this version's core behaves differently. It also formats the single decisions of
+ * `--decisions`.
+ */
 
 import {
   type Divergence,
@@ -38,7 +42,7 @@ export function replayText(terminal: Terminal, report: ReplayReport, version: st
   const { divergence } = report;
   const verdict =
     divergence === undefined
-      ? paint(terminal, 'good', 'Identical: this core decides what the recorded one decided.\n')
+      ? paint(terminal, 'good', 'Identical: this version makes the same decisions as the recorded one.\n')
       : divergenceText(terminal, divergence);
   return `${summary(terminal, report)}${gapsText(terminal, report.gaps)}${versionsText(terminal, report, version)}${verdict}`;
 }
@@ -49,7 +53,7 @@ function summary(terminal: Terminal, report: ReplayReport): string {
   const span = `${formatTime(from, 0)} to ${formatTime(until, 0)} (${age((until - from) * 1000)})`;
   return (
     wrap(
-      `Replayed ${counted(events, 'event')} of ${counted(daemons, 'life', 'lives')} of the daemon, ${span}, from ${counted(segments, 'segment')}.`,
+      `Replayed ${counted(events, 'event')} of ${counted(daemons, 'run')} of the daemon, ${span}, from ${counted(segments, 'segment')}.`,
       terminal.columns,
       '  ',
       '',
@@ -66,13 +70,13 @@ function summary(terminal: Terminal, report: ReplayReport): string {
 function gapsText(terminal: Terminal, gaps: readonly Gap[]): string {
   const gapTexts = {
     lost: (records: number) => `${counted(records, 'record')} were not written (the disk was full or too slow)`,
-    damage: () => 'a line is torn or does not verify',
+    damage: () => 'a line is damaged or fails its checksum',
     headless: (records: number) => `${counted(records, 'step')} before the first checkpoint`,
-    ended: () => 'a line has no end (the daemon was killed while it wrote it, or writes it now)',
+    ended: () => 'a line is incomplete (the daemon was killed while writing it, or is writing it now)',
   };
   return gaps
     .map(({ what, wallSeconds, records }) => {
-      const text = `Not replayed, ${formatTime(wallSeconds)}: ${gapTexts[what](records)}. It goes on at the next checkpoint.`;
+      const text = `Not replayed, ${formatTime(wallSeconds)}: ${gapTexts[what](records)}. The replay resumes at the next checkpoint.`;
       return paint(terminal, 'doubtful', wrap(text, terminal.columns, '  ', ''));
     })
     .join('');
@@ -81,8 +85,8 @@ function gapsText(terminal: Terminal, gaps: readonly Gap[]): string {
 function versionsText(terminal: Terminal, { versions, otherRelease }: ReplayReport, version: string): string {
   const others = versions.filter((entry) => entry !== version);
   if (others.length === 0 && !otherRelease) return '';
-  const names = others.map((entry) => entry || 'not named').join(', ') || `${version}, but an earlier state of it`;
-  const text = `Recorded by version ${names}; this is ${version}: a difference may be no more than that between two versions.`;
+  const names = others.map((entry) => entry || 'not named').join(', ') || `${version} (an earlier build)`;
+  const text = `Recorded by version ${names}; this is ${version}. A difference may be due to a change between the versions.`;
   return paint(terminal, 'doubtful', wrap(text, terminal.columns, '  ', ''));
 }
 
@@ -90,10 +94,13 @@ function divergenceText(terminal: Terminal, divergence: Divergence): string {
   const { step, wallSeconds, event, agreedAtStep, what, fault } = divergence;
   const head = `DIFFERENT at event ${step}, ${formatTime(wallSeconds)}${event === undefined ? '' : `: ${eventText(event)}`}`;
   const reasons = {
-    effects: 'This core decides something else than the recorded one.',
-    quiet: 'This core asks, does or says something else than the recorded one.',
-    state: `The effects agree, but what the node knows does not. It last agreed after event ${agreedAtStep}: the difference arose in between.`,
-    fault: fault === undefined ? 'The recorded core broke here, this one does not.' : `This core breaks here: ${fault}`,
+    effects: 'This version makes a different decision than the recorded one.',
+    quiet: 'This version produces different queries, log lines or messages than the recorded one.',
+    state: `The effects match, but the node's state does not. It last matched after event ${agreedAtStep}, so the difference arose since then.`,
+    fault:
+      fault === undefined
+        ? 'The recorded core failed here, but this version does not.'
+        : `This version fails here: ${fault}`,
   };
   return (
     paint(terminal, 'bad', wrap(head, terminal.columns, '  ', '')) +
@@ -102,7 +109,7 @@ function divergenceText(terminal: Terminal, divergence: Divergence): string {
   );
 }
 
-/** Effects that both have are left out. */
+/** Lists the effects that only the recording or only the replay has. */
 function differences(terminal: Terminal, { what, recorded, replayed }: Divergence): string {
   if (what === 'state') return '';
   const left = (recorded ?? []).map((effect) => JSON.stringify(effect));
@@ -113,8 +120,10 @@ function differences(terminal: Terminal, { what, recorded, replayed }: Divergenc
       .map((entry) => wrap(`${head} ${serializedEffectText(entry)}`, terminal.columns, '      ', `  ${sign} `))
       .join('');
   const missing =
-    recorded === undefined ? wrap('recorded: questions only, not kept', terminal.columns, '      ', '  - ') : '';
-  return missing + lines('recorded:', only(left, right), '-') + lines('this core:', only(right, left), '+');
+    recorded === undefined
+      ? wrap('recorded: only queries, which the journal does not store', terminal.columns, '      ', '  - ')
+      : '';
+  return missing + lines('recorded:', only(left, right), '-') + lines('replayed:', only(right, left), '+');
 }
 
 function serializedEffectText(effect: string): string {

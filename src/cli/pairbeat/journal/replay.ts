@@ -1,4 +1,7 @@
-/** `pairbeat replay`: makes every step of a journal again with the core of this version and compares. */
+/**
+ * `pairbeat replay`: feeds the events of a recorded journal through this version's core, and compares the effects and
+ * states with the recorded ones. The core is deterministic, so a difference means that its behaviour has changed.
+ */
 import type { Command } from 'commander';
 import {
   createReplay,
@@ -21,9 +24,9 @@ interface ReplayCommandOptions extends CommonOptions {
 export function addReplay(program: Command, session: Session): void {
   const command = program
     .command('replay')
-    .description('make every decision in a journal again and compare: 0 identical, 104 different')
-    .argument('[path]', 'a file or directory of a journal (default: the journal of this node)')
-    .option('--until <when>', 'only what happened until then: 14:30, "2026-11-25 14:30:05", 10m (ago)')
+    .description('repeat the decisions in a journal and compare them; exit with 0 if identical, 104 if not')
+    .argument('[path]', "a journal file or directory (default: this node's journal)")
+    .option('--until <when>', 'stop at this time: 14:30, "2026-11-25 14:30:05", 10m (ago)')
     .option('--decisions', 'print each decision with its reason')
     .option('--state-dir <dir>', 'state directory of the daemon (PAIRBEAT_STATE_DIR, /var/lib/heartbeat)');
   withCommonOptions(command).action(async (path: string | undefined, options: ReplayCommandOptions) => {
@@ -67,7 +70,7 @@ async function replayEntries(
   const replay = createReplay(options);
   for await (const entry of entries) {
     if (entry.type === 'record') replay.take(entry.record);
-    // A line without an end is where the writer was killed, or is writing right now: nothing after it is missing.
+    // An incomplete last line means that the daemon was killed or is still writing. No records are missing after it.
     else replay.damage(entry.what === 'torn');
     if (replay.done) break;
   }

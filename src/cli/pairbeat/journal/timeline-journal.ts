@@ -1,4 +1,8 @@
-/** `pairbeat timeline` with a journal: the last incident, or all since, from one journal or those of both nodes. */
+/**
+ * Reads the incidents for `pairbeat timeline --last` and `--since` from this node's journal, and optionally merges them
+ * with the peer's. It returns the last incident, or all since a given time, and any periods in which both nodes owned a
+ * resource.
+ */
 
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { JournalEntry } from '../../../core/journal/records.ts';
@@ -10,7 +14,7 @@ import type { PairbeatServices } from '../session.ts';
 export interface TimelineQuery {
   readonly journal: string;
   readonly peer?: string;
-  /** Seconds of the wall clock; without it the last incident. */
+  /** The earliest time, in seconds since 1970. Without it, only the last incident is returned. */
   readonly sinceSeconds?: number;
 }
 
@@ -43,7 +47,7 @@ export async function timelineOf(
   return success({ nodes: merged.at(-1)!.nodes, ...(clocks === undefined ? {} : { clocks }), incidents, both });
 }
 
-/** That a peer was heard, or a command without consequences, is no incident. */
+/** Filters out entries in which nothing started or stopped, such as a command without consequences. */
 function isReportable({ kind, moments }: Incident): boolean {
   return kind !== 'other' || moments.some(({ phase }) => phase === 'start' || phase === 'stop');
 }

@@ -1,4 +1,7 @@
-/** Where the time of a failover went, drawn to scale, and what the node wrote down meanwhile. */
+/**
+ * Formats the default output of `pairbeat timeline`: a bar chart of the phases of each recent failover, followed by the
+ * daemon's recent events.
+ */
 import { plainText } from '../../../messages/plain-text.ts';
 import type { TimelineReport } from '../../../protocol/schemas.ts';
 import type { FailoverReport } from '../../../protocol/status.ts';
@@ -23,19 +26,19 @@ const kinds = {
   failure: 'Failure',
 } as const;
 
-/** Phases that did not happen (nothing was fenced) have no length. */
+/** A phase that did not happen, such as fencing in a handover, has no duration and is omitted. */
 const shortestShownMs = 0.001;
 
 function waterfall(terminal: Terminal, failover: FailoverReport): string {
   const { kind, from, agoMs, groups, protection, totalMs } = failover;
-  // The giver knows when it had stopped; when the other one had started, only the other one knows.
+  // The node that handed over knows only when it had stopped. The peer alone knows when the resources started.
   const result =
-    groups.length > 0 ? `${groups.join(', ')} back after ${span(totalMs)}` : `given away after ${span(totalMs)}`;
+    groups.length > 0 ? `${groups.join(', ')} back after ${span(totalMs)}` : `handed over after ${span(totalMs)}`;
   const title = `${kinds[kind] ?? kind} of ${from}, ${age(agoMs)} ago: ${result}${protection === '' ? '' : ` (${protection})`}`;
   return paint(terminal, 'strong', wrap(title, terminal.columns, '  ', '')) + phaseBars(terminal, failover);
 }
 
-/** The phases to scale, one a line. */
+/** Draws one line per phase, with its start, its duration and a bar to scale. */
 export function phaseBars(
   terminal: Terminal,
   { phases: all, totalMs }: Pick<FailoverReport, 'phases' | 'totalMs'>,
@@ -47,7 +50,7 @@ export function phaseBars(
     Math.round((Math.min(Math.max(ms, 0), totalMs) / Math.max(totalMs, 0.001)) * barColumns);
   const rows = phases.map(({ name, startMs, endMs }) => {
     const startColumn = scale(startMs);
-    // A phase too short to see still gets a mark: it was there.
+    // Even a very short phase gets one character.
     const bar = ' '.repeat(Math.min(startColumn, barColumns - 1)) + '#'.repeat(Math.max(1, scale(endMs) - startColumn));
     const times = `${startMs.toFixed(1).padStart(9)} ${`+${(endMs - startMs).toFixed(1)} ms`.padStart(13)}`;
     return `  ${plainText(name).padEnd(names)}${times}  ${bar}\n`;

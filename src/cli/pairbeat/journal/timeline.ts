@@ -1,4 +1,8 @@
-/** `pairbeat timeline`: where the time of the last failovers went; with a journal, who did what, when and why. */
+/**
+ * `pairbeat timeline`: shows how long each phase of the last failovers took, from the running daemon. With `--last`,
+ * `--since`, `--peer` or `--journal`, it reads the journal instead, and lists each incident step by step. `--export`
+ * writes a part of the journal for the peer.
+ */
 
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
@@ -24,13 +28,13 @@ interface TimelineOptions extends CommonOptions {
 export function addTimeline(program: Command, session: Session): void {
   const command = program
     .command('timeline')
-    .description('the last failovers, phase by phase; with one of the options below: who did what, when and why')
-    .option('--count <n>', 'how many entries of the running daemon', wholeNumber(1, 1000))
-    .option('--last', 'the last incident, from the journal of this node')
-    .option('--since <when>', 'all incidents since then: 14:30, "2026-11-25 14:30:05", 10m (ago)')
-    .option('--peer <path>', "the other node's journal (a copy of the directory, or what --export wrote there)")
-    .option('--journal <path>', 'another journal than that of this node')
-    .option('--export <file>', 'write what happened since --since (1h) into a file, for --peer on the other node')
+    .description('show the phases of the last failovers, or the incidents in the journal')
+    .option('--count <n>', "number of the daemon's recent events to show", wholeNumber(1, 1000))
+    .option('--last', "show the last incident in this node's journal")
+    .option('--since <when>', 'show all incidents since: 14:30, "2026-11-25 14:30:05", 10m (ago)')
+    .option('--peer <path>', "add the peer's journal (a copy of its directory, or a file from --export)")
+    .option('--journal <path>', "read this journal instead of this node's")
+    .option('--export <file>', 'write the journal since --since (default: 1h) to a file, for --peer on the peer')
     .option('--state-dir <dir>', 'state directory of the daemon (PAIRBEAT_STATE_DIR, /var/lib/heartbeat)');
   withCommonOptions(command).action(async (options: TimelineOptions) => {
     const invocation = invocationOf(session, 'timeline', options);
@@ -69,7 +73,7 @@ async function printFromJournal(invocation: Invocation, session: Session, option
     const written = await services.exportJournal(journal, file, since.value ?? Date.now() / 1000 - 3600);
     if (!written.ok) return fail(invocation, written.problem);
     const records = written.value;
-    const text = `${records} records written to ${file}. Copy it to the other node; there: pairbeat timeline --last --peer ${file}\n`;
+    const text = `${records} records written to ${file}. Copy it to the peer, and run there: pairbeat timeline --last --peer ${file}\n`;
     return succeed(invocation, { export: { file, records } }, () => text);
   }
   const timeline = await timelineOf(services, {

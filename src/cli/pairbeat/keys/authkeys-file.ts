@@ -1,4 +1,7 @@
-/** authkeys on disk: read without following links, written so that after any crash it is the old file or the new one. */
+/**
+ * Reads and replaces the authkeys file for `pairbeat rotate-key`. Reading does not follow symbolic links. Writing is
+ * atomic, so after a crash the file is either the old one or the new one.
+ */
 import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile } from '../../../admin/replace-file.ts';
@@ -30,7 +33,7 @@ export function readAuthkeys(haDir: string): Result<AuthkeysOnDisk> {
 
 export const backupOf = (path: string): string => `${path}.backup`;
 
-/** The text before goes to `authkeys.backup`. Both files have mode 0600 from their first byte on. */
+/** Saves the previous text as `authkeys.backup`, and then replaces the file. Both are created with mode 0600. */
 export function replaceAuthkeys({ path, text: before }: AuthkeysOnDisk, text: string): Result<void> {
   if (Buffer.byteLength(text) > maxAuthkeysBytes) {
     return failure('file-not-writable', { path, error: `more than ${maxAuthkeysBytes} bytes` });

@@ -1,6 +1,7 @@
 /**
- * Changes of authkeys as text: one line more, one less, another number behind `auth`. Lines that are not concerned stay
- * as they are, comments included. A comment says which exchange is under way, so that either node can go on with it.
+ * The three text edits of authkeys during a key rotation: add a key, change the `auth` line that selects the signing
+ * key, and remove a key. Other lines and comments are kept. A comment at the top records which key replaces which, so
+ * that either node can continue the rotation.
  */
 import type { KeyRotation } from './rotation.ts';
 
@@ -19,7 +20,10 @@ export function withKey(text: string, exchange: KeyRotation, method: string, sec
   return joined([...withExchange(linesOf(text), exchange), line]);
 }
 
-/** The auth line has to stand above the key that it names: it goes where the first one of either kind was. */
+/**
+ * Makes the new key the signing key. The `auth` line must precede its key, so it goes before the first `auth` or key
+ * line.
+ */
 export function signingWith(text: string, exchange: KeyRotation): string {
   const lines = withExchange(linesOf(text), exchange);
   const at = lines.findIndex((line) => isAuthLine(line) || numberOf(line) !== undefined);
@@ -28,14 +32,17 @@ export function signingWith(text: string, exchange: KeyRotation): string {
   return joined([...before, `auth ${exchange.next}`, ...after]);
 }
 
-/** The comment stays: whoever asks later learns that the exchange is complete, and does not begin another. */
+/**
+ * Removes the old key. The comment stays, so that a later `rotate-key` sees a completed rotation, and does not begin
+ * another.
+ */
 export function withoutKey(text: string, exchange: KeyRotation): string {
   return joined(withExchange(linesOf(text), exchange).filter((line) => numberOf(line) !== exchange.old));
 }
 
 function withExchange(lines: readonly string[], { next, old }: KeyRotation): string[] {
   return [
-    `# rotate-key: key ${next} replaces key ${old} ("pairbeat rotate-key" goes on with it on either node)`,
+    `# rotate-key: key ${next} replaces key ${old} ("pairbeat rotate-key" continues this on either node)`,
     ...lines.filter((line) => !exchangeLine.test(line)),
   ];
 }

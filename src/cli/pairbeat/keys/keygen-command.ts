@@ -1,4 +1,7 @@
-/** The command around keygen.ts. */
+/**
+ * `pairbeat keygen`: prints an authkeys file with a random key, or installs it with `--write`. src/admin/keygen.ts
+ * generates and writes the file.
+ */
 
 import { type Command, Option } from 'commander';
 import { authkeysText, type KeygenOptions, keygenMethods, writeAuthkeys } from '../../../admin/keygen.ts';
@@ -9,11 +12,9 @@ import { type CommonOptions, directoriesOf, invocationOf, type Session, withComm
 export function addKeygen(program: Command, session: Session): void {
   const command = program
     .command('keygen')
-    .description('an authkeys file with a random key')
+    .description('generate an authkeys file with a random key')
     .addOption(
-      new Option('--method <method>', 'how packets are signed, or sealed (encrypted as well)')
-        .choices(keygenMethods)
-        .default('sha256'),
+      new Option('--method <method>', 'how packets are signed or encrypted').choices(keygenMethods).default('sha256'),
     )
     .option('--index <n>', 'number of the key', wholeNumber(1, 15), 1)
     .option('--write', 'write <ha-dir>/authkeys (mode 0600) instead of printing; never overwrites');
@@ -25,12 +26,12 @@ export function addKeygen(program: Command, session: Session): void {
     const written = writeAuthkeys(directoriesOf(session, options).haDir, text);
     if (!written.ok) return session.finish(fail(invocation, written.problem));
     const path = written.value;
-    // The key itself is not repeated: terminals are logged.
+    // The key is not printed, because terminals may be logged.
     session.finish(
       succeed(
         invocation,
         { method, index, path },
-        () => `${path} written. Copy it to the other node, mode 0600, owner root.\n`,
+        () => `${path} written. Copy it to the peer, with mode 0600 and owner root.\n`,
       ),
     );
   });

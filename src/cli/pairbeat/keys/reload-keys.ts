@@ -1,4 +1,7 @@
-/** `pairbeat reload-keys`: the running daemon reads authkeys again, unless that would cut the pair. */
+/**
+ * `pairbeat reload-keys`: makes the running daemon reread authkeys. The daemon refuses if the nodes could then no
+ * longer authenticate each other's packets.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { fail, succeed } from '../../common/report.ts';
@@ -12,9 +15,9 @@ interface ReloadKeysOptions extends CommonOptions {
 export function addReloadKeys(program: Command, session: Session): void {
   const command = program
     .command('reload-keys')
-    .description('have the daemon read authkeys again; refused if that would cut the pair')
-    .option('--dry-run', 'only say whether it would be refused')
-    .option('--force', 'even if this node cannot tell what the other one accepts');
+    .description('reload authkeys, unless that would break communication with the peer')
+    .option('--dry-run', 'only check whether the reload would be accepted')
+    .option('--force', 'reload even if the keys that the peer accepts are unknown');
   withCommonOptions(command).action(async ({ dryRun, force, ...options }: ReloadKeysOptions) => {
     const invocation = invocationOf(session, 'reload-keys', options);
     const { runDir } = directoriesOf(session, options);

@@ -1,4 +1,7 @@
-/** `pairbeat rotate-key`: a new key for both nodes, without a moment in which one does not understand the other. */
+/**
+ * `pairbeat rotate-key`: replaces the authkeys key of a running pair, without a moment in which the nodes reject each
+ * other's packets. This file handles the options and the output, and rotate.ts performs the steps.
+ */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { keygenMethods } from '../../../admin/keygen.ts';
@@ -23,26 +26,26 @@ interface RotateKeyOptions extends CommonOptions {
 export function addRotateKey(program: Command, session: Session): void {
   const command = program
     .command('rotate-key')
-    .description('exchange the key of a running pair, step by step on both nodes')
+    .description('replace the key of a running pair, step by step on both nodes')
     .addOption(
-      new Option('--method <method>', 'of the new key (default: sha256, or as now if that is better)').choices([
-        ...keygenMethods,
-        'sha1',
-      ]),
+      new Option(
+        '--method <method>',
+        'method of the new key (default: sha256, or the current one if it is stronger)',
+      ).choices([...keygenMethods, 'sha1']),
     )
-    .option('--step [step]', 'one step only: whichever is due, or add, sign or remove if it is', stepName)
-    .option('--dry-run', 'say what is next, change nothing')
-    .option('--wait <seconds>', 'how long to wait for the other node', wholeNumber(0, 86_400), 60)
-    .option('--peer-file <file>', 'write what the other node has to take over as authkeys')
-    .option('--to <n>', 'number of the key that is to remain, where authkeys does not say', wholeNumber(0, 15))
-    .option('--new', 'begin another exchange after one that is complete');
+    .option('--step [step]', 'perform only the next step; optionally require it to be add, sign or remove', stepName)
+    .option('--dry-run', 'print the next step, and change nothing')
+    .option('--wait <seconds>', 'how long to wait for the peer', wholeNumber(0, 86_400), 60)
+    .option('--peer-file <file>', 'write the authkeys for the peer to this file')
+    .option('--to <n>', 'number of the new key, if authkeys does not record it', wholeNumber(0, 15))
+    .option('--new', 'begin a new rotation after a completed one');
   withCommonOptions(command).action(async (options: RotateKeyOptions) => {
     const invocation = invocationOf(session, 'rotate-key', options);
     const { terminal } = session;
     const print = (text: string, commands: readonly string[] = []) => {
       if (invocation.json) return;
       terminal.out(wrap(text, terminal.columns, '   ', ''));
-      // To be copied: never broken into lines.
+      // Commands are not wrapped, so that they can be copied.
       for (const line of commands) terminal.out(`     ${line}\n`);
     };
     const wanted: RotateOptions = {
@@ -63,7 +66,12 @@ export function addRotateKey(program: Command, session: Session): void {
     const code = state === 'waiting' ? exitCodes['not-yet-in-effect'] : exitCodes.ok;
     const text = () =>
       state === 'waiting' && options.step === undefined
-        ? wrap('Not complete yet: run this again when that is done.', terminal.columns, '   ', '')
+        ? wrap(
+            'The rotation is not complete. Run this command again after the step above.',
+            terminal.columns,
+            '   ',
+            '',
+          )
         : '';
     session.finish(succeed(invocation, { rotation: rotated.value }, text, code));
   });

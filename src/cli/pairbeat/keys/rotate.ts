@@ -1,6 +1,7 @@
 /**
- * Carries an exchange of keys on from wherever it is. Each step changes authkeys of this node, has the daemon read it,
- * and puts the old file back if the daemon refuses. Nothing goes over the network by itself.
+ * The loop of `pairbeat rotate-key`. It asks rotation.ts for the next step, and either performs it or waits for the
+ * peer. A step edits this node's authkeys, has the daemon reload it, and restores the old file if the daemon refuses.
+ * Keys are never sent over the network: the operator copies the file.
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -22,27 +23,27 @@ import { doneText, type Instruction, instructionFor, plannedText, stepText } fro
 
 export interface RotateOptions {
   readonly directories: Directories;
-  /** Of the new key. */
+  /** The method of the new key. */
   readonly method?: string;
-  /** Number of the key that is to sign in the end, where the file does not say. */
+  /** The number of the new key, if the file does not record it. */
   readonly to?: number;
-  /** Begin another exchange, although the file tells of one that is complete. */
+  /** Begins a new rotation, although the file records a completed one. */
   readonly isNew: boolean;
-  /** One step, then stop: this one, or (`any`) whichever is due. */
+  /** Performs only one step: the named one, or with `any` whichever is next. */
   readonly only?: RotationStep | 'any';
   readonly dryRun: boolean;
   readonly waitMs: number;
-  /** Write here what the other node's authkeys should be now. */
+  /** A file to which the authkeys for the peer is written. */
   readonly peerFile?: string;
   readonly interrupted: AbortSignal;
-  /** For people, as it happens. */
+  /** Prints progress, and optionally the commands to run next. */
   print(text: string, commands?: readonly string[]): void;
 }
 
 export interface RotationReport {
   readonly state: 'done' | 'step-done' | 'waiting' | 'planned';
   readonly exchange: KeyRotation;
-  /** Carried out on this node by this call. */
+  /** The steps that this call has performed on this node. */
   readonly steps: readonly RotationStep[];
   readonly next?: { readonly step: string; readonly node: string; readonly commands: readonly string[] };
 }
@@ -104,7 +105,10 @@ interface RotationState {
   readonly file: AuthkeysOnDisk;
 }
 
-/** The file, then what both daemons say. A file that was changed by hand, or by a call that was cut off, is read first. */
+/**
+ * Reads the file and the key status of both nodes, and plans the next step. The daemon first reloads the file, which
+ * may have been changed manually or by an interrupted call.
+ */
 async function readState(
   options: RotateOptions,
   hasBegun: boolean,
@@ -119,7 +123,9 @@ async function readState(
     if (!read.ok) return read;
     if (read.value.changed && !hasBegun)
       options.print(
-        dryRun ? 'authkeys was changed; the daemon would read it.' : 'authkeys was changed; the daemon has read it.',
+        dryRun
+          ? 'authkeys has changed; the daemon would reload it.'
+          : 'authkeys has changed; the daemon has reloaded it.',
       );
   }
   const status = await ask(runDir, 'status', {});
@@ -135,7 +141,7 @@ function namedBy(next: number, written: Partial<KeyRotation>): Partial<KeyRotati
   return written.next === next ? written : { next };
 }
 
-/** Problem codes: those of the file and of `reloadKeys`; the file is then what it was. */
+/** Performs one step. If the file cannot be written or the daemon refuses it, the old file remains. */
 async function performStep(
   { runDir }: Directories,
   step: RotationStep,
@@ -193,7 +199,7 @@ function writePeerFile(
 ): Result<void> {
   if (peerFile === undefined) return success(undefined);
   if (peer.product === 'heartbeat') return writePrivate(peerFile, signingWith(text, plan.exchange));
-  // Later on the other node has the keys, and its own place in the exchange.
+  // In later steps the peer already has both keys, and its file records its own progress.
   return plan.awaited === 'peer-accepts' ? writePrivate(peerFile, text) : success(undefined);
 }
 

@@ -1,4 +1,7 @@
-/** What `rotate-key` says after each step, and what is to be run on the other node: word by word, to be copied. */
+/**
+ * The messages of `pairbeat rotate-key`: the result of each step, and the commands that the operator must run for the
+ * peer, ready to be copied.
+ */
 import type { NodeReport } from '../../../protocol/status.ts';
 import type { Awaited, KeyRotation, RotationStep } from './rotation.ts';
 
@@ -10,27 +13,27 @@ export interface Instruction {
 export function stepText(step: RotationStep, { next, old }: KeyRotation, method: string, backup: string): string {
   switch (step) {
     case 'add':
-      return `1. Key ${next} (${method}) is in authkeys here and accepted; key ${old} goes on signing.`;
+      return `1. Added key ${next} (${method}) to authkeys. This node accepts it, and still signs with key ${old}.`;
     case 'sign':
-      return `2. This node signs with key ${next} now; key ${old} is still accepted.`;
+      return `2. This node now signs with key ${next}, and still accepts key ${old}.`;
     case 'remove':
-      return `3. Key ${old} is no longer accepted here. ${backup} still has it: delete that file when all is done.`;
+      return `3. This node no longer accepts key ${old}. ${backup} still contains it: delete that file when the rotation is complete.`;
   }
 }
 
 export const plannedText: Readonly<Record<RotationStep, (exchange: KeyRotation) => string>> = {
-  add: ({ next, old }) => `would add key ${next} to authkeys here, accepted beside key ${old}`,
-  sign: ({ next }) => `would sign with key ${next} from this node on`,
-  remove: ({ old }) => `would drop key ${old} from authkeys here`,
+  add: ({ next, old }) => `would add key ${next} to authkeys, and accept it in addition to key ${old}`,
+  sign: ({ next }) => `would begin to sign with key ${next}`,
+  remove: ({ old }) => `would remove key ${old} from authkeys`,
 };
 
-/** `copy`: the file that the other node is to take over. */
+/** Returns what the operator must do for the peer. `copy` is the path of the authkeys file to copy there. */
 export function instructionFor(awaited: Awaited, peer: NodeReport, { next }: KeyRotation, copy: string): Instruction {
   const { name } = peer;
   const target = `root@${name}`;
   if (peer.product === 'heartbeat') {
     return {
-      text: `${name} runs Heartbeat 3, which does not say what it accepts. It has to sign with key ${next} first: its authkeys needs the lines of both keys and "auth ${next}" above them (--peer-file writes that file), and has to be read:`,
+      text: `${name} runs Heartbeat 3, which does not report the keys that it accepts. So it must sign with key ${next} first. Its authkeys needs both keys, with "auth ${next}" above them (--peer-file writes such a file). Copy and reload it:`,
       commands: [`scp -p ${copy} ${target}:/etc/ha.d/authkeys`, `ssh ${target} service heartbeat reload`],
     };
   }
@@ -38,11 +41,11 @@ export function instructionFor(awaited: Awaited, peer: NodeReport, { next }: Key
   switch (awaited) {
     case 'peer-accepts':
       return {
-        text: `${name} has to take the key over, and goes on from there:`,
+        text: `Copy the new key to ${name}, and continue there:`,
         commands: [`scp -p ${copy} ${target}:/etc/ha.d/authkeys`, continueCommand],
       };
     case 'peer-signs':
-      return { text: `${name} has to sign with key ${next} as well:`, commands: [continueCommand] };
+      return { text: `${name} must also sign with key ${next}:`, commands: [continueCommand] };
     case 'peer-removes':
       return { text: `This node is done; ${name} still accepts the old key:`, commands: [continueCommand] };
   }
@@ -51,5 +54,5 @@ export function instructionFor(awaited: Awaited, peer: NodeReport, { next }: Key
 export function doneText({ next, old }: KeyRotation, peer: NodeReport): string {
   const both = `Key ${next} has replaced key ${old}.`;
   if (peer.product !== 'heartbeat') return `${both} Neither node accepts key ${old} any more.`;
-  return `${both} ${peer.name} runs Heartbeat 3 and does not say whether it still has key ${old}: remove its line there, then "service heartbeat reload".`;
+  return `${both} ${peer.name} runs Heartbeat 3, and may still accept key ${old}. Remove its line there, then run "service heartbeat reload".`;
 }

@@ -1,14 +1,15 @@
 /**
- * Which step of an exchange of keys is next, from what both daemons say of themselves. Three steps, each on both nodes
- * before the next may follow: both accept the new key, both sign with it, neither accepts the old one any more. At every
- * moment each node accepts what the other one signs with, so the exchange may stop anywhere and go on from there.
+ * Decides the next step of a key rotation from the key status of both nodes. There are three steps, and both nodes
+ * finish one before the next begins: accept the new key (`add`), sign with it (`sign`), and drop the old key
+ * (`remove`). Each node always accepts the key that its peer signs with, so the rotation can be interrupted and resumed
+ * at any point.
  */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../protocol/status.ts';
 
 export type RotationStep = 'add' | 'sign' | 'remove';
 
-/** What is not this node's to do: the other one has to take up, sign with, or drop a key. */
+/** The step that the peer must perform before this node can continue. */
 export type Awaited = 'peer-accepts' | 'peer-signs' | 'peer-removes';
 
 export interface KeyRotation {
@@ -17,7 +18,7 @@ export interface KeyRotation {
 }
 
 export type Plan =
-  /** No exchange has begun. `next` is a free number. */
+  /** No rotation has begun. `next` is an unused key number. */
   | { readonly kind: 'step'; readonly step: 'add'; readonly exchange: KeyRotation }
   | { readonly kind: 'step'; readonly step: 'sign' | 'remove'; readonly exchange: KeyRotation }
   | { readonly kind: 'wait'; readonly awaited: Awaited; readonly exchange: KeyRotation }
@@ -26,7 +27,7 @@ export type Plan =
 export interface RotationFacts {
   readonly self: NodeReport & { readonly keys: KeysOfNode };
   readonly peer: NodeReport & { readonly keys: KeysOfNode };
-  /** What the file says of an exchange that has begun, or the operator. */
+  /** The rotation in progress, as recorded in the file or given with `--to`. */
   readonly exchange: Partial<KeyRotation>;
 }
 
@@ -69,7 +70,7 @@ function planSigning({ self }: RotationFacts, exchange: KeyRotation, peer: Rotat
   const { next } = exchange;
   const { accepts, signsWith } = peer.keys;
   const sign: Plan = { kind: 'step', step: 'sign', exchange };
-  // Whoever signs with a key has it. A real Heartbeat says nothing else.
+  // Heartbeat 3 does not report the keys that it accepts. Signing with the new key is the only proof that it has it.
   if (accepts === undefined) {
     return success(signsWith === next ? sign : { kind: 'wait', awaited: 'peer-signs', exchange });
   }
@@ -89,7 +90,7 @@ function planEnd({ self, peer }: RotationFacts, exchange: KeyRotation): Result<P
   return success({ kind: 'done', exchange });
 }
 
-/** The number that is to go, where only the new one was named. */
+/** Finds the number of the old key, if only the new one was named. */
 function oldOf({ self, peer }: RotationFacts, next: number): number | undefined {
   const signing = [self.keys.signsWith, peer.keys.signsWith].find((number) => number !== next);
   if (signing !== undefined) return signing;
@@ -101,7 +102,7 @@ function numbersOf(keys: KeysOfNode): number[] {
   return keys.accepts?.map(({ index }) => index) ?? [];
 }
 
-/** Whether the one step that was asked for is the one that is due. */
+/** Fails if the step requested with `--step` is not the next one. */
 export function isDue(plan: Plan, asked: RotationStep | undefined, peer: string): Result<void> {
   if (asked === undefined) return success(undefined);
   if (plan.kind === 'step' && plan.step === asked) return success(undefined);

@@ -1,4 +1,8 @@
-/** Judges the links of a test, and says it: figures in a table, then in words what is wrong with which and what to do. */
+/**
+ * Evaluates and formats the result of `pairbeat link-test`. Each link gets a verdict from its loss, delay and largest
+ * packet size. The output is a table of measurements, followed by an explanation and advice for each link that has a
+ * problem.
+ */
 import { wireLimits } from '../../../core/transport/codec/limits.ts';
 import type { LinkTestLink, LinkTestReport } from '../../../protocol/link-test.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -6,14 +10,14 @@ import { type Cell, span, type Tone, table, wrap } from '../../common/text.ts';
 
 export interface LinkVerdict {
   readonly link: string;
-  /** Alone it would keep the pair together. */
+  /** The link alone is good enough to keep the nodes from declaring each other dead. */
   readonly carries: boolean;
   readonly word: 'good' | 'dead' | 'one way out' | 'one way in' | 'slow' | 'lossy' | 'unprobed' | 'low MTU';
   readonly meaning: string;
   readonly advice: string;
 }
 
-/** A false alarm once in as many keepalives as this is tolerable. */
+/** The highest acceptable probability that all keepalives within one deadtime are lost. */
 const tolerableChance = 1e-9;
 
 export function judgeLinks(report: LinkTestReport): LinkVerdict[] {
@@ -31,14 +35,14 @@ function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
   if (link.reached === 0)
     return oneWay(
       'one way in',
-      `${peer} is heard on it, but nothing of ${node} arrives there.`,
-      `Look at the firewall of ${peer} (${portText(link, report)}), and at the address that the line names.`,
+      `Packets from ${peer} arrive, but packets from ${node} do not reach it.`,
+      `Check the firewall of ${peer} (${portText(link, report)}), and the address in this link's line of ha.cf.`,
     );
   if (link.answered === 0)
     return oneWay(
       'one way out',
-      `What ${node} sends arrives at ${peer}, but nothing comes back on it.`,
-      `Look at the firewall of ${node} (${portText(link, report)}), and at the line for this link in the ha.cf of ${peer}.`,
+      `Packets from ${node} reach ${peer}, but none come back.`,
+      `Check the firewall of ${node} (${portText(link, report)}), and this link's line in the ha.cf of ${peer}.`,
     );
   const byLoss = judgeLoss(link, report);
   if (link.sizeLimit === undefined) return byLoss;
@@ -98,37 +102,37 @@ function judgeLoss(link: LinkTestLink, report: LinkTestReport): Judgement {
       carries: false,
       word: 'slow',
       meaning: `A message and its answer took up to ${most.toFixed(0)} ms; the deadtime is ${report.deadtimeMs} ms.`,
-      advice: 'Look for a full queue on the way (a backup over the same cable?), or use a longer deadtime.',
+      advice: 'Check for congestion on the path, such as a backup over the same cable, or raise the deadtime.',
     };
   const carries = loss === 0 || loss ** keepalivesPerDeadtime(report) < tolerableChance;
   if (loss === 0) return { carries, word: 'good', meaning: '', advice: '' };
   return {
     carries,
     word: carries ? 'good' : 'lossy',
-    meaning: `${percent(out)} of what leaves and ${percent(back)} of what comes back is lost${carries ? '; the deadtime is long enough for that.' : `: now and then all ${keepalivesPerDeadtime(report)} keepalives of a deadtime would be, and the peer taken for dead.`}`,
+    meaning: `${percent(out)} of outgoing and ${percent(back)} of incoming packets are lost${carries ? '. The deadtime is long enough for that.' : `. Occasionally all ${keepalivesPerDeadtime(report)} keepalives within a deadtime would be lost, and the peer declared dead.`}`,
     advice: carries
       ? ''
-      : 'Look at cable, switch port (duplex, errors: "ip -s link show DEVICE") and load; or use more keepalives in a deadtime.',
+      : 'Check the cable, the switch port (duplex, errors: "ip -s link show DEVICE") and the load, or send more keepalives per deadtime.',
   };
 }
 
-/** Beside a real Heartbeat only what comes in can be counted. */
+/** A Heartbeat 3 peer answers no probes, so only its incoming keepalives can be counted. */
 function judgeUnprobed(link: LinkTestLink, report: LinkTestReport): Judgement {
   const loss = link.expected === 0 ? 1 : Math.max(0, 1 - link.heard / link.expected);
   const carries = loss === 0 || loss ** keepalivesPerDeadtime(report) < tolerableChance;
   return {
     carries,
     word: carries ? 'unprobed' : 'lossy',
-    meaning: `${report.peer} answers no probes, so only what comes in was counted: ${percent(loss)} of it is lost.`,
-    advice: carries ? '' : 'Look at cable, switch port and load.',
+    meaning: `${report.peer} does not answer probes, so only incoming packets were counted: ${percent(loss)} of them are lost.`,
+    advice: carries ? '' : 'Check the cable, the switch port and the load.',
   };
 }
 
 function dead(link: LinkTestLink, report: LinkTestReport): Judgement {
   const [kind] = link.link.split('/');
-  const common = `Is the cable in, and the line for it in the ha.cf of ${report.peer}? Does a firewall on either node stop ${portText(link, report)}?`;
+  const common = `Is the cable connected, and is this link in the ha.cf of ${report.peer}? Does a firewall on either node block ${portText(link, report)}?`;
   const special: Readonly<Record<string, string>> = {
-    bcast: ` Have both devices the same network and broadcast address ("ip address show ${link.device}")?`,
+    bcast: `Do both devices have the same network and broadcast address ("ip address show ${link.device}")?`,
     mcast:
       ' Does the switch pass multicast (IGMP snooping without a querier blocks it)? Are group, port and ttl the same on both nodes?',
     mcast6:
@@ -150,10 +154,8 @@ function oneWay(word: LinkVerdict['word'], meaning: string, advice: string): Jud
 }
 
 function portText({ link }: LinkTestLink, { sidePort }: LinkTestReport): string {
-  if (link.startsWith('serial')) return 'nothing on a serial line, of course';
-  return sidePort === undefined
-    ? 'the UDP port of the cluster, 694 unless udpport says otherwise'
-    : `UDP port ${sidePort}`;
+  if (link.startsWith('serial')) return 'not applicable to a serial link';
+  return sidePort === undefined ? "the cluster's UDP port, 694 unless udpport is set" : `UDP port ${sidePort}`;
 }
 
 const keepalivesPerDeadtime = ({ keepaliveMs, deadtimeMs }: LinkTestReport): number =>
@@ -162,7 +164,7 @@ const keepalivesPerDeadtime = ({ keepaliveMs, deadtimeMs }: LinkTestReport): num
 const percent = (share: number): string => `${(share * 100).toFixed(share > 0 && share < 0.1 ? 1 : 0)} %`;
 
 const legend =
-  'there: probes that arrived at the peer; back: answers that came back, late: after the next keepalive was due; heard: messages of the peer that came on this link, of those that it sent; trip: there and back, as a rule and at worst.';
+  "there: probes that reached the peer; back: replies received; late: replies that took longer than a keepalive interval; heard: the peer's messages received on this link, out of those sent; trip, worst: median and longest round trip.";
 
 export function linkTestText(terminal: Terminal, report: LinkTestReport): string {
   const verdicts = judgeLinks(report);
@@ -172,7 +174,7 @@ export function linkTestText(terminal: Terminal, report: LinkTestReport): string
   }));
   const rows = report.links.map((link, index) => rowOf(link, verdicts[index]!));
   const lines = [
-    `${report.node} to ${report.peer} (${report.product === 'unknown' ? 'not heard' : report.product}), ${(report.durationMs / 1000).toFixed(0)} s${report.sidePort === undefined ? '' : `, on port ${report.sidePort}`}\n\n`,
+    `${report.node} to ${report.peer} (${report.product === 'unknown' ? 'no contact' : report.product}), ${(report.durationMs / 1000).toFixed(0)} s${report.sidePort === undefined ? '' : `, on port ${report.sidePort}`}\n\n`,
     table(terminal, [head, ...rows]),
     `\n${wrap(legend, terminal.columns, '')}`,
   ];
@@ -188,10 +190,10 @@ function conclusion(verdicts: readonly LinkVerdict[]): string {
   const weak = verdicts.filter(({ carries }) => !carries).map(({ link }) => link);
   if (weak.length === 0)
     return verdicts.length === 1
-      ? 'The only link carries the pair. A second one over another network would carry it when this one fails.'
-      : 'Each of the links would carry the pair alone.';
-  if (weak.length === verdicts.length) return 'No link carries the pair.';
-  return `The pair lives on the other links: ${weak.join(', ')} would not carry it alone.`;
+      ? 'The only link is reliable. Add a second one over another network, in case it fails.'
+      : 'Each link is reliable enough on its own.';
+  if (weak.length === verdicts.length) return 'No link is reliable enough to keep the pair connected.';
+  return `The pair depends on the other links. Not reliable enough alone: ${weak.join(', ')}.`;
 }
 
 function rowOf(link: LinkTestLink, verdict: LinkVerdict): Cell[] {

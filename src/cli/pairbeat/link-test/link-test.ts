@@ -1,4 +1,8 @@
-/** `pairbeat link-test`: how good is each link, in both directions? Beside the running pair, or without a daemon. */
+/**
+ * `pairbeat link-test`: measures loss and delay on every link, in both directions. A running daemon sends the probes.
+ * Without one, or with `--port`, the command sends them itself, and must run on both nodes at once. It exits with 1 if
+ * any link is unreliable.
+ */
 
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
@@ -21,9 +25,13 @@ const answerTimeoutMs = 60_000;
 export function addLinkTest(program: Command, session: Session): void {
   const command = program
     .command('link-test')
-    .description('probe every link in both directions: losses, delays, which would not carry the pair alone')
+    .description('measure loss and delay on every link, in both directions')
     .option('--seconds <n>', 'how long to probe', wholeNumber(1, 120), 10)
-    .option('--port <n>', `UDP port of a test without a daemon (${defaultSidePort})`, wholeNumber(1, 65_535));
+    .option(
+      '--port <n>',
+      `test without the daemon, on this UDP port (default if none runs: ${defaultSidePort})`,
+      wholeNumber(1, 65_535),
+    );
   withCommonOptions(command).action(async (options: Options) => {
     const invocation = invocationOf(session, 'link-test', options);
     const report = await run(session, invocation, options);
@@ -42,13 +50,13 @@ async function run(session: Session, invocation: Invocation, options: Options): 
     if (terminal.interactive && !invocation.json) terminal.error(`${text}\n`);
   };
   if (options.port === undefined) {
-    printProgress(`Probing for ${options.seconds} s beside the running pair; nothing moves ...`);
+    printProgress(`Probing for ${options.seconds} s; the resources are not affected ...`);
     const timeoutMs = options.seconds * 1000 + 10_000;
     const answer = await ask(runDir, 'linkTest', { seconds: options.seconds }, { timeoutMs });
     if (answer.ok || answer.problem.code !== 'daemon-not-running') return answer;
   }
   const port = options.port ?? defaultSidePort;
-  printProgress(`No daemon runs here: waiting for "pairbeat link-test" on the other node, UDP port ${port} ...`);
+  printProgress(`Testing without the daemon: waiting for "pairbeat link-test" on the peer, UDP port ${port} ...`);
   const { seconds } = options;
   return services.testLinksAlone(haDir, {
     durationMs: seconds * 1000,

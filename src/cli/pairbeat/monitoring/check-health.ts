@@ -1,4 +1,7 @@
-/** `pairbeat check-health`: a plugin for Nagios, Icinga, Centreon and whatever else speaks their one line and four exit codes. */
+/**
+ * `pairbeat check-health`: a monitoring plugin for Nagios, Icinga and Centreon. It prints one line, `CLUSTER STATE:
+ * message | performance data`, from the daemon's status, and exits with one of the four plugin codes.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { describe } from '../../../messages/catalogue.ts';
@@ -6,7 +9,7 @@ import { type Health, healthOf } from '../../../protocol/health.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { type CommonOptions, directoriesOf, type Session, withCommonOptions } from '../session.ts';
 
-/** Of the monitoring plugins' guidelines. */
+/** The exit codes from the Monitoring Plugins guidelines. */
 const plugin = { ok: 0, warning: 1, critical: 2, unknown: 3 } as const;
 
 const verdicts: Readonly<Record<Health['state'], readonly [word: string, code: number]>> = {
@@ -18,8 +21,8 @@ const verdicts: Readonly<Record<Health['state'], readonly [word: string, code: n
 export function addCheckHealth(program: Command, session: Session): void {
   const command = program
     .command('check-health')
-    .description('one line and an exit code for Nagios, Icinga and Centreon: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN')
-    .option('--timeout <seconds>', 'how long the daemon may take to answer', '5');
+    .description('run as a Nagios, Icinga or Centreon plugin; exit with 0 OK, 1 WARNING, 2 CRITICAL or 3 UNKNOWN')
+    .option('--timeout <seconds>', 'how long to wait for the daemon', '5');
   withCommonOptions(command).action(async (options: CommonOptions & { readonly timeout: string }) => {
     const { terminal } = session;
     const seconds = Number(options.timeout);
@@ -36,7 +39,8 @@ export function addCheckHealth(program: Command, session: Session): void {
 }
 
 function resultWithoutStatus(problem: Parameters<typeof describe>[0]): [line: string, code: number] {
-  // A node whose daemon does not run takes nothing over; everything else says nothing about the cluster.
+  // A stopped daemon is critical, because this node cannot take over. Any other error leaves the cluster's state
+  // unknown.
   const isDown = problem.code === 'daemon-not-running';
   return [
     `CLUSTER ${isDown ? 'CRITICAL' : 'UNKNOWN'}: ${oneLine(describe(problem).what)}`,
@@ -61,11 +65,11 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
   return [`CLUSTER ${label}: ${message} | ${data.join(' ')}`, code];
 }
 
-/** How long the other node has been silent, on the link that heard it last. */
+/** Returns the time since the last packet from the peer, on any link. */
 function lastHeard({ nodes }: StatusReport): [string, string, undefined][] {
   const ages = nodes.flatMap(({ self, links }) => (self ? [] : links.flatMap(({ lastHeardMs }) => lastHeardMs ?? [])));
   return ages.length === 0 ? [] : [['last_heard', `${Math.min(...ages) / 1000}s`, undefined]];
 }
 
-/** A bar would begin the figures, a line end the long text. */
+/** Removes `|` and line breaks, which would begin the performance data and the long output. */
 const oneLine = (text: string): string => text.replaceAll('|', '/').replace(/\s+/g, ' ').trim().slice(0, 300);

@@ -1,4 +1,7 @@
-/** `pairbeat gmetric`: the figures of the pair for Ganglia, once (from cron) or again and again. */
+/**
+ * `pairbeat gmetric`: sends the pair's metrics to Ganglia through its `gmetric` program, either once (for cron) or
+ * repeatedly with `--every`.
+ */
 
 import type { Command } from 'commander';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -13,16 +16,16 @@ interface Options extends CommonOptions {
   readonly conf?: string;
 }
 
-/** As cron calls it. */
+/** The interval assumed without `--every`, where cron usually runs the command every minute. */
 const defaultIntervalSeconds = 60;
 
 export function addGmetric(program: Command, session: Session): void {
   const command = program
     .command('gmetric')
-    .description("hand the figures of this pair to Ganglia's gmetric, once; needs no rights")
-    .option('--every <seconds>', 'again and again, until Ctrl-C', wholeNumber(1, 86_400))
-    .option('--program <file>', 'gmetric, if it is elsewhere', 'gmetric')
-    .option('--conf <file>', 'gmond.conf, if it is elsewhere');
+    .description("send the pair's metrics to Ganglia; needs no privileges")
+    .option('--every <seconds>', 'repeat at this interval until Ctrl-C', wholeNumber(1, 86_400))
+    .option('--program <file>', 'path of the gmetric program', 'gmetric')
+    .option('--conf <file>', 'path of gmond.conf');
   withCommonOptions(command).action(async (options: Options) => {
     const invocation = invocationOf(session, 'gmetric', options);
     const { interrupted } = session.terminal;
@@ -36,13 +39,13 @@ export function addGmetric(program: Command, session: Session): void {
     };
     for (;;) {
       const sent = await session.services.tellGanglia(request);
-      // A collector that is started again is told the next time.
+      // With `--every`, a failed send is retried in the next round, because the collector may be restarting.
       const isTemporary = every !== undefined && !sent.ok && sent.problem.code === 'gmetric-failed';
       if (isTemporary) printProblem(session.terminal, invocation.request, sent.problem);
       else if (!sent.ok) return session.finish(fail(invocation, sent.problem));
       else if (every === undefined) {
         const figures = sent.value;
-        return session.finish(succeed(invocation, { figures }, () => `${figures} figures were handed to gmetric.\n`));
+        return session.finish(succeed(invocation, { figures }, () => `Sent ${figures} metrics to gmetric.\n`));
       }
       await pause((every ?? defaultIntervalSeconds) * 1000, interrupted);
       if (interrupted.aborted) return session.finish(exitCodes.ok);

@@ -1,17 +1,20 @@
-/** `pairbeat serve`: metrics for Prometheus, and health for load balancers, until Ctrl-C. */
+/**
+ * `pairbeat serve`: runs the HTTP server of src/serve until Ctrl-C. It provides metrics for Prometheus, and health
+ * checks for load balancers.
+ */
 
 import type { Command } from 'commander';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-/** The port of ha_cluster_exporter, whose series are served here. */
+/** The port is that of ha_cluster_exporter, whose metric names the server provides. */
 const defaultListen = '127.0.0.1:9664';
 
 export function addServe(program: Command, session: Session): void {
   const command = program
     .command('serve')
-    .description('metrics for Prometheus and health for load balancers over HTTP, until Ctrl-C; needs no rights')
+    .description('serve Prometheus metrics and health checks over HTTP until Ctrl-C; needs no privileges')
     .option('--listen <address>', 'address and port: 127.0.0.1:9664, [::1]:9664, 0.0.0.0:9664', defaultListen);
   withCommonOptions(command).action(async (options: CommonOptions & { readonly listen: string }) => {
     const invocation = invocationOf(session, 'serve', options);

@@ -1,6 +1,7 @@
 /**
- * What packets passing by tell about a running pair: who beats how regularly on which link, what got lost, under which
- * keys. Nothing here sends, and nothing is believed: without the key a packet is only described.
+ * Records the packets that `pairbeat observe` captures: when each keepalive arrived from which node on which link,
+ * which sequence numbers were seen, and which keys were used. If authkeys is readable, only packets that verify are
+ * tracked. Otherwise they are decoded without verification.
  */
 import type { Authentication, Configuration } from '../../../core/config/configuration.ts';
 import { encryptedStart, findEncrypted } from '../../../core/transport/auth/encryption.ts';
@@ -27,12 +28,15 @@ export interface SeenDatagram {
   readonly bytes: Uint8Array;
 }
 
-/** One sender on one link, within one generation: sequence numbers only mean something inside it. */
+/**
+ * The packets of one sender on one link. It is reset when the sender's generation changes, because sequence numbers
+ * restart then.
+ */
 export interface Track {
   readonly node: string;
   readonly link: string;
   readonly source: string;
-  /** Arrival of each keepalive, by sequence number; the first copy counts. */
+  /** The arrival time of each keepalive in microseconds, by sequence number. Only the first copy counts. */
   readonly keepalives: Map<number, number>;
   /** Sequence numbers of all messages seen, keepalives or not. */
   readonly sequences: Set<number>;
@@ -41,19 +45,19 @@ export interface Track {
   generation: string;
   restarts: number;
   deadtimeMs: number | undefined;
-  /** Sender's clock minus ours, seconds, at the last keepalive; whole seconds only, the wire carries no more. */
+  /** The sender's clock minus this machine's, at the last keepalive. Packets carry only whole seconds. */
   clockOffsetSeconds: number | undefined;
 }
 
 export interface Observation {
   readonly tracks: ReadonlyMap<string, Track>;
-  /** `index method` to how often it was seen. */
+  /** The number of packets for each key, which is written as `INDEX METHOD`. */
   readonly keys: ReadonlyMap<string, number>;
   readonly counts: { packets: number; unreadable: number; verified: number; refused: number; strangers: number };
   see(datagram: SeenDatagram): void;
 }
 
-/** Enough for an hour at 10 ms; beyond it the oldest are kept, and the report says how many were counted. */
+/** This is enough for an hour of keepalives every 10 ms. Later ones are not recorded. */
 const maxKeepalives = 400_000;
 /** A flood of invented node names must not fill the memory. */
 const maxTracks = 64;
@@ -78,7 +82,7 @@ export function createObservation(plan: ObservationPlan, hashes: Hashes): Observ
       if (!opened.ok) return;
       message = opened.value.message;
     }
-    // Sealed, and the key is not known here.
+    // The packet is encrypted, and the key is not available.
     if (message === undefined) return;
     const node = textOf(message, 'src');
     if (node === undefined || (plan.nodes.length > 0 && !plan.nodes.includes(node))) {
@@ -135,7 +139,7 @@ function emptyTrack(node: string, link: string, source: string): Track {
   };
 }
 
-/** The method is not on the wire; the length of the MAC gives it away. */
+/** Packets do not name their method, but the length of the MAC in hex digits identifies it. */
 const methodByDigits: Readonly<Record<number, string>> = { 32: 'md5', 40: 'sha1', 64: 'sha256', 128: 'sha512' };
 
 function readUnverified(bytes: Uint8Array): { message: Message | undefined; key: string } | undefined {
@@ -152,7 +156,7 @@ function readUnverified(bytes: Uint8Array): { message: Message | undefined; key:
   return { message: decoded.value, key: `${seal.value.keyIndex} ${method}` };
 }
 
-/** The configured link that a datagram belongs to, told by where it was sent. */
+/** Finds the configured link of a datagram from its device and addresses. */
 function linkOf(links: Configuration['links'], { device, source, destination }: SeenDatagram): string {
   const here = links.filter((link) => link.device === device);
   const multicast = here.find((link) => link.kind === 'mcast' && link.group === destination);

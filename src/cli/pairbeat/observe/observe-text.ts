@@ -1,4 +1,7 @@
-/** The report of `pairbeat observe` for people. */
+/**
+ * Formats the report of `pairbeat observe`: for each node a table of its links and a suggested deadtime, then the keys
+ * in use and any warnings.
+ */
 import type { Terminal } from '../../common/terminal.ts';
 import { span, table, wrap } from '../../common/text.ts';
 import type { IntervalFigures, ObserveReport, SenderReport } from './summary.ts';
@@ -8,8 +11,8 @@ export function observeText(terminal: Terminal, report: ObserveReport): string {
   if (report.senders.length === 0) {
     const why =
       report.packets === 0
-        ? 'Nothing passed: does the pair run, and are these the links and the port it uses?'
-        : 'None of them came from a node of this configuration with a key of its authkeys.';
+        ? 'Check that the pair is running, and that ha.cf names its links and port.'
+        : 'None came from a configured node with a key from authkeys.';
     return wrap(`${listened} ${why}`, terminal.columns, '  ', '') + warningsText(terminal, report);
   }
   return `${listened}\n\n${report.senders.map((sender) => senderText(terminal, sender)).join('\n')}\n${keysText(terminal, report)}${warningsText(terminal, report)}`;
@@ -17,7 +20,7 @@ export function observeText(terminal: Terminal, report: ObserveReport): string {
 
 function senderText(terminal: Terminal, sender: SenderReport): string {
   const head = [sender.node];
-  if (sender.restarts > 0) head.push(`restarted ${sender.restarts} times meanwhile`);
+  if (sender.restarts > 0) head.push(`restarted ${sender.restarts} times`);
   if (sender.clockOffsetSeconds !== undefined) head.push(clockText(sender.clockOffsetSeconds));
   const rows = [
     ['', 'Link', 'Messages', 'Lost', 'Interval p50', 'p99', 'max'].map((text) => ({ text, tone: 'quiet' as const })),
@@ -32,18 +35,23 @@ function senderText(terminal: Terminal, sender: SenderReport): string {
 
 function suggestionText(terminal: Terminal, { keepalive, suggestion, advertisedDeadtimeMs }: SenderReport): string {
   if (keepalive === undefined || suggestion === undefined) {
-    return wrap('Fewer than two keepalives: nothing can be said about its deadtime.', terminal.columns, '    ', '  ');
+    return wrap(
+      'Fewer than two keepalives were seen, so no deadtime can be suggested.',
+      terminal.columns,
+      '    ',
+      '  ',
+    );
   }
   const why =
     suggestion.because === 'longest-silence'
       ? `twice the longest silence, ${span(keepalive.maxMs)}`
       : `it must be more than two keepalives of ${span(keepalive.p50Ms)}`;
-  const now = advertisedDeadtimeMs === undefined ? '' : ` It now asks for ${span(advertisedDeadtimeMs)}.`;
+  const now = advertisedDeadtimeMs === undefined ? '' : `Its current deadtime is ${span(advertisedDeadtimeMs)}.`;
   const few = suggestion.fewSamples
-    ? ` Only ${keepalive.count} intervals were seen: listen longer, and while backups and batch jobs run, before relying on it.`
+    ? `Only ${keepalive.count} intervals were seen. Before you rely on this, listen longer, and while backups and batch jobs run.`
     : '';
   return wrap(
-    `Smallest deadtime that this allows: ${span(suggestion.deadtimeMs)} (${why}).${now}${few}`,
+    `Smallest safe deadtime: ${span(suggestion.deadtimeMs)} (${why}).${now}${few}`,
     terminal.columns,
     '    ',
     '  ',
@@ -53,7 +61,7 @@ function suggestionText(terminal: Terminal, { keepalive, suggestion, advertisedD
 function keysText(terminal: Terminal, report: ObserveReport): string {
   let text = '';
   for (const key of report.keys) {
-    const verdict = key.weak ? 'WEAK AUTH: make a new one with "pairbeat keygen"' : 'strong';
+    const verdict = key.weak ? 'WEAK AUTH: generate a new key with "pairbeat keygen"' : 'strong';
     text += wrap(`Key ${key.index}: ${key.method}, ${key.packets} packets, ${verdict}`, terminal.columns, '  ', '');
   }
   const { possible, verified, refused } = report.verification;
@@ -69,7 +77,7 @@ function warningsText(terminal: Terminal, report: ObserveReport): string {
   if (report.strangers > 0)
     lines.push(`${report.strangers} packets came from nodes that this configuration does not name.`);
   if (report.captureDropped > 0) {
-    lines.push(`This tool missed ${report.captureDropped} packets itself: do not trust the losses above.`);
+    lines.push(`The capture dropped ${report.captureDropped} packets, so the losses above may be too high.`);
   }
   return lines.map((line) => wrap(line, terminal.columns, '  ', '')).join('');
 }
@@ -80,7 +88,7 @@ function figures(keepalive: IntervalFigures | undefined): string[] {
 }
 
 function clockText(offsetSeconds: number): string {
-  // The wire carries whole seconds: a difference of one says nothing.
+  // Packets carry whole seconds, so a difference of one second may be rounding.
   if (Math.abs(offsetSeconds) <= 1) return 'clock agrees';
   return `clock ${Math.abs(offsetSeconds)} s ${offsetSeconds > 0 ? 'ahead' : 'behind'}`;
 }

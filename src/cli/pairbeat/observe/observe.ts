@@ -1,4 +1,8 @@
-/** `pairbeat observe`: listens beside a running pair, of Heartbeat or Pairbeat nodes, and joins nothing. */
+/**
+ * `pairbeat observe`: captures the packets of a running pair of Heartbeat or Pairbeat nodes, without sending any. This
+ * file opens the captures and waits. observation.ts records the packets, summary.ts computes the figures, and
+ * observe-text.ts prints them.
+ */
 
 import type { Command } from 'commander';
 import type { Result } from '../../../core/base/result.ts';
@@ -22,7 +26,7 @@ import { summarize } from './summary.ts';
 export function addObserve(program: Command, session: Session): void {
   const command = program
     .command('observe')
-    .description('listen beside a running pair: jitter, losses, weak keys, the smallest safe deadtime')
+    .description('watch the packets of a running pair; report jitter, loss, weak keys and the smallest safe deadtime')
     .option('--seconds <n>', 'how long to listen (Ctrl-C ends it earlier)', wholeNumber(1, 86_400), 30);
   withCommonOptions(command).action(async (options: CommonOptions & { readonly seconds: number }) => {
     const invocation = invocationOf(session, 'observe', options);
@@ -54,7 +58,7 @@ interface OpenCapture {
   droppedAtClose(): number;
 }
 
-/** One capture for each device and port, however many links share them. */
+/** Opens one capture for each device and port, however many links share them. */
 async function openCaptures(
   session: Session,
   plan: LinkPlan,
@@ -80,7 +84,10 @@ async function openCaptures(
   return { ok: true, value: open };
 }
 
-/** Only IPv4 can be listened to from beside; with any such link every message passes there too. */
+/**
+ * Returns the links that can be captured, which are the IPv4 ones. One is enough, because every message is sent on
+ * every link.
+ */
 function visible({ links }: LinkPlan): readonly DatagramLink[] {
   return links.filter(
     (link): link is DatagramLink => link.kind === 'bcast' || link.kind === 'mcast' || link.kind === 'ucast',

@@ -1,4 +1,7 @@
-/** From arrivals to figures: jitter, loss, and the smallest deadtime that what was seen would allow. */
+/**
+ * Computes the report of `pairbeat observe` from the recorded packets: keepalive intervals, losses, and the smallest
+ * deadtime that would have caused no false takeover. `ObserveReport` is also the `--json` output.
+ */
 import type { Observation, Track } from './observation.ts';
 
 export interface ObserveReport {
@@ -6,7 +9,9 @@ export interface ObserveReport {
   readonly packets: number;
   readonly unreadable: number;
   readonly strangers: number;
-  /** Packets the kernel dropped before they were read: loss figures are not to be trusted if this is not 0. */
+  /**
+   * The number of packets that the kernel dropped from the capture. Unless it is 0, the loss figures are unreliable.
+   */
   readonly captureDropped: number;
   readonly keys: readonly {
     readonly index: number;
@@ -25,7 +30,7 @@ export interface SenderReport {
   readonly advertisedDeadtimeMs?: number;
   readonly clockOffsetSeconds?: number;
   readonly links: readonly LinkSeen[];
-  /** Over all links together: a keepalive counts as heard when any of them brought it. */
+  /** The intervals over all links together. A keepalive counts when it first arrives on any link. */
   readonly keepalive?: IntervalFigures;
   readonly suggestion?: DeadtimeSuggestion;
 }
@@ -48,7 +53,7 @@ export interface IntervalFigures {
 export interface DeadtimeSuggestion {
   readonly deadtimeMs: number;
   readonly because: 'longest-silence' | 'two-keepalives';
-  /** Too few intervals for a rare delay to have shown itself. */
+  /** There were too few intervals for a rare delay to show. */
   readonly fewSamples: boolean;
 }
 
@@ -125,7 +130,7 @@ function generationOf({ generation }: Track): number {
   return Number.parseInt(generation, 16) || 0;
 }
 
-/** Sequence numbers between the first and the last one seen that never came on this link. */
+/** Counts the sequence numbers between the first and the last that never arrived. */
 export function lost(sequences: ReadonlySet<number>): number {
   if (sequences.size === 0) return 0;
   let lowest = Number.POSITIVE_INFINITY;
@@ -137,7 +142,10 @@ export function lost(sequences: ReadonlySet<number>): number {
   return highest - lowest + 1 - sequences.size;
 }
 
-/** Of times of arrival: a lost keepalive shows as a long interval, which is what a silence timer sees too. */
+/**
+ * Computes the intervals between arrivals. A lost keepalive shows as a long interval, just as it does for the deadtime
+ * timer.
+ */
 export function intervals(beats: ReadonlyMap<number, number>): IntervalFigures | undefined {
   const times = [...beats.values()].sort((left, right) => left - right);
   if (times.length < 2) return undefined;
@@ -150,8 +158,8 @@ export function intervals(beats: ReadonlyMap<number, number>): IntervalFigures |
 }
 
 /**
- * Twice the longest silence seen, and more than two keepalives in any case (below that Heartbeat refuses to start,
- * heartbeat.md 1.3). Rounded up to two digits: more would pretend a precision that an observation does not have.
+ * Suggests twice the longest interval, and always more than two keepalives, because Heartbeat refuses a shorter
+ * deadtime. The result is rounded up to two significant digits, since the measurement is not more precise.
  */
 export function suggest({ count, p50Ms, maxMs }: IntervalFigures): DeadtimeSuggestion {
   const bySilence = 2 * maxMs;

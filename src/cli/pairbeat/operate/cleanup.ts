@@ -1,4 +1,7 @@
-/** `pairbeat cleanup` and `pairbeat acknowledge-split`: an operator's word that something has been dealt with. */
+/**
+ * `pairbeat cleanup` and `pairbeat acknowledge-split`. With them, an operator tells the daemon that a failed start or
+ * stop, or a split brain, has been dealt with.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { fail, succeed } from '../../common/report.ts';
@@ -7,8 +10,8 @@ import { type CommonOptions, directoriesOf, invocationOf, type Session, withComm
 export function addCleanup(program: Command, session: Session): void {
   const command = program
     .command('cleanup')
-    .argument('[group]', 'group key as "pairbeat status" shows it; all groups without')
-    .description('forget failed starts and stops: says that the group is stopped where its stop failed');
+    .argument('[group]', 'a group, or in crm mode a resource, as "pairbeat status" shows it (default: all)')
+    .description('clear failed starts and stops; after a failed stop, this confirms that the resource has stopped');
   withCommonOptions(command).action(async (group: string | undefined, options: CommonOptions) => {
     const invocation = invocationOf(session, 'cleanup', options);
     const { runDir } = directoriesOf(session, options);
@@ -22,7 +25,7 @@ export function addCleanup(program: Command, session: Session): void {
 export function addAcknowledgeSplit(program: Command, session: Session): void {
   const command = program
     .command('acknowledge-split')
-    .description('the SPLIT record has been seen, and the data of both nodes compared');
+    .description('clear the record of a split brain, after you have compared the data of both nodes');
   withCommonOptions(command).action(async (options: CommonOptions) => {
     const invocation = invocationOf(session, 'acknowledge-split', options);
     const { runDir } = directoriesOf(session, options);
@@ -32,7 +35,7 @@ export function addAcknowledgeSplit(program: Command, session: Session): void {
     if (split === undefined) return session.finish(fail(invocation, { code: 'no-split', fields: {} }));
     const answer = await ask(runDir, 'acknowledgeSplit', {});
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
-    const text = () => `Acknowledged: the split in which ${split.groups.join(', ')} ran on both nodes.\n`;
+    const text = () => `Acknowledged the split brain in which ${split.groups.join(', ')} ran on both nodes.\n`;
     session.finish(succeed(invocation, { split }, text));
   });
 }

@@ -1,7 +1,7 @@
 /**
- * `pairbeat confirm-off NODE`: the operator has seen that a node is off, by going there or by other means than ours. The
- * one word that can start a resource a second time if it is wrong, so it is not taken without `--yes`, and the fence
- * devices are asked whether it is true.
+ * `pairbeat confirm-off NODE`: the operator confirms that the peer is powered off, so that this node may take over
+ * without fencing it. A wrong confirmation makes resources run on both nodes. So the command requires `--yes`, and the
+ * daemon checks with the fence devices.
  */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
@@ -13,16 +13,16 @@ interface ConfirmOptions extends CommonOptions {
   readonly force?: string;
 }
 
-/** Devices may take their fence_timeout, and be told to switch off after that. */
+/** The daemon may need a `fence_timeout` to query each device, and another to power the node off. */
 const answerTimeoutMs = 600_000;
 
 export function addConfirmOff(program: Command, session: Session): void {
   const command = program
     .command('confirm-off')
-    .argument('<node>', 'the node that is off')
-    .option('--yes', 'it is off: I have looked, and not only asked over the network')
-    .option('--force <reason>', 'although a fence device says that it is on: the reason is written into the journal')
-    .description('the other node is off: what it ran may be started here without its having been fenced');
+    .argument('<node>', 'the node that is powered off')
+    .option('--yes', 'confirm that you have seen it powered off; being unreachable is not enough')
+    .option('--force <reason>', 'confirm even if a fence device reports it on; the reason is recorded in the journal')
+    .description('confirm that the peer is powered off, so that its resources start here without fencing');
   withCommonOptions(command).action(async (typedNode: string, options: ConfirmOptions) => {
     const node = typedNode.toLowerCase();
     const invocation = invocationOf(session, 'confirm-off', options);
@@ -32,7 +32,7 @@ export function addConfirmOff(program: Command, session: Session): void {
       return session.finish(fail(invocation, { code: 'confirm-off-needs-yes', fields: { node } }));
     const answer = await ask(runDir, 'confirmOff', { node, ...force }, { timeoutMs: answerTimeoutMs });
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
-    const text = () => `${node} counts as off: what it ran is started here now. See "pairbeat status".\n`;
+    const text = () => `${node} is confirmed off. Its resources now start here: see "pairbeat status".\n`;
     session.finish(succeed(invocation, { node }, text));
   });
 }

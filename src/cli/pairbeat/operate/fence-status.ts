@@ -1,4 +1,8 @@
-/** `pairbeat fence-status`: could each fence device of this node act against the other one? Nothing is switched. */
+/**
+ * `pairbeat fence-status`: checks whether each fence device of this node could fence the peer, without changing its
+ * power. The running daemon does the check, or this process if there is none. The exit code is 0 if at least one device
+ * works.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import type { Result } from '../../../core/base/result.ts';
@@ -9,13 +13,11 @@ import type { Terminal } from '../../common/terminal.ts';
 import { type Cell, table } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-/** Devices may take their fence_timeout, which is the daemon's to know. */
+/** This is generous, because each device may take its `fence_timeout`, which only the daemon knows. */
 const answerTimeoutMs = 600_000;
 
 export function addFenceStatus(program: Command, session: Session): void {
-  const command = program
-    .command('fence-status')
-    .description('ask each fence device of this node whether it could act; nothing is switched');
+  const command = program.command('fence-status').description('check each fence device of this node, without fencing');
   withCommonOptions(command).action(async (options: CommonOptions) => {
     const invocation = invocationOf(session, 'fence-status', options);
     const report = await run(session, options);
@@ -36,8 +38,8 @@ async function run(session: Session, options: CommonOptions): Promise<Result<Fen
 export function fenceStatusText(terminal: Terminal, report: FenceProbeReport): string {
   const { node, peer, devices } = report;
   if (devices.length === 0)
-    return `No fence device of ${node} can switch ${peer} off: nothing of a silent ${peer} would be\ntaken over without an operator. "pairbeat check" says why.\n`;
-  const head: Cell[] = ['Fence device', 'State', 'Answers in', 'It says'].map((text) => ({
+    return `${node} has no device that can fence ${peer}. If ${peer} fails, a takeover\nneeds an operator. Run "pairbeat check" for the reason.\n`;
+  const head: Cell[] = ['Fence device', 'State', 'Response time', 'Response'].map((text) => ({
     text,
     tone: 'quiet' as const,
   }));
@@ -50,18 +52,21 @@ export function fenceStatusText(terminal: Terminal, report: FenceProbeReport): s
   const works = devices.some(({ ok }) => ok);
   const conclusion = works
     ? `${node} could fence ${peer} now.`
-    : `${node} could NOT fence ${peer} now: if ${peer} died, nothing of it would be started.`;
+    : `${node} could NOT fence ${peer} now. If ${peer} fails, nothing is taken over.`;
   return `${table(terminal, [head, ...rows])}${conclusion}\n${shortDelay(report)}`;
 }
 
-/** An attempt asks how things are, switches, and asks again: the power is not gone before two of its answers. */
+/**
+ * Fencing queries the power state, switches it, and queries again. So the power is off after two responses at the
+ * earliest.
+ */
 const answersPerAttempt = 2;
 
 function shortDelay({ devices, delayMs = 0 }: FenceProbeReport): string {
   if (delayMs === 0) return '';
   const slow = devices.find(({ tookMs = 0 }) => tookMs * answersPerAttempt >= delayMs);
   if (slow?.tookMs === undefined) return '';
-  return `fence_delay ${seconds(delayMs)} is short for ${slow.name}: it takes ${seconds(slow.tookMs)} for one answer, and an attempt needs two or three.\nWith only the links cut both nodes may switch each other off. Write a longer one on both nodes.\n`;
+  return `fence_delay ${seconds(delayMs)} is too short for ${slow.name}: one response takes ${seconds(slow.tookMs)}, and fencing needs two or three.\nIf only the links fail, the nodes may fence each other. Raise fence_delay on both nodes.\n`;
 }
 
 const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(milliseconds < 9950 ? 1 : 0)} s`;

@@ -1,6 +1,7 @@
 /**
- * `pairbeat shares`: who answers which part of an address that both nodes have (CLUSTERIP). With an address alone it prints what
- * /proc/net/ipt_CLUSTERIP/ADDRESS said, and takes what could be written there.
+ * `pairbeat shares`: shows and moves the shares of a CLUSTERIP address. Both nodes serve such an address: its clients
+ * are divided into numbered shares, and each share is a resource that runs on one node. For one address, the command
+ * prints this node's shares and accepts `+N` and `-N`, like the former /proc/net/ipt_CLUSTERIP/ADDRESS.
  */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
@@ -18,9 +19,12 @@ import { type CommonOptions, directoriesOf, invocationOf, type Session, withComm
 
 interface SharedAddress {
   readonly address: string;
-  /** Absent where both nodes hear every packet. */
+  /**
+   * The node that receives the address's packets and forwards the peer's. It is absent if both nodes receive every
+   * packet.
+   */
   readonly director?: string;
-  /** Node to its shares. */
+  /** The share numbers of each node. */
   readonly shares: Readonly<Record<string, readonly number[]>>;
 }
 
@@ -31,11 +35,11 @@ export function addShares(program: Command, session: Session): void {
     .command('shares')
     .argument(
       '[address...]',
-      'an address that both nodes answer; behind it +3 fetches share 3 to this node, -3 gives it away, also +director, -director',
+      'a CLUSTERIP address, then optionally +N to take share N, -N to hand it to the peer, +director or -director',
     )
     // `-3` and `-director` look like options.
     .allowUnknownOption()
-    .description('who answers which clients of an address that both nodes have, and changes of that');
+    .description('show or move the shares of a CLUSTERIP address');
   withCommonOptions(command).action(async ([address, ...changes]: readonly string[] = [], options: CommonOptions) => {
     const invocation = invocationOf(session, 'shares', options);
     const { runDir } = directoriesOf(session, options);
@@ -67,7 +71,7 @@ async function applyChange(runDir: string, address: string, change: string): Pro
   const wanted = readChange(address, change, status.value);
   if (!wanted.ok) return wanted.problem;
   const { verb, key } = wanted.value;
-  // As long as it takes: the daemon knows when it has failed.
+  // The command has no timeout of its own, because the daemon reports a failure.
   const answer = await ask(runDir, verb, { scope: 'all', groups: [key], wait: true }, { timeoutMs: 0 });
   return answer.ok ? undefined : answer.problem;
 }
@@ -114,7 +118,7 @@ export function sharedAddresses({ groups, nodes }: Pick<StatusReport, 'groups' |
   return [...found].map(([address, entry]) => ({ address, ...entry }));
 }
 
-/** Crm mode: an instance of a clone, which has a name of its own. */
+/** Finds the address and share of a clone instance in crm mode, whose key does not contain them. */
 function partOfClone(
   written = '',
 ): { readonly ip: string; readonly part: ClusterAddressPart; readonly leads?: true } | undefined {
@@ -131,11 +135,11 @@ function unknownAddress(address: string, status: StatusReport): Problem {
 }
 
 function tableOf(addresses: readonly SharedAddress[]): string {
-  if (addresses.length === 0) return 'No address is answered by both nodes (CLUSTERIP in haresources).\n';
+  if (addresses.length === 0) return 'No CLUSTERIP address is configured.\n';
   return addresses
     .map(({ address, director, shares }) =>
       [
-        `${address}${director === undefined ? '' : `  found at ${director}`}`,
+        `${address}${director === undefined ? '' : ` director on ${director}`}`,
         ...Object.entries(shares).map(([node, own]) => `  ${node}  ${own.length === 0 ? 'nothing' : own.join(',')}`),
         '',
       ].join('\n'),

@@ -1,4 +1,8 @@
-/** What `pairbeat prove` has found, for a tired administrator: the worst first, with what to write into which file. */
+/**
+ * Formats the result of `pairbeat prove`, most serious first: failures after which a resource ran on both nodes, the
+ * configuration lines that prevent them, the longest outage, and resources that stayed down. `storyText` formats a
+ * single simulated failure (`--seed`).
+ */
 import { plainText } from '../../../messages/plain-text.ts';
 import type { LongestOutage, Prevention, ProveReport, ProveStory, RanTwice } from '../../../protocol/prove-report.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -19,7 +23,7 @@ export function proveText(terminal: Terminal, report: ProveReport): string {
     outageText(terminal, report, line),
     downText(terminal, report, line),
     ...faults.slice(0, faultsShown).map((fault) => faultText(fault, line)),
-    line(`How one of them went, step by step: pairbeat prove ${directory} --seed ${seed}`, '  ', ''),
+    line(`To follow one failure step by step: pairbeat prove ${directory} --seed ${seed}`, '  ', ''),
   ];
   return sections.filter((section) => section !== '').join('\n');
 }
@@ -31,7 +35,7 @@ const faultsShown = 3;
 
 function differenceText(lines: readonly string[], line: Line): string {
   return [
-    line('The other node runs with other files. Its times were tried as they are there. Only there:', ''),
+    line('The peer has a different configuration, and was simulated with its own timers. Only the peer has:', ''),
     ...lines.map((entry) => `    ${plainText(entry)}\n`),
   ].join('');
 }
@@ -40,7 +44,7 @@ function doubleRunsText(terminal: Terminal, { ranTwice, preventions }: ProveRepo
   return [
     `${paint(terminal, 'bad', 'RAN TWICE')}, on both nodes at the same time, after\n`,
     ...ranTwice.map((entry) => doubleRunText(entry, line)),
-    preventions.length > 0 ? '' : line('No line is known that prevents it.', '  '),
+    preventions.length > 0 ? '' : line('No known setting prevents this.', '  '),
   ].join('');
 }
 
@@ -61,7 +65,7 @@ function preventionText({ what, lines, triedAgain, stillTwice }: Prevention, num
   return [
     line(what, '    ', `(${number}) `),
     ...lines.map(({ file, line: text }) => `      ${file}: ${plainText(text)}\n`),
-    line(`The same ${triedAgain} failures again, with this: ${outcome}.`, '    '),
+    line(`Repeating the same ${triedAgain} failures with this change: ${outcome}.`, '    '),
   ].join('');
 }
 
@@ -77,14 +81,14 @@ function outageText(terminal: Terminal, { longestOutage }: ProveReport, line: Li
 }
 
 function shorterText({ file, line: text, seconds, triedAgain }: Shorter, line: Line): string {
-  const outcome = `the same ${triedAgain} failures again cost ${seconds} s at most`;
+  const outcome = `the same ${triedAgain} failures cause an outage of at most ${seconds} s`;
   return line(`with "${text}" in ${file}, ${outcome}`, '    ');
 }
 
 function downText(terminal: Terminal, { stayedDown }: ProveReport, line: Line): string {
   if (stayedDown.length === 0) return '';
   return [
-    `${paint(terminal, 'strong', 'STAYED DOWN')} until somebody came, after\n`,
+    `${paint(terminal, 'strong', 'STAYED DOWN')} until an operator acted, after\n`,
     ...stayedDown.flatMap(({ title, times, tried, why, advice, seed }) => [
       line(`${title}: ${times} of ${tried} times (seed ${seed})`, '    ', '  - '),
       line(`${why} ${advice}`, '    '),
@@ -93,13 +97,13 @@ function downText(terminal: Terminal, { stayedDown }: ProveReport, line: Line): 
 }
 
 function faultText({ seed, text }: ProveReport['faults'][number], line: Line): string {
-  return line(`A FAULT OF PAIRBEAT ITSELF (seed ${seed}): ${text}. Please report it, with these files.`, '  ', '');
+  return line(`A BUG IN PAIRBEAT (seed ${seed}): ${text}. Please report it, with these files.`, '  ', '');
 }
 
 export function storyText(terminal: Terminal, { story, ranTwiceSeconds, outageSeconds, fault }: ProveStory): string {
   const end =
     ranTwiceSeconds > 0
-      ? `Something ran on both nodes for ${ranTwiceSeconds} s.`
+      ? `A resource ran on both nodes for ${ranTwiceSeconds} s.`
       : `Nothing ran twice. The longest outage was ${outageSeconds} s.`;
   return [
     ...story.map((entry) =>
@@ -112,6 +116,6 @@ export function storyText(terminal: Terminal, { story, ranTwiceSeconds, outageSe
     ),
     '\n',
     `${end}\n`,
-    ...(fault === undefined ? [] : [`A fault of Pairbeat itself: ${fault}. Please report it, with these files.\n`]),
+    ...(fault === undefined ? [] : [`A bug in Pairbeat: ${fault}. Please report it, with these files.\n`]),
   ].join('');
 }

@@ -1,4 +1,8 @@
-/** `pairbeat prove`: takes the user's own files through simulated failures, before real ones do. */
+/**
+ * `pairbeat prove`: runs the user's configuration files through simulated failures (src/prove), without touching the
+ * running pair. Each seed is one reproducible failure. It exits with 1 if a resource ran on both nodes, or if the
+ * simulation found a bug in Pairbeat.
+ */
 
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -22,9 +26,9 @@ export function addProve(program: Command, session: Session): void {
   const command = program
     .command('prove')
     .argument('[dir]', 'configuration directory')
-    .description('take your configuration through a thousand simulated failures; touches nothing that runs')
-    .option('--seeds <n>', 'how many failures', wholeNumber(1, 1_000_000), 1000)
-    .option('--seed <s>', 'tell the story of this one: who did what, and when', wholeNumber(1, seedMax));
+    .description('test the configuration against simulated failures; the running pair is not affected')
+    .option('--seeds <n>', 'number of failures to simulate', wholeNumber(1, 1_000_000), 1000)
+    .option('--seed <s>', 'show this one failure step by step', wholeNumber(1, seedMax));
   withCommonOptions(command).action(async (argument: string | undefined, options: Options) => {
     const invocation = invocationOf(session, 'prove', options);
     const { terminal, services } = session;
@@ -52,7 +56,7 @@ export function addProve(program: Command, session: Session): void {
   });
 }
 
-/** Where a daemon runs, it knows what the other node runs with. */
+/** Returns the peer's active settings, if a daemon is running and has received them. */
 async function peerCopy(runDir: string): Promise<PeerConfiguration | undefined> {
   const answer = await ask(runDir, 'configuration', {}, { timeoutMs: answerTimeoutMs });
   const peer = answer.ok ? answer.value.peer : undefined;
@@ -66,7 +70,7 @@ function isClean(found: ProveReport | ProveStory): boolean {
 
 const clearLine = '\r\u001b[K';
 
-/** One line that is written over, now and then. */
+/** Returns a callback that rewrites one progress line, at most five times a second. */
 function progressLine(write: (text: string) => void): (done: number, all: number) => void {
   let shownMs = 0;
   return (done, all) => {

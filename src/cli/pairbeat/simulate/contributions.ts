@@ -1,4 +1,7 @@
-/** The rows behind a placement, in the form that `--why --json` has always had. */
+/**
+ * Converts the scheduler's score entries into the rows of `pairbeat simulate --why`: which constraint or rule added how
+ * much on which node. The field names are part of the `--json` output, and must not change.
+ */
 import { addScores } from '../../../core/cib/values.ts';
 import type { ScoreEntry } from '../../../core/scheduler/model.ts';
 
@@ -7,7 +10,7 @@ export interface Contribution {
   readonly node: string;
   readonly phase: 'placement' | 'promotion';
   readonly amount: number;
-  /** Of this row and those before it about the same resource, node and phase. */
+  /** The running total for this resource, node and phase, including this row. */
   readonly sum: number;
   readonly reason: {
     readonly kind: string;

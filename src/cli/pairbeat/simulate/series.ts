@@ -1,4 +1,7 @@
-/** Which Pacemaker a configuration was written by. Where the manuals of the two differ, its own holds. */
+/**
+ * Determines whether a CIB was written by Pacemaker 2.1 or 3, from its schema and feature set. `pairbeat simulate
+ * --json` reports this as `asPacemaker`. It does not affect the scheduler.
+ */
 import type { Cib } from '../../../core/cib/model.ts';
 import { compareVersions } from '../../../core/cib/values.ts';
 

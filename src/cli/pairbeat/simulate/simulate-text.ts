@@ -1,4 +1,7 @@
-/** `pairbeat simulate` for a reader: what is, what would be done and why, what would be then. */
+/**
+ * Formats the text output of `pairbeat simulate`: the nodes, where each resource runs now, the planned actions with
+ * their reasons, and where each would run afterwards.
+ */
 
 import type { OrderCycle } from '../../../admin/preview/cycles.ts';
 import { printScore } from '../../../core/cib/values.ts';
@@ -25,7 +28,7 @@ export function simulationText(terminal: Terminal, { answer, cycles, warnings, s
     heading(terminal, 'Now'),
     placesText(terminal, answer.current),
     '\n',
-    heading(terminal, actions.length === 0 ? 'Nothing would be done' : 'What would be done'),
+    heading(terminal, actions.length === 0 ? 'No actions' : 'Actions'),
     actionsText(terminal, actions),
     ...limited(cycles.map((cycle) => cycleText(terminal, cycle))),
     ...(steps && transition.length > 0 ? ['\n', heading(terminal, 'Step by step'), stepsText(transition)] : []),
@@ -38,7 +41,7 @@ export function simulationText(terminal: Terminal, { answer, cycles, warnings, s
   return parts.join('');
 }
 
-/** Beyond this many remarks of one kind a reader looks for the first cause, not for more of them. */
+/** At most this many cycles or remarks are printed, because more would hide the first cause. */
 const maxShown = 20;
 
 function limited(texts: readonly string[]): string[] {
@@ -103,15 +106,18 @@ function stepText(entry: Exclude<TransitionEntry, { pseudo: string }>): string {
 }
 
 function cycleText(terminal: Terminal, { actions, dropConstraint }: OrderCycle): string {
-  const text = `These are ordered in a circle: ${actions.join(', ')}.`;
+  const text = `These actions form an ordering cycle: ${actions.join(', ')}.`;
   const advice =
     dropConstraint === undefined
-      ? ' None of them is done.'
-      : ` None of them is done until the constraint ${dropConstraint} is taken out or made kind=Optional.`;
+      ? 'None of them will run.'
+      : `None of them will run until the constraint ${dropConstraint} is removed or made kind=Optional.`;
   return wrap(paint(terminal, 'bad', text) + advice, terminal.columns, '     ', '  ');
 }
 
-/** `--why web[@node1]`: the verdict, how each node stands, every contribution. An id is to be looked up: it is never cut. */
+/**
+ * Formats `--why`: the conclusion, each node's score, and every contribution. The tables are not truncated, because
+ * users look up the IDs in them.
+ */
 export function whyText(
   terminal: Terminal,
   { sentence, advice, nodes, scoreEntries: wishes, primitiveId: only }: Explanation,

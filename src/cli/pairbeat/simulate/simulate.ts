@@ -1,4 +1,8 @@
-/** `pairbeat simulate`: what the policy would do about a CIB, why, and how the cluster would look afterwards. */
+/**
+ * `pairbeat simulate`: runs the scheduler on a CIB file or on the running cluster's CIB, optionally after simulated
+ * failures. It prints the actions, their reasons and the resulting state, and changes nothing. It is `crm_simulate`
+ * with Pairbeat's own text and JSON output.
+ */
 
 import type { Command } from 'commander';
 import { operationKeyOf, orderCyclesIn } from '../../../admin/preview/cycles.ts';
@@ -33,24 +37,21 @@ interface SimulateOptions extends CommonOptions {
 export function addSimulate(program: Command, session: SimulateSession): void {
   program
     .command('simulate')
-    .description('what the cluster would do about a configuration and status, and why; nothing is touched')
-    // Not a required option: a misspelt one is to be named before a missing one.
-    .option(
-      '--cib <file>',
-      'a CIB as XML, with its status section; - for standard input; without it the running cluster',
-    )
-    .option('--now <time>', 'time that counts as now, ISO 8601 (execution-date of the CIB, or the clock)')
-    .option('--op-inject <operation>', 'begin as if web_monitor_10000@node1=7 had happened', collect, [])
-    .option('--op-fail <operation>', 'let web_start_0@node1=1 fail on the way', collect, [])
-    .option('--node-up <node>', 'begin with that node there', collect, [])
-    .option('--node-down <node>', 'begin with that node cleanly gone', collect, [])
-    .option('--node-fail <node>', 'begin with that node failed', collect, [])
+    .description('show what the scheduler would do with a CIB, and why; nothing is changed')
+    // `--cib` is optional, so that commander reports a misspelt option before a missing one.
+    .option('--cib <file>', 'read the CIB from this XML file, or - for standard input (default: the running cluster)')
+    .option('--now <time>', "set the current time, ISO 8601 (default: the CIB's execution-date, or the clock)")
+    .option('--op-inject <operation>', 'begin with this operation result: web_monitor_10000@node1=7', collect, [])
+    .option('--op-fail <operation>', 'make this operation fail during the transition: web_start_0@node1=1', collect, [])
+    .option('--node-up <node>', 'begin with this node online', collect, [])
+    .option('--node-down <node>', 'begin with this node shut down', collect, [])
+    .option('--node-fail <node>', 'begin with this node failed', collect, [])
     .option('--quorum', 'begin with quorum')
     .option('--no-quorum', 'begin without quorum')
-    .option('--as-pacemaker <version>', 'decide as Pacemaker 2.1 or 3 (as the version that wrote the CIB)')
-    .option('--check', 'also hold the configuration against the schema: what is wrong, with line and column')
+    .option('--as-pacemaker <version>', '2.1 or 3; accepted for compatibility, without effect on the decisions')
+    .option('--check', 'also validate the CIB, and print errors with line and column')
     .option('--steps', 'print every step of the transition')
-    .option('--why <resource>', 'print what speaks for and against each node: web, or web@node1')
+    .option('--why <resource>', 'explain the scores of a resource: web, or web@node1')
     .option('--json', 'print JSON: {nodesBefore, nodes, actions, current, revised, transition, ...}')
     .action(async (options: SimulateOptions) => {
       session.finish(await runSimulate(options, session));
@@ -120,13 +121,13 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
 
 const roleChanges: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote']);
 
-/** What would be done if something did not stand in its way. */
+/** Returns the starts, stops, promotions and demotions that are needed but blocked. */
 function blockedActions(decision: Decision): object[] {
   return decision.actions.flatMap((step) => {
     const { task, resource, node } = step;
     if (!roleChanges.has(task) || resource?.kind !== 'primitive' || node === undefined) return [];
     if (decision.resolutions.get(step)?.outcome !== 'blocked') return [];
-    // What is left alone anyway is not to be started either.
+    // An unmanaged or blocked resource would not be started anyway.
     if (task !== 'stop' && (resource.blocked ?? resource.options.unmanaged) !== undefined) return [];
     const reason = dueTo(decision, step);
     return [

@@ -1,4 +1,7 @@
-/** `pairbeat attributes`: what each node says of itself, for scripts and for people. */
+/**
+ * `pairbeat attributes`: prints the transient attributes of both nodes, such as the connectivity that pingd measures,
+ * from the daemon's status.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
@@ -7,9 +10,7 @@ import { type Cell, table } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 export function addAttributes(program: Command, session: Session): void {
-  const command = program
-    .command('attributes')
-    .description('the attributes of both nodes, such as those that pingd keeps');
+  const command = program.command('attributes').description('show the transient attributes of both nodes');
   withCommonOptions(command).action(async (options: CommonOptions) => {
     const invocation = invocationOf(session, 'attributes', options);
     const answer = await ask(directoriesOf(session, options).runDir, 'status', {});
@@ -25,7 +26,7 @@ interface NodeAttribute {
   readonly value: string;
 }
 
-/** Of a node that is not there nothing is known. */
+/** Lists the attributes of all nodes. A node that is down has none. */
 function attributesIn({ nodes }: StatusReport): NodeAttribute[] {
   return nodes.flatMap(({ name: node, attributes = {} }) =>
     Object.entries(attributes).map(([name, value]) => ({ node, name, value })),
@@ -33,7 +34,7 @@ function attributesIn({ nodes }: StatusReport): NodeAttribute[] {
 }
 
 function attributesText({ terminal }: Session, attributes: readonly NodeAttribute[]): string {
-  if (attributes.length === 0) return 'No attributes: nothing in ha.cf keeps any (pingd does).\n';
+  if (attributes.length === 0) return 'No attributes are set. pingd and attrd_updater set them.\n';
   const head: Cell[] = ['Node', 'Attribute', 'Value'].map((text) => ({ text, tone: 'quiet' as const }));
   const rows = attributes.map(({ node, name, value }): Cell[] => [{ text: node }, { text: name }, { text: value }]);
   return table(terminal, [head, ...rows]);

@@ -1,9 +1,12 @@
-/** Fence devices in the status: whether each would work tonight, and what is under way or proven now. */
+/**
+ * Formats the fencing part of `pairbeat status`: the last check of each fence device, the peer's device, and any
+ * fencing that is in progress or confirmed.
+ */
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, type Cell, table, wrap } from '../../common/text.ts';
 
-const stateTexts = { ok: 'works', failing: 'FAILS', unknown: 'not asked yet' } as const;
+const stateTexts = { ok: 'works', failing: 'FAILS', unknown: 'not checked yet' } as const;
 
 export function fencingText(terminal: Terminal, { fencing }: StatusReport): string {
   if (fencing === undefined) return '';
@@ -15,11 +18,13 @@ export function fencingText(terminal: Terminal, { fencing }: StatusReport): stri
     { text: ageMs === undefined ? '-' : `${age(ageMs)} ago` },
   ]);
   const devices =
-    rows.length === 0 ? 'No fence device of this node reaches the other one.\n' : table(terminal, [head, ...rows]);
+    rows.length === 0 ? 'This node has no device that can fence the peer.\n' : table(terminal, [head, ...rows]);
   const { peer } = fencing;
-  const lastCheck = peer?.ageMs === undefined ? '' : `, which answered it ${age(peer.ageMs)} ago`;
-  // What is wrong there is said in the first lines.
+  const lastCheck = peer?.ageMs === undefined ? '' : `, last checked ${age(peer.ageMs)} ago`;
+  // A problem with the peer's device already appears at the top of the status.
   const peerText =
-    peer?.state !== 'works' ? '' : wrap(`The other node has ${peer.device}${lastCheck}.`, terminal.columns, '  ', '');
+    peer?.state !== 'works'
+      ? ''
+      : wrap(`The peer has the fence device ${peer.device}${lastCheck}.`, terminal.columns, '  ', '');
   return devices + peerText + (fencing.now === undefined ? '' : wrap(fencing.now, terminal.columns, '  ', ''));
 }

@@ -1,4 +1,7 @@
-/** The line of `status` about keys: who signs with which, and which the other node accepts. */
+/**
+ * Formats the "Keys:" line of `pairbeat status`: the authkeys key that each node signs with, and the keys that the peer
+ * accepts. It warns if the peer runs Heartbeat 3, and does not support this node's method.
+ */
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { paint, wrap } from '../../common/text.ts';
@@ -9,7 +12,7 @@ export function keysText(terminal: Terminal, { nodes }: StatusReport): string {
   const parts = [`${self.name} ${signs(self.keys)}`];
   if (other?.keys !== undefined) parts.push(peerPart(other, other.keys));
   const unread = other?.product === 'heartbeat' && !isKnownToHeartbeat(self.keys);
-  if (unread) parts.push(`${other.name} runs Heartbeat 3 and CANNOT READ what ${self.name} signs so`);
+  if (unread) parts.push(`${other.name} runs Heartbeat 3 and CANNOT READ the packets of ${self.name}`);
   const text = wrap(`Keys: ${parts.join('; ')}.`, terminal.columns, '  ', '');
   return unread ? paint(terminal, 'bad', text) : text;
 }
@@ -25,9 +28,9 @@ function isKnownToHeartbeat({ signsWith, accepts }: KeysOfNode): boolean {
 }
 
 function peerPart({ name }: NodeReport, keys: KeysOfNode): string {
-  if (keys.accepts === undefined) return `${name} ${signs(keys)} and does not say what it accepts`;
+  if (keys.accepts === undefined) return `${name} ${signs(keys)} and does not report which keys it accepts`;
   const listed = keys.accepts.map(({ index, agreement }) =>
-    agreement === 'other' ? `${index} (another key!)` : index,
+    agreement === 'other' ? `${index} (a different key!)` : index,
   );
   return `${name} accepts ${listed.join(', ')} and ${signs(keys)}`;
 }

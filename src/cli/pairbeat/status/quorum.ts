@@ -1,4 +1,7 @@
-/** `pairbeat quorum`: may this node decide what runs, and why? The exit code says it to scripts. */
+/**
+ * `pairbeat quorum`: prints whether this node has quorum, the votes of both nodes, and the settings that apply. Scripts
+ * can use the exit code.
+ */
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -8,13 +11,12 @@ import type { Terminal } from '../../common/terminal.ts';
 import { type Cell, table, wrap } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-const exitCodesHelp = `
-Exit codes: 0 this node has quorum; 106 it has not; 102 heartbeat does not run here.`;
+const exitCodesHelp = '\nExit codes: 0 quorum, 106 no quorum, 102 heartbeat is not running.';
 
 export function addQuorum(program: Command, session: Session): void {
   const command = program
     .command('quorum')
-    .description('whether this node may decide what runs, by whose votes, and what follows without')
+    .description('show whether this node has quorum, and why')
     .addHelpText('after', exitCodesHelp);
   withCommonOptions(command).action(async (options: CommonOptions) => {
     const invocation = invocationOf(session, 'quorum', options);
@@ -33,11 +35,11 @@ export function quorumText(terminal: Terminal, quorum: QuorumReport): string {
   const rows = nodes.map(({ name, votes: nodeVotes, here }): Cell[] => [
     { text: name },
     { text: `${nodeVotes} vote${nodeVotes === 1 ? '' : 's'}` },
-    here ? { text: 'here', tone: 'good' } : { text: 'not here', tone: 'bad' },
+    here ? { text: 'here', tone: 'good' } : { text: 'absent', tone: 'bad' },
   ]);
   const rules = [
-    `two_node ${twoNode ? 'on: one node alone goes on' : 'off: one node alone has no majority'}`,
-    ...(waitForAll ? ['wait_for_all on: a node that starts alone waits for the other one'] : []),
+    `two_node ${twoNode ? 'on: a single node keeps quorum' : 'off: a single node has no majority'}`,
+    ...(waitForAll ? ['wait_for_all on: a node that starts alone waits for the peer'] : []),
     ...(noQuorumPolicy === undefined ? [] : [`no-quorum-policy ${noQuorumPolicy}`]),
   ];
   const head = wrap(`${label}: ${votes} of ${expected} votes. ${reason}`, terminal.columns, '');

@@ -1,4 +1,7 @@
-/** The part of the status about programs of respawn and failfast lines, and about the watchdog. */
+/**
+ * Formats two parts of `pairbeat status`: the table of programs from the `respawn` and `failfast` lines of ha.cf, and
+ * the state of the watchdog.
+ */
 
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { RespawnReport, WatchdogReport } from '../../../protocol/supervision-report.ts';
@@ -32,7 +35,7 @@ function programsText(terminal: Terminal, services: readonly RespawnReport[]): s
 const watchdogStateTexts: Readonly<Record<string, string>> = {
   waiting: 'will be armed with the first keepalive',
   armed: 'armed',
-  unavailable: 'does not guard this machine',
+  unavailable: 'is not protecting this machine',
   condemned: 'is about to reset this machine',
 };
 

@@ -1,6 +1,7 @@
 /**
- * The status as a person reads it at 3 a.m.: first whether the pair would survive a failure, then what is wrong, then
- * who runs what. Fits 80 columns, and never shows an old statement as if it were true now.
+ * Formats the text of `pairbeat status`. Failures and whether the pair could fail over come first, then alarms, nodes,
+ * links, resources and fencing. The text fits 80 columns, and an outdated report from the peer is shown with its age.
+ * `status.groups` holds haresources groups, or in crm mode single resources.
  */
 import type { GroupReport, NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -27,7 +28,7 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
 
 const conditionsShown = 4;
 
-/** The first line is another one as soon as anything has failed. */
+/** Formats the current failures. They come first, so the first line changes as soon as anything fails. */
 function conditionText(terminal: Terminal, { condition }: StatusReport): string {
   const troubles = condition?.troubles ?? [];
   const more = troubles.length - conditionsShown;
@@ -54,7 +55,7 @@ function protectionText(terminal: Terminal, { protection }: StatusReport): strin
   );
 }
 
-/** What the first lines say already where it is raised. */
+/** This alarm is omitted, because the first lines already report it. */
 const alarmShownAsCondition = 'waiting-for-peer';
 
 function troubleText(terminal: Terminal, status: StatusReport): string {
@@ -64,7 +65,7 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
   };
   if (status.split !== undefined) {
     add('bad', 'SPLIT', `${status.split.text} (${age(status.split.sinceMs)} ago)`);
-    lines.push(wrap('-> when it has been dealt with: pairbeat acknowledge-split', terminal.columns, '     ', '  '));
+    lines.push(wrap('-> after checking the data: pairbeat acknowledge-split', terminal.columns, '     ', '  '));
   }
   if (status.peerWait !== undefined) add('doubtful', 'WAITING', status.peerWait.text);
   for (const alarm of status.alarms)
@@ -97,13 +98,13 @@ function nodesText(terminal: Terminal, status: StatusReport): string {
       { text: lastSeenText(node) },
       first,
     ];
-    // A line a link: that one is down must not be cut off at the edge of the terminal.
+    // Each link has its own line, so that a failed one is not cut off at the edge of the terminal.
     return [row, ...more.map((cell): Cell[] => [{ text: '' }, { text: '' }, { text: '' }, cell])];
   });
   return table(terminal, [head, ...rows]);
 }
 
-/** What this node reaches; what the other reaches in number only, it says no more. */
+/** Lists the ping nodes as this node sees them. The peer reports only how many it reaches. */
 function pingNodesText(terminal: Terminal, { nodes, pingNodes = [] }: StatusReport): string {
   if (pingNodes.length === 0) return '';
   const head: Cell[] = ['Ping node', 'State', 'Answered'].map((text) => ({ text, tone: 'quiet' as const }));
@@ -140,28 +141,28 @@ function linkCells(node: NodeReport): readonly Cell[] {
 }
 
 function silence(lastHeardMs: number | undefined): string {
-  return lastHeardMs === undefined ? ' (never heard)' : ` (${age(lastHeardMs)})`;
+  return lastHeardMs === undefined ? '(no packet yet)' : ` (${age(lastHeardMs)})`;
 }
 
 function groupsText(terminal: Terminal, status: StatusReport): string {
   const isCrm = status.resourceManager === 'crm';
   if (status.groups.length === 0)
-    return isCrm ? 'No resources: see "crm configure".\n' : 'No resource groups: haresources names none.\n';
+    return isCrm ? 'No resources: see "crm configure".\n' : 'No resource groups: haresources is empty.\n';
   const names = status.nodes.map(({ name }) => name);
   const columns = isCrm ? ['Resource', ...names] : ['Group', 'Home', ...names];
   const head: Cell[] = columns.map((text) => ({ text, tone: 'quiet' as const }));
-  // A role is told of where its instance is.
+  // The promoted role has an entry of its own, but is shown in the row of its clone instance.
   const listed = status.groups.filter(({ roleOf }) => roleOf === undefined);
   const rows = listed.map((group): Cell[] => [
     { text: group.key },
-    // In crm mode whoever coordinates owns everything, which says nothing of where it is at home.
+    // In crm mode `owner` is always the coordinator, and not a preferred node, so it is omitted.
     ...(isCrm ? [] : [{ text: group.owner }]),
     ...status.nodes.map((node) => stateCell(status, group, node)),
   ]);
   return table(terminal, [head, ...rows]) + notes(terminal, status);
 }
 
-/** What an instance is while it runs, in the words of the role that goes with it. */
+/** Returns the state of a running clone instance as its role, such as "promoted", if it has one. */
 function withRole(status: StatusReport, { key }: GroupReport, node: NodeReport, state: string): string {
   const role = status.groups.find(({ roleOf }) => roleOf === key)?.holdings[node.name];
   if (state !== 'running' || role === undefined || role === 'stopped') return state;
@@ -189,14 +190,14 @@ function stateCell(status: StatusReport, group: GroupReport, node: NodeReport): 
   const state = group.holdings[node.name] ?? 'unknown';
   const tone = stateTone[state];
   const ageMs = group.peerStatementMs;
-  // Older than a few keepalives: it was true when it was said, no more than that.
+  // A report older than a few keepalives may no longer be true.
   const old = !node.self && ageMs !== undefined && ageMs > 3 * status.configuration.keepaliveMs + 1000;
   const label = withRole(status, group, node, state);
   const text = old && state !== 'unknown' ? `${label}, ${age(ageMs)} ago` : label;
   return { text, ...(tone === undefined ? {} : { tone: old ? 'doubtful' : tone }) };
 }
 
-/** Why each group runs here, and what failed: a line each, only where there is something to say. */
+/** Formats the notes under the table: why each resource runs here or does not run, and its failures. */
 function notes(terminal: Terminal, status: StatusReport): string {
   let text = '';
   for (const group of status.groups) {
@@ -213,15 +214,13 @@ function notes(terminal: Terminal, status: StatusReport): string {
   return text;
 }
 
-/** Only what is not as it should be: a resource that answers "running" needs no line. */
+/** Formats slow operations, unmanaged resources and monitor problems. A healthy resource gets no line. */
 function monitoringNotes(terminal: Terminal, { key, unmanaged, monitoring, underWay }: GroupReport): string {
   const lines: string[] = [];
   if (underWay !== undefined) {
     const { resource, action, sinceMs, limitMs, processGroup } = underWay;
-    const end = processGroup === undefined ? '' : `; to end it now, as failed: kill -- -${processGroup}`;
-    lines.push(
-      `${key} waits for the ${action} of ${resource}: ${age(sinceMs)} so far, killed after ${age(limitMs)}${end}`,
-    );
+    const end = processGroup === undefined ? '' : `; to abort it as failed: kill -- -${processGroup}`;
+    lines.push(`${key} waits for the ${action} of ${resource}: ${age(sinceMs)} so far, timeout ${age(limitMs)}${end}`);
   }
   if (unmanaged !== undefined) {
     const by = unmanaged.who === undefined ? '' : ` by ${unmanaged.who}, ${unmanaged.at ?? ''}`;
@@ -231,12 +230,13 @@ function monitoringNotes(terminal: Terminal, { key, unmanaged, monitoring, under
   }
   for (const { resource, status, ageMs } of monitoring?.resources ?? []) {
     const ago = ageMs === undefined ? '' : ` (${age(ageMs)} ago)`;
-    if (status === 'unreliable') lines.push(`${key}: the status of ${resource} is unreliable: it is not monitored`);
-    if (status === 'unknown') lines.push(`${key}: the status of ${resource} gives no clear answer${ago}`);
-    if (status === 'stopped' || status === 'failed') lines.push(`${key}: ${resource} says "${status}"${ago}`);
+    if (status === 'unreliable')
+      lines.push(`${key}: the status action of ${resource} is unreliable, so it is not monitored`);
+    if (status === 'unknown') lines.push(`${key}: the status of ${resource} is unknown${ago}`);
+    if (status === 'stopped' || status === 'failed') lines.push(`${key}: ${resource} reports "${status}"${ago}`);
   }
   if (monitoring !== undefined && monitoring.failures > 0)
-    lines.push(`${key}: ${monitoring.failures} of ${monitoring.failuresMax} failures before it is given up here`);
+    lines.push(`${key}: ${monitoring.failures} of ${monitoring.failuresMax} allowed failures on this node`);
   return lines.map((line) => wrap(line, terminal.columns, '    ', '  ')).join('');
 }
 
@@ -244,15 +244,15 @@ function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): strin
   if (lastFailover === undefined) return '';
   const { kind, from, groups, totalMs, agoMs } = lastFailover;
   const what = groups.join(', ');
-  // The giver of a handover has no groups to name: when they ran again, only the other node knows.
-  const gave = `${from} gave its groups away`;
+  // On the node that handed over, `groups` is empty, because only the peer knows when they started.
+  const gave = `${from} handed over its resources`;
   const kindTexts = {
     crash: `${what} taken over from ${from}`,
     standby: what === '' ? gave : `${what} handed over by ${from}`,
     stop: what === '' ? gave : `${what} taken over at the stop of ${from}`,
     failure: `${what} taken over because it failed on ${from}`,
   };
-  // Whoever starts first has taken nothing from anybody.
+  // The first start after boot is not a takeover.
   const text =
     kind === 'start'
       ? `${what} started ${age(agoMs)} ago, ${span(totalMs)} after the start of ${from}.`

@@ -1,4 +1,7 @@
-/** `pairbeat status`: both nodes, links, holdings; once, or redrawn as it changes. */
+/**
+ * `pairbeat status`: gets the status from the daemon, and prints it once, or after every change with `--watch`. The
+ * exit code reflects the health of the pair. status-text.ts formats the text.
+ */
 import type { Command } from 'commander';
 import { ask, connect } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
@@ -11,16 +14,15 @@ import { wrap } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { statusText } from './status-text.ts';
 
-const exitCodesHelp = `
-Exit codes: 0 all is well; 190 everything serves, and something is wrong (the other
-node is dead, an alarm); 7 a group serves nobody; 102 heartbeat does not run here.
-With "status_exit_code zero" in pairbeat.conf, it is 0 whenever heartbeat answers.`;
+const exitCodesHelp = `\nExit codes: 0 healthy, 190 degraded (for example the peer is dead, or an alarm),
+7 a resource is not running, 102 heartbeat is not running.
+With "status_exit_code zero" in pairbeat.conf, it is 0 whenever heartbeat runs.`;
 
 export function addStatus(program: Command, session: Session): void {
   const command = program
     .command('status')
-    .description('both nodes, their links, who runs what, and whether the pair would survive a failure')
-    .option('--watch', 'redraw as it changes, until Ctrl-C (with --json: a line per change)')
+    .description('show the nodes, links and resources, and whether the pair would survive a failure')
+    .option('--watch', 'redraw on every change until Ctrl-C (with --json: one line per change)')
     .addHelpText('after', exitCodesHelp);
   withCommonOptions(command).action(async (options: CommonOptions & { readonly watch?: boolean }) => {
     const invocation = invocationOf(session, 'status', options);
@@ -40,7 +42,10 @@ async function once(invocation: Invocation, runDir: string): Promise<number> {
 
 const clearScreen = '\u001b[H\u001b[2J';
 
-/** On a terminal it outlives the daemon: that is when somebody wants to see what happens. In a pipe it ends with it. */
+/**
+ * Follows the status. On a terminal it keeps reconnecting after the daemon stops, so that a restart can be watched. In
+ * a pipe it ends with the daemon.
+ */
 async function watch(invocation: Invocation, runDir: string): Promise<number> {
   const { terminal, json } = invocation;
   const { interrupted } = terminal;
@@ -51,7 +56,7 @@ async function watch(invocation: Invocation, runDir: string): Promise<number> {
     if (json || !terminal.interactive) return fail(invocation, problem);
     const { what, meaning } = describe(problem);
     terminal.out(
-      clearScreen + wrap(`${what} ${meaning} Trying again every second; Ctrl-C ends.`, terminal.columns, ''),
+      clearScreen + wrap(`${what} ${meaning} Retrying every second; press Ctrl-C to quit.`, terminal.columns, ''),
     );
     await pause(1000, interrupted);
     if (interrupted.aborted) return exitCodes.ok;

@@ -1,22 +1,24 @@
-/** `pairbeat demo`: the demonstration needs the test lab, which lies in the source tree; this says how to see it. */
+/**
+ * `pairbeat demo`: prints how to run the failover demonstration. The demonstration itself needs the test lab, which is
+ * only in the source tree.
+ */
 import type { Command } from 'commander';
 import { succeed } from '../../common/report.ts';
 import { type CommonOptions, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-export const demoText = `The demo shows a pair on this one machine: two nodes in network namespaces, an
-address that moves between them, and how long a client went without it.
+export const demoText = `The demo runs a pair on this machine: two nodes in network namespaces, and an
+address that moves between them. It measures how long a client loses service.
 
-In a clone of the source:
+Run it in a clone of the source:
 
-  npm run demo                    watch it, a minute
-  npm run demo -- --keep          leave the pair running, to play with
-  npm run demo -- --timers seed   with the slow timers of the classic example
+  npm run demo                    watch a failover (about a minute)
+  npm run demo -- --keep          leave the pair running afterwards
+  npm run demo -- --timers seed   use the slow timers of Heartbeat's example
 
-Nothing it makes survives it, and nothing of this machine is changed.
-`;
+It removes everything that it creates, and changes nothing on this machine.\n`;
 
 export function addDemo(program: Command, session: Session): void {
-  const command = program.command('demo').description('how to see a failover on this one machine');
+  const command = program.command('demo').description('explain how to watch a failover on a single machine');
   withCommonOptions(command).action((options: CommonOptions) => {
     const invocation = invocationOf(session, 'demo', options);
     session.finish(succeed(invocation, { command: 'npm run demo' }, () => demoText));

@@ -1,4 +1,7 @@
-/** `pairbeat explain`: what a code, or a line of the log, means and what to do. Needs no daemon. */
+/**
+ * `pairbeat explain`: looks up a message code, a log line or search words in the message catalogue, and prints what the
+ * message means and what to do. It needs no daemon.
+ */
 import type { Command } from 'commander';
 import { type Explanation, explain } from '../../../protocol/explain.ts';
 import { fail, succeed } from '../../common/report.ts';
@@ -9,8 +12,8 @@ import { type CommonOptions, invocationOf, type Session, withCommonOptions } fro
 export function addExplain(program: Command, session: Session): void {
   const command = program
     .command('explain')
-    .argument('<words...>', 'a code, a line of the log in quotes, or words to look for')
-    .description('what a code or a line of the log means, and what to do');
+    .argument('<words...>', 'a message code, a log line in quotes, or words to search for')
+    .description('explain a message code or a log line');
   withCommonOptions(command).action((words: readonly string[], options: CommonOptions) => {
     const invocation = invocationOf(session, 'explain', options);
     const explanations = explain(words.join(' '));
@@ -20,7 +23,7 @@ export function addExplain(program: Command, session: Session): void {
   });
 }
 
-/** All of one; of several what tells them apart. */
+/** Formats a single match in full, and several matches as one line each. */
 function explanationText(terminal: Terminal, explanations: readonly Explanation[]): string {
   const { columns } = terminal;
   const [only] = explanations;

@@ -1,4 +1,7 @@
-/** `pairbeat ra`: resource agents for people: which there are, what they can be told, whether they work, and a new one. */
+/**
+ * `pairbeat ra`: tools for resource agents. `list` lists them, `info` shows an agent's parameters, `test` runs a
+ * conformance test that really starts and stops the resource, and `new` writes a template for a new agent.
+ */
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,9 +26,12 @@ export function addRa(program: Command, session: Session): void {
   program
     .command('ra')
     .argument('<what>', 'list, info, test or new')
-    .argument('[words...]', 'an agent: IPaddr2, ocf:heartbeat:IPaddr2, or the path of a file; for test its name=value')
-    .description('resource agents: list them, read about one, take one through its life, write a new one')
-    .option('--dir <dir>', 'for new: where to', '.')
+    .argument(
+      '[words...]',
+      'the agent (IPaddr2, ocf:heartbeat:IPaddr2 or a path), and for test its NAME=VALUE parameters',
+    )
+    .description('list, describe, test or create resource agents')
+    .option('--dir <dir>', 'with new: the directory for the files', '.')
     .option('--json', 'print JSON')
     .action(async (action: string, words: string[], options: RaOptions) => {
       const [agent, ...parameters] = words;
@@ -55,7 +61,8 @@ async function run(
     const names = (await agents.list()).filter((name) => name.includes(agent ?? ''));
     return succeed(invocation, { agents: names }, () => names.map((name) => `${name}\n`).join(''));
   }
-  if (!['info', 'test', 'new'].includes(action)) return usageError(`'${action}' is none of list, info, test and new.`);
+  if (!['info', 'test', 'new'].includes(action))
+    return usageError(`'${action}' is not one of list, info, test and new.`);
   if (agent === undefined) return usageError(`Name an agent: pairbeat ra ${action} NAME.`);
   if (action === 'new') return writeNew(agent, options.dir, invocation);
   if (action === 'info') {
@@ -64,7 +71,7 @@ async function run(
     return succeed(invocation, { agent: sheet.value }, () => sheetText(session.terminal, sheet.value));
   }
   const malformed = words.find((word) => !/^[A-Za-z_][\w-]*=/.test(word));
-  if (malformed !== undefined) return usageError(`'${malformed}' is no parameter. Write NAME=VALUE.`);
+  if (malformed !== undefined) return usageError(`'${malformed}' is not a parameter. Write NAME=VALUE.`);
   const parameters = Object.fromEntries(
     words.map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
   );
@@ -92,12 +99,11 @@ function writeNew(name: string, directory: string, invocation: Invocation): numb
   return succeed(
     invocation,
     { files: [file, test] },
-    () => `${file} is the agent, and works as it is; ${test} takes it through its life.
-When it does what it should, on both nodes:
+    () => `Created the working agent ${file} and its test ${test}.
+When the agent is ready, install it on both nodes:
   install -m 755 ${file} /usr/lib/ocf/resource.d/heartbeat/
 Then in haresources: node1 192.168.1.100/24/eth0 ${name}::program=/usr/bin/mydaemon
-Or in crm mode:      crm configure primitive my-${name} ocf:heartbeat:${name}
-`,
+Or in crm mode:      crm configure primitive my-${name} ocf:heartbeat:${name}\n`,
   );
 }
 
@@ -112,7 +118,7 @@ function sheetText(terminal: Terminal, { name, summary, description, parameters,
     parameters.length === 0
       ? 'It has no parameters.\n'
       : parameters.map((parameter) => parameterText(terminal, parameter)).join(''),
-    times.length === 0 ? '' : `It advises these time limits:\n${table(terminal, times)}`,
+    times.length === 0 ? '' : `Recommended timeouts:\n${table(terminal, times)}`,
   ];
   return sections.filter((section) => section !== '').join('\n');
 }
@@ -122,7 +128,7 @@ function parameterText(terminal: Terminal, { name, required, type, usual, values
     required ? 'required' : '',
     type === 'string' || type === 'select' ? '' : type,
     values.length === 0 ? '' : values.join(' | '),
-    usual === undefined ? '' : `else ${usual}`,
+    usual === undefined ? '' : `default ${usual}`,
   ].filter((fact) => fact !== '');
   const head = `${paint(terminal, 'strong', name)}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}\n`;
   return `${head}${wrap(about, terminal.columns, '    ')}`;
@@ -131,13 +137,13 @@ function parameterText(terminal: Terminal, { name, required, type, usual, values
 function reportText(terminal: Terminal, { agent, steps, faults }: ConformanceReport): string {
   const rows = steps.map(({ action, exitCode, tookMs, isRight }) => [
     { text: `  ${action}` },
-    { text: exitCode === undefined ? 'no end' : String(exitCode) },
+    { text: exitCode === undefined ? 'no exit code' : String(exitCode) },
     { text: `${tookMs} ms` },
     { text: isRight ? '' : 'wrong', tone: 'bad' as const },
   ]);
   const verdict =
     faults.length === 0
-      ? `${agent} does what a cluster expects of it.\n`
+      ? `${agent} passed the test.\n`
       : `${agent} has ${faults.length} ${faults.length === 1 ? 'fault' : 'faults'}:\n${faults.map((fault) => faultText(terminal, fault)).join('')}`;
   return `${table(terminal, rows)}\n${verdict}`;
 }

@@ -1,4 +1,7 @@
-/** `pairbeat report`: one archive for a ticket, of both nodes where ssh gets to the other one. */
+/**
+ * `pairbeat report`: writes one archive for a support request, built by src/admin/local/report-archive.ts. With
+ * `--peer`, it runs the same command on the peer over ssh, and includes that archive.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
@@ -17,10 +20,10 @@ interface ReportOptions extends CommonOptions {
 export function addReport(program: Command, session: Session): void {
   const command = program
     .command('report')
-    .description('one archive for a ticket: configuration, logs, journal, status; without keys and passwords')
-    .option('--hours <number>', 'how far back the journal goes', '24')
-    .option('--peer <host>', 'fetch that of the other node too, over ssh')
-    .option('--output <file>', 'where to write it (pairbeat-report.tar.gz; - for standard output)');
+    .description('archive the configuration, status, logs and journal, without keys and passwords')
+    .option('--hours <number>', 'how many hours of the journal to include', '24')
+    .option('--peer <host>', "also fetch the peer's report, over ssh")
+    .option('--output <file>', 'the file to write, or - for standard output (default: pairbeat-report.tar.gz)');
   withCommonOptions(command).action(async (options: ReportOptions) => {
     const invocation = invocationOf(session, 'report', options);
     const hours = Number(options.hours);
