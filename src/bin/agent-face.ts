@@ -1,10 +1,11 @@
 #!/usr/bin/env node
-import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
 /**
  * Runs a built-in agent as a stand-alone OCF executable, for example `agent-face.js IPaddr start`. It serves callers
  * outside the agent host, which itself runs these agents in-process. The parameters come from the `OCF_RESKEY_*`
  * variables.
  */
+
+import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
 import { runAsExecutable } from '../io/agents/built-in/executable.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';

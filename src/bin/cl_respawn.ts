@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-import { processTerminal } from '../cli/common/terminal.ts';
 /**
  * The entry point of Heartbeat's `cl_respawn`, which keeps a program running. The command is implemented in
  * src/cli/heartbeat.
  */
+
+import { processTerminal } from '../cli/common/terminal.ts';
 import { runClRespawn } from '../cli/heartbeat/cl-respawn.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

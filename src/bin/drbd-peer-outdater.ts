@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-import { runAsProcess } from '../cli/common/terminal.ts';
 /**
  * The entry point of Heartbeat's `drbd-peer-outdater`, DRBD's fence-peer handler. The command is implemented in
  * src/cli/heartbeat.
  */
+
+import { runAsProcess } from '../cli/common/terminal.ts';
 import { runDrbdPeerOutdater } from '../cli/heartbeat/drbd-peer-outdater.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

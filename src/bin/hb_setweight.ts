@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-import { runAsProcess } from '../cli/common/terminal.ts';
 /**
  * The entry point of Heartbeat's `hb_setweight`, which sets the weight of a node. The command is implemented in
  * src/cli/heartbeat.
  */
+
+import { runAsProcess } from '../cli/common/terminal.ts';
 import { runNodeCommand } from '../cli/heartbeat/node-tools.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

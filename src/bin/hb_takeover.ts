@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-import { runAsProcess } from '../cli/common/terminal.ts';
 /**
  * The entry point of Heartbeat's `hb_takeover`, which fetches resources from the peer. The command is implemented in
  * src/cli/heartbeat.
  */
+
+import { runAsProcess } from '../cli/common/terminal.ts';
 import { runHandover } from '../cli/heartbeat/handover.ts';
 import { handleOutputErrors } from './output-errors.ts';
 

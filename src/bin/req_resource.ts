@@ -1,9 +1,10 @@
 #!/usr/bin/env node
-import { runAsProcess } from '../cli/common/terminal.ts';
 /**
  * The entry point of Heartbeat's `req_resource`, which fetches a group from the peer. The command is implemented in
  * src/cli/heartbeat.
  */
+
+import { runAsProcess } from '../cli/common/terminal.ts';
 import { runReqResource } from '../cli/heartbeat/resource-manager.ts';
 import { handleOutputErrors } from './output-errors.ts';
 import { resourceServices } from './resource-services.ts';

@@ -20,7 +20,7 @@ const services = { version: '0' } as Parameters<typeof runPairbeat>[2];
 const pairbeat = (...argv: string[]) =>
   run((terminal) => runPairbeat(argv, terminal, services), { environment: { PAIRBEAT_RUN_DIR: daemon.runDir } });
 
-/** What bash would offer; the names of the pair come from a stand-in for the command. */
+/** Returns the completions that bash offers. A fake `pairbeat` supplies the names. */
 async function offered(line: string): Promise<string[]> {
   const { out: script } = await pairbeat('completion');
   const words = line.split(' ');
@@ -68,7 +68,7 @@ describe('completion in bash', () => {
   });
 });
 
-/** Shells that a machine may lack. */
+/** Returns true if the shell is installed. */
 const has = (shell: string): boolean => spawnSync(shell, ['-c', 'true']).status === 0;
 
 describe.skipIf(!has('fish'))('completion in fish', () => {
@@ -130,7 +130,7 @@ complete_it`;
 });
 
 describe('names of the running pair', () => {
-  it('are listed one a line, and only those that no shell can take for something else', async () => {
+  it('are listed one per line, without those that a shell would expand', async () => {
     expect(await pairbeat('completion', '--names', 'nodes')).toMatchObject({ code: 0, out: 'node1\nnode2\n' });
     expect((await pairbeat('completion', '--names', 'groups')).out).toBe('192.168.1.100\n');
     expect((await pairbeat('completion', '--names', 'links')).out).toBe('eth0\neth1\n');

@@ -1,6 +1,4 @@
-/**
- * The real control server with fixed answers, in a run directory of its own: what the tools' golden tests talk to.
- */
+/** A fake daemon for the command tests: the real control server with fixed answers, in its own run directory. */
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Status reports as a daemon gives them, for the golden texts: a healthy pair, and everything gone wrong at once. */
+/** Status reports for the golden files, from a healthy pair to one in which everything has failed. */
 
 import type { PairbeatServices } from '../../src/cli/pairbeat/session.ts';
 import { failure } from '../../src/core/base/result.ts';
@@ -185,7 +185,7 @@ export const timeline: TimelineReport = {
 
 export const parameters = { keepalive: '2', deadtime: '30', udpport: '694', auto_failback: 'on' };
 
-/** Somebody works on one group, and another one keeps failing. */
+/** One group is unmanaged, and another keeps failing. */
 export const watched: StatusReport = {
   ...healthy,
   groups: [
@@ -213,7 +213,7 @@ export const watched: StatusReport = {
   ],
 };
 
-/** 192.168.1.50 is answered by both nodes, and share 2 is on its way. */
+/** 192.168.1.50 is a CLUSTERIP address, and its share 2 is moving. */
 export const shared: StatusReport = {
   ...healthy,
   groups: [
@@ -235,7 +235,7 @@ export const shared: StatusReport = {
   ],
 };
 
-/** Of a machine without any resource agent. */
+/** A machine without resource agents. */
 export const noAgents: PairbeatServices['agents'] = {
   list: async () => [],
   describe: async (agent) => failure('ra-unknown', { agent }),

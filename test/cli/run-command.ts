@@ -1,4 +1,4 @@
-/** Runs a command as an administrator would and writes down what the terminal shows, for comparison with a golden file. */
+/** Runs a command on a fake terminal, and turns its output into a transcript for a golden file. */
 import { join } from 'node:path';
 import type { Terminal } from '../../src/cli/common/terminal.ts';
 import { expectGolden as compareWithFile } from '../golden.ts';
@@ -33,12 +33,12 @@ export async function run(command: (terminal: Terminal) => Promise<number>, opti
   return { code, out, error };
 }
 
-/** Everything a command said, its exit code first. */
+/** Compares a transcript with golden/NAME.txt. */
 export function expectGolden(name: string, transcript: string): void {
   compareWithFile(join(import.meta.dirname, 'golden', `${name}.txt`), transcript);
 }
 
-/** One command in a transcript. `hide` are texts that differ from run to run. */
+/** Formats one command with its output and exit code. `hide` replaces texts that differ from run to run. */
 export function transcribe(
   line: string,
   { code, out, error }: Run,

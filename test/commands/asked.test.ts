@@ -1,4 +1,4 @@
-/** The two commands that agents of databases call most, answered by the planner instead of a program of their own. */
+/** quick.sh gets the output of `crm_mon -1` and `cibadmin -Q`, which database agents call often, from the planner. */
 import { spawn } from 'node:child_process';
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ beforeEach(() => {
     chmodSync(join(folder, 'bin', name), 0o755);
   }
   writeFileSync(join(folder, 'heartbeat.pid'), `${process.pid}\n`);
-  // In the place of the whole program: says that it was needed, and for which file.
+  // A fake of the full program, which prints that it was run, and with which file.
   writeFileSync(
     join(folder, 'node'),
     '#!/bin/sh\necho "whole $(basename $1)"\n[ -z "$CIB_file" ] || cat "$CIB_file"\n',
@@ -95,7 +95,7 @@ describe.skipIf(process.getuid?.() !== 0)('what an agent asks about the cluster'
     },
   );
 
-  it('goes to the program with all that a pipe has said', async () => {
+  it('passes the complete contents of a pipe to the program', async () => {
     hear();
     read = async () => failure('configuration-unreadable');
     expect(await run('echo nonsense | CIB_file=/dev/stdin crm_mon -1')).toBe('whole crm_mon.js\nnonsense\n0');
@@ -108,7 +108,7 @@ describe.skipIf(process.getuid?.() !== 0)('what an agent asks about the cluster'
     'cibadmin --delete',
     'cibadmin -Q -o nodes',
     'crm_verify -L',
-  ])('%s is nobody else to answer', async (command) => {
+  ])('%s is not answered by the planner', async (command) => {
     expect(await runInProcess(command.split(' '), read, undefined)).toBeUndefined();
   });
 });

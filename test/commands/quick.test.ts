@@ -1,4 +1,4 @@
-/** What agents call in their monitors: answered from small files and through the FIFO, by the shell alone. */
+/** quick.sh handles the commands that agents call in their monitors, with only the daemon's files and its FIFO. */
 
 import { spawn } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -20,11 +20,11 @@ let fifo: Fifo | undefined;
 let wishes: unknown[] = [];
 let owed: PendingAttributes;
 let commits = true;
-/** What happens to a change in place of being taken; `take` does that. */
+/** If set, this is called instead of applying a change. Its argument applies it. */
 let instead: ((take: () => void) => void) | undefined;
 const committed: unknown[] = [];
 
-/** As the planner does: first what scripts read, then the word that nothing is owed any more. */
+/** Commits like the planner: it first publishes the value, and then removes the pending entry. */
 function commitSoon(): void {
   setTimeout(() => {
     for (const { id, ...wish } of owed.list) {
@@ -42,7 +42,7 @@ beforeEach(() => {
   for (const name of ['attrd_updater', 'crm_attribute', 'crm_master', 'crm_node', 'pacemakerd'])
     copyFileSync(script, join(folder, 'bin', name));
   writeFileSync(join(folder, 'heartbeat.pid'), `${process.pid}\n`);
-  // In the place of the whole program: says that it was needed.
+  // A fake of the full program, which prints that it was run.
   writeFileSync(join(folder, 'node'), '#!/bin/sh\necho "whole $(basename $1)"\nexit 99\n', { mode: 0o755 });
   files = createAttributeFiles(join(folder, 'known'), { self: 'node1', peer: 'node2' }, (error) => {
     throw error;
@@ -85,7 +85,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-/** `db` is the resource whose agent calls. */
+/** Runs a command as the agent of the resource `db`. */
 function call(line: string, path = '/usr/bin:/bin', shell = ['/bin/sh']): Promise<string> {
   const [name = '', ...argv] = line.split(' ');
   const env = {
@@ -118,7 +118,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call(`crm_attribute -N node1 -l reboot -n ${name} -q`)).toBe(`${value}\n0`);
   });
 
-  it('says what is so already without a word to the daemon', async () => {
+  it('sends nothing to the daemon if the value is unchanged', async () => {
     files.write({ node: 'node1', name: 'master-db', value: '5' });
     expect(await call('crm_attribute --promotion -v 5')).toBe('0');
     expect(await call('attrd_updater -n gone -D')).toBe('0');
@@ -131,7 +131,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     ['-v 10', '100'],
     ['-v 10', '5'],
     ['-D', '100'],
-  ])('does not say %s again over a change to %s that came right after it', async (change, later) => {
+  ])('does not repeat %s over a change to %s that came right after it', async (change, later) => {
     score('5');
     instead = (take) => {
       take();
@@ -141,24 +141,24 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(wishes).toHaveLength(1);
   });
 
-  it('does not take the change of somebody else for a sign that its own was taken', async () => {
+  it('does not mistake the change of another process for the receipt of its own', async () => {
     score('5');
     instead = () => score('7');
     expect(await call('crm_attribute --promotion -v 10')).toBe('whole crm_attribute.js\n99');
   }, 60_000);
 
-  it('takes an attribute away', async () => {
+  it('deletes an attribute', async () => {
     files.write({ node: 'node1', name: 'master-db', value: '5' });
     expect(await call('crm_attribute --promotion -D')).toBe('0');
     expect(await call('attrd_updater -n master-db -Q')).toMatch(/does not exist\n105$/);
   });
 
-  it('changes and reads those of the other node', async () => {
+  it('changes and reads the attributes of the peer', async () => {
     expect(await call('crm_attribute -N node2 -l reboot -n master-db -v 7')).toBe('0');
     expect(await call('attrd_updater -n master-db -Q -A')).toBe('name="master-db" host="node2" value="7"\n0');
   });
 
-  it('reads what is permanent, and hands a change over to be committed', async () => {
+  it('reads a permanent attribute, and sends a change to be committed', async () => {
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     writeFileSync(join(folder, 'known/forever/node1/site'), 'cellar\n');
     expect(await call('crm_attribute -N node1 -l forever -n site -G -q')).toBe('cellar\n0');
@@ -174,7 +174,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call('crm_attribute -N node1 -l forever -n nope -G')).toMatch(/105$/);
   });
 
-  it('does not end before what is permanent is committed', async () => {
+  it('does not exit before a permanent change is committed', async () => {
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     commits = false;
     const ended = call('crm_attribute -N node1 -l forever -n db-status -v DISCONNECT').then((end) => ({
@@ -187,10 +187,10 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(committed[0]).toEqual({ node: 'node1', name: 'db-status', value: 'DISCONNECT' });
   });
 
-  it('leaves what was taken and then refused to the whole program, which says why', async () => {
+  it('passes a change that was received and then refused to the full program', async () => {
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     commits = false;
-    // Refused while the script pauses, once it has seen that it was taken; counts the pauses after that.
+    // The change is refused while the script sleeps, after it has seen it pending. The later sleeps are counted.
     const [owes, refused] = [join(folder, 'owed/forever/node1/site'), join(folder, 'refused')];
     const sleep = `[ ! -e ${refused} ] || echo again >>${refused}\n[ ! -e ${owes} ] || mkdir ${refused}.soon 2>/dev/null || { rm ${owes}; : >${refused}; }`;
     writeFileSync(join(folder, 'bin/sleep'), `#!/bin/sh\n${sleep}\nexec /bin/sleep "$@"\n`, { mode: 0o755 });
@@ -199,16 +199,17 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(readFileSync(refused, 'utf8')).toBe('');
   });
 
-  it('does not take for committed what the daemon has taken between two looks', async () => {
+  it('does not mistake a change that became pending between two checks for a committed one', async () => {
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     mkdirSync(join(folder, 'owed/forever/node1'), { recursive: true });
     fifo?.close();
     fifo = undefined;
     rmSync(join(folder, 'fifo'), { force: true });
     writeFileSync(join(folder, 'fifo'), '');
-    // In the daemon's place, between the commands of the script: taken right after its first look, refused after the next.
-    const daemon = `if [[ \${taken+waits} && $last == *'-e "$owed"'* ]]; then
-      if [ -z "$looked" ]; then looked=1; printf '\\nsouth\\n' >"$owed"; elif [ -n "$taken" ]; then rm -f "$owed"; fi
+    // This acts as the daemon between the script's commands. The change becomes pending after the first check, and is
+    // refused after the next.
+    const daemon = `if [[ \${taken+waits} && $last == *'-e "$pending"'* ]]; then
+      if [ -z "$looked" ]; then looked=1; printf '\\nsouth\\n' >"$pending"; elif [ -n "$taken" ]; then rm -f "$pending"; fi
     fi; last=$BASH_COMMAND`;
     writeFileSync(join(folder, 'daemon'), `trap -- '${daemon.replaceAll("'", `'\\''`)}' DEBUG\n`);
     const shell = ['/usr/bin/env', `BASH_ENV=${join(folder, 'daemon')}`, 'bash'];
@@ -240,23 +241,30 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call('crm_node -p')).toBe('node1 node2 \n0');
   });
 
-  it('tells the version that the whole program tells', async () => {
+  it('prints the same version as the full program', async () => {
     const words = `Pacemaker ${pacemakerVersion}\nProvided by Pairbeat, compatible with that version\n`;
     expect(await call('pacemakerd -$')).toBe(`${words}0`);
     expect(await call('pacemakerd --features')).toBe('whole pacemakerd.js\n99');
   });
 
-  it('does not wait for a daemon that has died: agents are stopped then', async () => {
+  it('does not wait for a dead daemon, so that agents can still stop', async () => {
     writeFileSync(join(folder, 'heartbeat.pid'), '999999999\n');
     expect(await call('attrd_updater -n opa-db -U 0')).toMatch(/102$/);
   });
 
-  it('leaves everything else to the whole program', async () => {
+  it('passes everything else to the full program', async () => {
     for (const line of [
       'attrd_updater --help',
       'crm_attribute -G',
       'attrd_updater -n a -U fails++',
       'crm_node -R node2',
+      // These need an error message or a warning.
+      'attrd_updater -n a -U 1 -D',
+      'attrd_updater -n a -U 1 --query',
+      'attrd_updater -n a -U 1 -A',
+      'attrd_updater -n a -U 1 -l forever',
+      'attrd_updater -n a -U 1 -s other',
+      'attrd_updater -n a -D -d soon',
     ])
       expect(await call(line), line).toMatch(/^whole \w+\.js\n99$/);
     expect(wishes).toEqual([]);

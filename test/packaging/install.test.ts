@@ -1,6 +1,6 @@
 /**
- * The commands of README.md and docs/start/install.md, typed as they stand, as far as that goes without a network: what `npm ci` would fetch is
- * there, and what `npm pack` would build is in dist (`npm run build`).
+ * Runs the installation commands of README.md and docs/start/install.md without a network. It relies on the installed
+ * node_modules, and on dist (`npm run build`).
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** What the Debian package does to a node, played with stand-ins for the commands in a folder that stands for the machine. */
+/** Runs the maintainer scripts of the Debian package with fake commands, in a folder that represents the machine. */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,7 +20,10 @@ function put(path: string, text: string): void {
   chmodSync(file, 0o755);
 }
 
-/** @returns the commands that were called, in order, beside what was said. Exit codes by the call, 0 for all others. */
+/**
+ * Runs a script, and returns its output and the commands that it called, in order. `codes` sets the exit code of a
+ * call; the default is 0.
+ */
 function run(script: string, args: string, codes: Readonly<Record<string, number>> = {}, answer = '') {
   const cases = Object.entries(codes).map(([call, code]) => `"${call}") exit ${code};;`);
   for (const name of [
@@ -46,7 +49,7 @@ exit 0
     );
   const text = readFileSync(join(scripts, `pairbeat.${script}`), 'utf8').replace('#DEBHELPER#', '');
   const here = text.replaceAll(/(?<![\w$}])\/(usr|run|etc|var)\//g, `${machine}/$1/`);
-  // Nothing of the machine that this test runs on may be meant by any word.
+  // No path in the script may refer to the real machine.
   const elsewhere = here.replaceAll(`${machine}/`, 'machine/').match(/(?<=^|[\s"'=(])\/(?!dev\/null|bin\/sh)\w\S*/gm);
   expect(elsewhere ?? []).toEqual([]);
   put('script', here);
@@ -80,7 +83,7 @@ describe('an upgrade', () => {
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([]);
   });
 
-  it('tries again while the pair is busy, then leaves the old daemon at work and says so', () => {
+  it('retries while the pair is busy, then keeps the old daemon and reports that', () => {
     const { calls, code, said } = run('postinst', 'configure 0.1', { 'heartbeat -R': 1 });
     expect(code).toBe(0);
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([
@@ -91,7 +94,7 @@ describe('an upgrade', () => {
     expect(said).toContain('the version before goes on running');
   });
 
-  it('does not try again what a mistake in the files forbids', () => {
+  it('does not retry after a configuration error', () => {
     const { calls } = run('postinst', 'configure 0.1', { 'heartbeat -R': 6 });
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual(['heartbeat -R']);
   });
@@ -106,7 +109,7 @@ describe('an installation', () => {
     expect(existsSync(join(machine, 'run/pairbeat.installing'))).toBe(false);
   });
 
-  it('starts nothing without one, and says where examples are', () => {
+  it('starts nothing without a configuration, and points to the examples', () => {
     put('run/pairbeat.installing', '');
     const { calls, said } = run('postinst', 'configure', { 'heartbeat -s': 3 });
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([]);
@@ -127,7 +130,7 @@ describe('an installation', () => {
 });
 
 describe('a removal', () => {
-  it('hands over, waits, and only then lets the unit end', () => {
+  it('hands over and waits before it stops the unit', () => {
     const { calls, said } = run('prerm', 'remove');
     expect(calls).toEqual([
       'systemctl stop pairbeat-serve.service',
@@ -152,7 +155,7 @@ describe('a purge', () => {
     expect(left.filter((path) => existsSync(join(machine, path)))).toEqual(['etc/ha.d/ha.cf', 'var/log/other']);
   });
 
-  it('takes nothing from a Heartbeat that is back', () => {
+  it('removes nothing of a reinstalled Heartbeat', () => {
     put('var/lib/heartbeat/hb_uuid', 'x');
     const { calls } = run('postrm', 'purge', {}, 'installed');
     expect(existsSync(join(machine, 'var/lib/heartbeat/hb_uuid'))).toBe(true);

@@ -1,4 +1,4 @@
-/** Man pages come from the reference, so what can be wrong is what is missing, and their form. */
+/** The man pages are generated from the reference, so these tests check their completeness and their format. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ describe('the manual', () => {
     expect(pageOf(name)).toMatch(new RegExp(`\\.SH NAME\n.*${name}.* - `));
   });
 
-  it('is what npm is told to install', () => {
+  it('matches the list in package.json', () => {
     expect([...man].sort()).toEqual([...files.keys()].map((path) => `./dist/man/${path}`).sort());
   });
 
@@ -38,13 +38,13 @@ describe('the manual', () => {
     if (!path.startsWith('man5/')) expect(parts).toContain('EXIT STATUS');
   });
 
-  it('says what the programs and the tables say', () => {
+  it('matches the help texts and the directive tables', () => {
     for (const [, option] of heartbeatUsage.matchAll(/^ {2}(-[a-zA-Z]) /gm))
       expect(pageOf('heartbeat')).toContain(`.TP\n${option}`);
     for (const { name, file } of directives) expect(pageOf(file)).toContain(`.TP\n${name}`);
   });
 
-  it('sends nobody to a page that does not exist', () => {
+  it('refers only to pages that exist', () => {
     for (const [path, text] of pages) {
       const others = [...plain(text.slice(text.indexOf('.SH SEE ALSO'))).matchAll(/([\w.-]+)\((\d)\)/g)];
       expect(others.length, path).toBeGreaterThan(0);
@@ -68,14 +68,14 @@ describe('from Markdown to man', () => {
     expect(literal('a\\b -x')).toBe('a\\(rsb \\-x');
   });
 
-  test('code, links and escaped bars keep their words', () => {
+  test('keeps the text of code, links and escaped bars', () => {
     expect(inline('`-t` of [ping.md](../ping.md#dopd), [how](a.md)')).toBe('\\fB\\-t\\fP of ping.md, how (a.md)');
     expect(blocksOf('| a | b |\n|---|---|\n| `x\\|y` | z |')).toEqual([
       { kind: 'table', head: ['a', 'b'], rows: [['`x|y`', 'z']] },
     ]);
   });
 
-  test('columns that need it say what they are', () => {
+  test('labels the columns of a wide table', () => {
     const [three] = blocksOf('| code | daemon | -s |\n|---|---|---|\n| 1 | error | dead |\n| 2 | wrong | |');
     expect(roffOf(three!)).toEqual(['.TP', '1', 'daemon: error', '.br', '-s: dead', '.TP', '2', 'daemon: wrong']);
   });

@@ -1,3 +1,8 @@
+/**
+ * `hb_standby` hands haresources groups to the peer, and `hb_takeover` fetches them. Like Heartbeat's scripts, they
+ * return as soon as the daemon has accepted the request. With `--wait` they return when the move is complete. In crm
+ * mode they put the whole node in standby, or end that.
+ */
 import { ask } from '../../client/connection.ts';
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { exitCodeOf } from '../../protocol/exit-codes.ts';

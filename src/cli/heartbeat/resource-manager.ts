@@ -1,3 +1,8 @@
+/**
+ * `ResourceManager`, `req_resource` and `mach_down`, for scripts that call these internal programs of Heartbeat.
+ * Heartbeat's versions started resources themselves. Here every move is a request to the daemon (group-transfer.ts).
+ * Queries are answered from haresources and from the resources' status actions, so they also work without a daemon.
+ */
 import { ask } from '../../client/connection.ts';
 import { failure } from '../../core/base/result.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';

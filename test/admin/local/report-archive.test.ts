@@ -1,4 +1,4 @@
-/** A report for a ticket has what helps, and no secret, wherever it stands. */
+/** The archive of `pairbeat report` contains the expected files, and no secret anywhere. */
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** What `check` prints, to the letter, and what it exits with. UPDATE_GOLDEN=1 rewrites the texts. */
+/** The exact output and exit codes of `pairbeat check`. UPDATE_GOLDEN=1 rewrites the expected texts. */
 import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -44,7 +44,7 @@ const broken = {
 };
 
 describe('pairbeat check', () => {
-  test('seed configuration with crm respawn: valid, manages nothing, and says so, exit 0', async () => {
+  test('accepts the sample configuration with crm respawn, and reports that it manages nothing', async () => {
     writeSeed(() => true);
     const [text, code] = await check();
     expectGolden(golden('check-seed-crm.txt'), text);
@@ -58,7 +58,7 @@ describe('pairbeat check', () => {
     expect(code).toBe(0);
   });
 
-  test('fence devices that prove nothing: loud, and not PROTECTED', async () => {
+  test('warns about fence devices that cannot confirm a fencing, and does not report PROTECTED', async () => {
     writeSeed((line) => !/^crm|pingd/.test(line));
     const haCf = readFileSync(join(directory, 'ha.cf'), 'utf8');
     const lines = 'stonith_host * null node1 node2\nstonith_host * ssh node1 node2\n';
@@ -70,7 +70,7 @@ describe('pairbeat check', () => {
     expect(code).toBe(0);
   });
 
-  test('a fence device that takes longer than the delay between the two nodes', async () => {
+  test('warns about a fence device that is slower than fence_delay', async () => {
     writeSeed((line) => !/^crm|pingd/.test(line));
     const haCf = readFileSync(join(directory, 'ha.cf'), 'utf8');
     const line = (node: string, type: string): string => `stonith_host ${node} ${type} plug=node2\n`;
@@ -83,7 +83,7 @@ describe('pairbeat check', () => {
     expect(code).toBe(0);
   });
 
-  test('a directory full of mistakes shows all of them with carets, and no key', async () => {
+  test('shows every mistake with a marker, and never shows a key', async () => {
     writeFiles(broken);
     const [text, code] = await check();
     expectGolden(golden('check-broken.txt'), text);
@@ -127,7 +127,7 @@ describe('pairbeat check', () => {
 });
 
 describe('check --as-heartbeat', () => {
-  test('says what 3.0.6 would refuse, in its own exit code', async () => {
+  test('reports what Heartbeat 3.0.6 would refuse, with its exit code', async () => {
     writeFiles({ ...broken, authkeys: 'auth 1\n1 sha256 0123456789abcdef0123\n' });
     const [text, code] = await check({ asHeartbeat: true });
     expectGolden(golden('check-as-heartbeat-refused.txt'), text);
@@ -141,7 +141,7 @@ describe('check --as-heartbeat', () => {
     expect(code).toBe(0);
   });
 
-  test('mistakes in pairbeat.conf are none of its business', async () => {
+  test('ignores mistakes in pairbeat.conf', async () => {
     writeSeed((line) => !/^crm|pingd/.test(line));
     writeFiles({ 'pairbeat.conf': 'nonsense\n' });
     expect((await check({ asHeartbeat: true }))[1]).toBe(0);
@@ -150,14 +150,14 @@ describe('check --as-heartbeat', () => {
 });
 
 describe('check --json', () => {
-  test('shows a guardian_margin that is written as it is written', async () => {
+  test('shows a configured guardian_margin unchanged', async () => {
     writeSeed((line) => !/^crm|pingd/.test(line));
     writeFiles({ 'pairbeat.conf': 'guardian_margin 700ms\n' });
     const answer = JSON.parse((await check({ json: true }))[0]);
     expect(answer.configuration.tuning.guardianMarginMs).toBe(700);
   });
 
-  test('has the envelope, every finding with its words, and no key', async () => {
+  test('has the envelope and the text of every finding, and no key', async () => {
     writeFiles(broken);
     const [text, code] = await check({ json: true });
     const answer = JSON.parse(text);
@@ -184,9 +184,20 @@ describe('check --json', () => {
       protection: { state: 'UNPROTECTED' },
       configuration: { nodes: ['node1', 'node2'], timing: { keepaliveMs: 2000 } },
     });
-    // Not written means computed: what holds is shown (a tenth of 30 s, at most 2 s).
+    // Without the setting, the computed value is shown: a tenth of 30 s, but at most 2 s.
     expect(answer.configuration.tuning.guardianMarginMs).toBe(2000);
     expect(answer.weakAuthentication).toHaveLength(1);
     expect(JSON.stringify(answer)).not.toContain('secret');
   });
+});
+
+test('fits 80 columns, apart from quoted source lines', async () => {
+  let text = '';
+  await runCheck({ directory: seed, asHeartbeat: false, json: false }, (part) => {
+    text += part;
+  });
+  expect(text).toContain('ha.cf');
+  expect(text.split('\n').filter((line) => line.length > 80 && !/^ +\d* ?\|/.test(line) && /\S \S/.test(line))).toEqual(
+    [],
+  );
 });

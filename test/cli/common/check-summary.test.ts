@@ -3,7 +3,7 @@ import { summarize } from '../../../src/cli/common/check/check-summary.ts';
 import { configuredProtection } from '../../../src/core/config/messages/protection.ts';
 import { parse } from '../../core/config/parsing.ts';
 
-it('says in one line who answers which part of an address that both nodes have', () => {
+it('shows the shares of a CLUSTERIP address in one line', () => {
   const { configuration } = parse({ haresources: 'node2 CLUSTERIP::10.0.0.1/24/eth0::4\nnode1 b c\n' });
   const text = summarize(configuration!, configuredProtection(configuration!));
   expect(text).toContain('both: 10.0.0.1; node2 shares 1,3, node1 shares 2,4; found at node2\n');

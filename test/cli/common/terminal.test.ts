@@ -8,7 +8,7 @@ it.each([
   ['500', 500],
   ['wide', 80],
   ['10', 40],
-])('into a pipe, lines are as long as COLUMNS says: "%s"', (said, columns) => {
+])('takes the width of a pipe from COLUMNS="%s"', (said, columns) => {
   vi.stubEnv('COLUMNS', said);
   vi.spyOn(process, 'once').mockReturnValue(process);
   const { columns: before } = process.stdout;

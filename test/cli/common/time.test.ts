@@ -15,7 +15,7 @@ describe('a time as an administrator writes it', () => {
     ['1.5d', now - 129_600],
     ['11:30', local(2026, 10, 25, 11, 30)],
     ['11:30:05', local(2026, 10, 25, 11, 30, 5)],
-    // Not to come, so yesterday's.
+    // This time is still to come today, so it means yesterday.
     ['12:01', local(2026, 10, 24, 12, 1)],
     ['2026-11-20', local(2026, 10, 20)],
     ['2026-11-20 08:15', local(2026, 10, 20, 8, 15)],
@@ -25,7 +25,7 @@ describe('a time as an administrator writes it', () => {
   });
 
   it.each(['', 'yesterday', '25:00', '11:75', '10', '2026-13-40', '2026-11-20 8 Uhr', '-5m'])(
-    '"%s" is none',
+    '"%s" is refused',
     (text) => {
       expect(parseTime(text, now)).toMatchObject({ ok: false, problem: { code: 'when-unclear' } });
     },

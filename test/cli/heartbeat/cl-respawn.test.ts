@@ -27,7 +27,7 @@ const lives = (): string[] => {
 };
 
 it('starts the program again until it ends with the magic exit code', async () => {
-  // Each life is one line; the second one is the last.
+  // Each run writes one line, and the second run is the last.
   const body = `echo "$1|$2" >> ${directory}/lives; [ "$(wc -l < ${directory}/lives)" -ge 2 ] && exit 7; exit 1`;
   const { code, error } = await respawn(['-m', '7', script(body), 'a b', '-p']);
   expect(code).toBe(0);
@@ -39,7 +39,7 @@ it('100 is the magic exit code unless another one is given', async () => {
   expect((await respawn([script('exit 100')])).code).toBe(0);
 });
 
-it('hands a signal on and ends with the program, and takes its pid file with it', async () => {
+it('forwards a signal, exits with the program, and removes its PID file', async () => {
   const signals = new EventEmitter();
   const pidFile = join(directory, 'pid');
   const body = `trap 'echo ended >> ${directory}/lives; exit 0' TERM; echo begun >> ${directory}/lives; while :; do sleep 0.05; done`;
@@ -52,7 +52,7 @@ it('hands a signal on and ends with the program, and takes its pid file with it'
   expect(existsSync(pidFile)).toBe(false);
 });
 
-it('is not started a second time over the same pid file', async () => {
+it('refuses to run twice with the same PID file', async () => {
   const pidFile = join(directory, 'pid');
   writeFileSync(pidFile, `${process.ppid}\n`);
   const { code, error } = await respawn(['-p', pidFile, '/bin/true']);
@@ -61,7 +61,7 @@ it('is not started a second time over the same pid file', async () => {
   expect((await respawn(['-p', pidFile, script('exit 100')])).code).toBe(0);
 });
 
-it('says what is wrong', async () => {
+it('explains wrong usage', async () => {
   let text = '';
   const lines = [
     [],

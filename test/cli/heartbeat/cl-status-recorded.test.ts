@@ -1,7 +1,7 @@
 /**
- * test/data/heartbeat-3.0.6/answers.json holds what cl_status of a real Heartbeat 3.0.6 answered on a real pair
- * (test/lab/record-heartbeat3.ts records it). Ours must give the same words and exit codes in the same situation. Its ping
- * node is left out here, and nodes and links are compared without their order: 3.0.6 lists them as it keeps them.
+ * Compares `cl_status` with the output and exit codes of Heartbeat 3.0.6, which test/lab/record-heartbeat3.ts recorded
+ * on a real pair (test/data/heartbeat-3.0.6/answers.json). The ping node is left out. Nodes and links are compared
+ * without their order, which in Heartbeat is arbitrary.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ const answers = (JSON.parse(readFileSync(file, 'utf8')) as Answer[]).filter(
   ({ line, on }) => line.startsWith('cl_status') && on === 'node1',
 );
 
-/** What ours says otherwise on purpose, and why. */
+/** The intended differences, with their reasons. */
 const differences: Readonly<Record<string, string>> = {
   'clientstatus node2 ipfail 100': 'whether 3.0.6 hears the other node within 100 ms is a matter of luck',
   'hbparameter -p compression': 'unset here: nothing is compressed unless ha.cf says so',
@@ -67,7 +67,7 @@ function pair(status: 'active' | 'dead', resourceStatus: StatusReport['resourceS
 const situations: Readonly<Record<string, StatusReport | undefined>> = {
   stopped: undefined,
   joined: pair('active', 'local'),
-  // The recording had called hb_setweight with rubbish in between: 0.
+  // The recording had called hb_setweight with an invalid value, which set the weight to 0.
   'peer dead': pair('dead', 'all', { weight: 0 }),
   weight: pair('active', 'local', { weight: 50, site: 'cellar' }),
   standby: pair('active', 'none'),
@@ -92,7 +92,7 @@ beforeAll(async () => {
 });
 afterAll(async () => void (await Promise.all(daemons.map((daemon) => daemon.end()))));
 
-/** Without the ping node, the version's name, and the order. */
+/** Removes the ping node and the version, and sorts the lines. */
 function comparable(text: string): string[] {
   const blocks = text
     .replace(/^.*192\.168\.1\.77.*\n/gm, '')
@@ -104,14 +104,14 @@ function comparable(text: string): string[] {
   return blocks.filter((line) => line.trim() !== '' && !line.includes('this node has the following')).sort();
 }
 
-describe('cl_status beside Heartbeat 3.0.6', () => {
+describe('cl_status compared with Heartbeat 3.0.6', () => {
   it('is compared in every situation that was recorded', () => {
     expect(answers.length).toBeGreaterThan(250);
     expect(new Set(answers.map(({ when }) => when))).toEqual(new Set(Object.keys(situations)));
   });
 
   for (const when of Object.keys(situations)) {
-    it(`${when}: the same words and exit codes`, async () => {
+    it(`${when}: the same output and exit codes`, async () => {
       const compared = answers.filter((answer) => answer.when === when && !answer.line.includes('192.168.1.77'));
       for (const { line, code, out } of compared) {
         const argv = line.split(' ').filter((word) => word !== '');

@@ -112,7 +112,7 @@ describe('cl_status', () => {
     );
   });
 
-  it('says what is wrong with a call, with the exit code of 3.0.6', async () => {
+  it('explains wrong usage, with the exit code of 3.0.6', async () => {
     expectGolden('cl_status-mistakes', await transcriptOf(well, mistakes));
   });
 

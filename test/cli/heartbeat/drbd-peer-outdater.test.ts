@@ -36,25 +36,25 @@ describe('drbd-peer-outdater', () => {
     expect(daemon.asked[0]?.args).toEqual({ resource: 'r1', peer: 'node2', timeoutMs: 60_000 });
   });
 
-  it.each([3, 5, 6, 7, 20])("ends with DRBD's %i when the daemon says so", async (code) => {
+  it.each([3, 5, 6, 7, 20])("exits with DRBD's code %i when the daemon reports it", async (code) => {
     const daemon = await daemonThatSays(answer(code));
     const ended = await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir });
     expect(ended.code).toBe(code);
     expect(ended.error).toContain(`(${code})`);
   });
 
-  it.each([1, 4, 8, 255, -1])('takes no other code for an answer (%i)', async (code) => {
+  it.each([1, 4, 8, 255, -1])('does not pass on another code (%i)', async (code) => {
     const daemon = await daemonThatSays(answer(code));
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir })).code).toBe(20);
   });
 
-  it('failed where nothing is known: no daemon, dopd is off', async () => {
+  it('fails if there is no daemon, or dopd is off', async () => {
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: '/nonexistent' })).code).toBe(20);
     const off = await daemonThatSays(failure('dopd-off', { node: 'node1' }));
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: off.runDir })).code).toBe(20);
   });
 
-  it('says that a stranger cannot be reached', async () => {
+  it('reports an unknown node as unreachable', async () => {
     const daemon = await daemonThatSays(failure('node-unknown', { node: 'x', nodes: 'node1 node2' }));
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir })).code).toBe(5);
   });

@@ -14,7 +14,7 @@ beforeEach(() => {
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 describe('the command', () => {
-  it('hands on tag, kind and words', async () => {
+  it('passes on the tag, the log and the message', async () => {
     const lines: ScriptLogLine[] = [];
     const log = (argv: string[]) =>
       run((terminal) =>
@@ -31,7 +31,7 @@ describe('the command', () => {
     ]);
   });
 
-  it('says what is wrong', async () => {
+  it('explains wrong usage', async () => {
     let text = '';
     const refuse = async () => ({
       ok: false as const,
@@ -60,7 +60,7 @@ describe('the line', () => {
   }
   const host = hostname().split('.')[0];
 
-  it('is in the log and the debug file as the daemon writes there', async () => {
+  it('goes to the log and the debug file, in the format of the daemon', async () => {
     configure(`logfile ${directory}/log\ndebugfile ${directory}/debug\n`);
     expect(await writeScriptLog(directory, { tag: 'mine', debug: false, message: 'one\ntwo' })).toEqual(
       success(undefined),
@@ -78,7 +78,7 @@ describe('the line', () => {
     expect(read('log')).toBe(`${host} mine: [pid]: debug: y\n`);
   });
 
-  it('that cannot be written is a problem, not a silence', async () => {
+  it('is reported as a problem if it cannot be written', async () => {
     configure(`logfile ${directory}/none/log\n`);
     expect(await writeScriptLog(directory, { tag: 'mine', debug: false, message: 'x' })).toMatchObject({
       problem: { code: 'file-not-writable', fields: { error: 'ENOENT' } },

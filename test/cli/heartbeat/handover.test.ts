@@ -28,7 +28,7 @@ async function transcriptOf(daemon: { readonly runDir: string }, lines: readonly
   return text;
 }
 
-it('asks for the scope that the words of the originals mean', async () => {
+it('requests the scope that each argument has in Heartbeat', async () => {
   const daemon = await withAnswer(success({ state: 'accepted' }));
   const lines = [
     'hb_standby',
@@ -52,7 +52,7 @@ it('asks for the scope that the words of the originals mean', async () => {
   ]);
 });
 
-it("waits with --wait, and says how long it took by the daemon's clock", async () => {
+it('waits with --wait, and prints the duration that the daemon measured', async () => {
   const daemon = await withAnswer(success({ state: 'done', durationMs: 4.2 }));
   expectGolden('handover-wait', await transcriptOf(daemon, ['hb_standby --wait', 'hb_takeover --wait local']));
   expect(daemon.asked[0]?.args).toEqual({ scope: 'all', wait: true });
@@ -69,7 +69,7 @@ it.each([
   expectGolden(`handover-${code}`, await transcriptOf(daemon, ['hb_standby', 'hb_takeover --wait']));
 });
 
-it('shows its usage, with exit code 1 as the originals, and asks nothing', async () => {
+it('prints its usage and exits with 1 like Heartbeat, without a request', async () => {
   const daemon = await withAnswer(success({}));
   expectGolden(
     'handover-usage',
@@ -84,14 +84,14 @@ it('shows its usage, with exit code 1 as the originals, and asks nothing', async
   expect(daemon.asked).toEqual([]);
 });
 
-it('says that no daemon runs', async () => {
+it('reports that no daemon is running', async () => {
   expectGolden(
     'handover-stopped',
     await transcriptOf({ runDir: '/nonexistent/heartbeat' }, ['hb_standby', 'hb_takeover']),
   );
 });
 
-it('says in crm mode what follows, and is done when nothing runs here any more', async () => {
+it('explains the effect in crm mode, and waits until no resource runs here', async () => {
   const holdings = ['running', 'stopping', 'stopped'];
   const daemon = await startFakeDaemon({
     standby: success({ state: 'done', durationMs: 0 }),

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { type HeartbeatServices, runHeartbeatCommand } from '../../../src/cli/heartbeat/daemon/heartbeat-command.ts';
 import { readHeartbeatOptions } from '../../../src/cli/heartbeat/daemon/heartbeat-options.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
@@ -42,7 +42,7 @@ afterEach(() => {
   rmSync(runDir, { recursive: true, force: true });
 });
 
-/** A living process that looks like the daemon, in the pid file. */
+/** Starts a process that looks like the daemon, and writes its PID file. */
 async function daemonProcess(
   pidFile = join(runDir, 'heartbeat.pid'),
   script = 'process.stdout.write("up"); setInterval(() => {}, 1000);',
@@ -128,7 +128,7 @@ function golden(name: string, text: string): void {
 const invalid: Partial<HeartbeatServices> = { load: () => Promise.resolve({ exitCode: 6 }) };
 
 describe('heartbeat -s', () => {
-  it('says in the words of 3.0.6 whether it runs, with the LSB code', async () => {
+  it('prints the status text of Heartbeat 3.0.6, with the LSB exit code', async () => {
     expect(await heartbeat('-s')).toEqual({ code: 3, out: 'heartbeat is stopped. No process\n', error: '' });
     writeFileSync(join(runDir, 'heartbeat.pid'), '99999999\n');
     expect(await heartbeat('-s')).toEqual({ code: 1, out: 'heartbeat is stopped. No process\n', error: '' });
@@ -141,15 +141,18 @@ describe('heartbeat -s', () => {
     });
   });
 
-  it('finds the pid file of Heartbeat beside the run directory too', async () => {
+  it('also finds the PID file of Heartbeat next to the run directory', async () => {
     const beside = `${runDir}.pid`;
     await daemonProcess(beside);
     expect((await heartbeat('-s')).code).toBe(0);
     rmSync(beside);
   });
 
-  it('does not take another program for heartbeat that has got its pid', async () => {
-    writeFileSync(join(runDir, 'heartbeat.pid'), `${process.ppid}\n`);
+  it('does not mistake another program with the same PID for the daemon', async () => {
+    const other = spawn('sleep', ['60']);
+    onTestFinished(() => void other.kill());
+    await once(other, 'spawn');
+    writeFileSync(join(runDir, 'heartbeat.pid'), `${other.pid}\n`);
     expect((await heartbeat('-s')).code).toBe(1);
   });
 });
@@ -181,7 +184,7 @@ describe('heartbeat -k', () => {
     golden('heartbeat-stop-slow', transcribe('heartbeat -k', answer, { [String(child.pid)]: 'PID' }));
   });
 
-  it('counts a process that has ended as gone although nobody has asked how it ended (a container without an init)', async () => {
+  it('counts a zombie as exited, as in a container without init', async () => {
     const program = '"$0" -e "setInterval(() => {}, 1000)" heartbeat & echo $!; exec sleep 60';
     const parent = spawn('sh', ['-c', program, process.execPath], { stdio: ['ignore', 'pipe', 'ignore'] });
     children.push(parent);
@@ -246,7 +249,7 @@ describe('heartbeat', () => {
   });
 });
 
-/** What `reload` answers. */
+/** The answer of the daemon to `reload`. */
 const reloaded: ReloadReport = {
   dryRun: false,
   keysChanged: true,
@@ -278,11 +281,11 @@ describe('heartbeat -R', () => {
       restart: () => Promise.resolve(success({ state: 'accepted' })),
     };
     const answer = await heartbeat('-R', { daemon });
-    expect(answer).toMatchObject({ code: 0, out: expect.stringContaining('goes on running') });
+    expect(answer).toMatchObject({ code: 0, out: expect.stringContaining('kept running') });
     expect(asked).toBe(4);
   });
 
-  it('changes nothing when the files are wrong, or the daemon will not', async () => {
+  it('changes nothing if the files are wrong, or the daemon refuses', async () => {
     await daemonProcess();
     expect(await heartbeat('-R', invalid)).toMatchObject({ code: 6 });
     const daemon = {
@@ -295,7 +298,7 @@ describe('heartbeat -R', () => {
 });
 
 describe('heartbeat -r', () => {
-  it('has the daemon read its files again, and says what is different now', async () => {
+  it('makes the daemon reread its files, and prints the changes', async () => {
     await daemonProcess();
     const answer = await heartbeat('-r');
     golden('heartbeat-reload', transcribe('heartbeat -r', answer));
@@ -313,18 +316,18 @@ describe('heartbeat -r', () => {
     });
   });
 
-  it('exits with the code of a configuration error when the daemon refuses, with 4 when this user may not', async () => {
+  it('exits with 6 if the daemon refuses the configuration, and with 4 without permission', async () => {
     await daemonProcess();
     const refusing = (code: string) => ({ ...noRequests, reload: () => Promise.resolve(failure(code, { errors: 1 })) });
     expect((await heartbeat('-r', { daemon: refusing('reload-refused') })).code).toBe(6);
     expect((await heartbeat('-r', { daemon: refusing('root-rights-needed') })).code).toBe(4);
   });
 
-  it('leaves the running daemon alone when the files are wrong', async () => {
+  it('does not contact the daemon if the files are wrong', async () => {
     await daemonProcess();
     const recorded: Recorded = { started: [], signals: [] };
     const answer = await heartbeat('-r', invalid, recorded);
-    expect(answer).toMatchObject({ code: 6, error: expect.stringContaining('keeps the configuration it has') });
+    expect(answer).toMatchObject({ code: 6, error: expect.stringContaining('keeps its current configuration') });
     expect(recorded.signals).toEqual([]);
   });
 

@@ -33,7 +33,7 @@ async function transcriptOf(runDir: string, lines: readonly string[]): Promise<s
 }
 
 describe('hb_addnode, hb_delnode, hb_setweight, hb_setsite', () => {
-  it('ask the daemon, and say what became of it', async () => {
+  it('send the request to the daemon, and print the result', async () => {
     const lines = ['hb_setweight node2 50', 'hb_setsite node2 cellar', 'hb_delnode node2', 'hb_setweight node2 -1'];
     expectGolden('node-tools', await transcriptOf(willing.runDir, lines));
     expect(willing.asked.map(({ verb, args }) => [verb, args])).toEqual([
@@ -57,7 +57,7 @@ describe('hb_addnode, hb_delnode, hb_setweight, hb_setsite', () => {
     expectGolden('node-tools-usage', await transcriptOf(willing.runDir, lines));
   });
 
-  it('say that heartbeat is not running', async () => {
+  it('report that heartbeat is not running', async () => {
     expectGolden('node-tools-stopped', await transcriptOf('/nonexistent/heartbeat', ['hb_addnode node3']));
   });
 });

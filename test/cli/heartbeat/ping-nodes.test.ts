@@ -1,4 +1,7 @@
-/** What cl_status says of ping nodes, compared with what two real nodes said (test/data/heartbeat-3.0.6/ipfail.json). */
+/**
+ * Compares the output of `cl_status` for ping nodes with that of two real Heartbeat nodes
+ * (test/data/heartbeat-3.0.6/ipfail.json).
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -21,7 +24,7 @@ const recorded = JSON.parse(
   readonly answers: readonly Answer[];
 };
 
-/** The real ones were asked in two situations. */
+/** The recording covers two situations. */
 const situations = { joined: ['ping', 'dead', 'ping'], 'node1 loses eth0': ['dead', 'dead', 'dead'] } as const;
 const names = ['192.168.1.200', '192.168.1.77', 'group1'] as const;
 
@@ -49,7 +52,7 @@ describe.each(Object.entries(situations))('cl_status of ping nodes: %s', (when, 
       environment: { PAIRBEAT_RUN_DIR: daemon.runDir },
     });
     expect(ours.code).toBe(code);
-    // A real node lists the nodes in its own order, and its links; ours are those of the fixture.
+    // Heartbeat lists nodes and links in its own order, so only the ping nodes' blocks are compared.
     if (line.includes('listnodes -v')) expect(pingBlocks(ours.out)).toEqual(pingBlocks(out));
     else expect(sorted(ours.out)).toEqual(sorted(out));
   });

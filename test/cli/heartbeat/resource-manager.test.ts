@@ -39,7 +39,7 @@ const group = (owner: string, ...words: string[]): GroupConfiguration => ({
 });
 const groups = [group('node1', '192.168.1.100', 'httpd'), group('node2', '192.168.1.101', 'mailto')];
 
-/** `httpd` runs, `mailto` does not say, the addresses do not run. */
+/** `httpd` is running, the status of `mailto` is unknown, and the addresses are stopped. */
 function services(stopped: string[] = [], loads = true): ResourceServices {
   return {
     loadGroups: ({ haDir }) =>
@@ -110,7 +110,7 @@ describe('ResourceManager', () => {
     expectGolden('resource-manager-refused', await transcriptOf(other, prefixed(lines)));
   });
 
-  it('starts nothing without a daemon; stops a group when told twice', async () => {
+  it('starts nothing without a daemon, and stops a group only with --force', async () => {
     const stopped: string[] = [];
     const lines = prefixed([
       ...['takegroup 192.168.1.100', 'takegroup 192.168.1.100 --force', 'givegroup 192.168.1.100'],
@@ -120,7 +120,7 @@ describe('ResourceManager', () => {
     expect(stopped).toEqual(['httpd', '192.168.1.100', 'mailto']);
   });
 
-  it('says what is wrong with a call, with 1 as the original', async () => {
+  it('explains wrong usage, and exits with 1 like Heartbeat', async () => {
     const lines = [
       '',
       'bogus',
@@ -140,7 +140,7 @@ describe('ResourceManager', () => {
 });
 
 describe('req_resource and mach_down', () => {
-  it('ask for a group, and tell of a dead node', async () => {
+  it('fetch a group, and report on a dead node', async () => {
     const lines = ['req_resource httpd', 'req_resource nosuch', 'req_resource', 'mach_down node2', 'mach_down nosuch'];
     expectGolden('req-resource', await transcriptOf(well, [...lines, 'mach_down', 'mach_down --help']));
     const troubledLines = ['mach_down NODE1', 'req_resource 192.168.1.100', 'req_resource 192.168.1.101'];

@@ -1,6 +1,6 @@
 /**
- * Heartbeat's own scripts as recorded on a real pair (see cl-status-recorded.test.ts): ours under the same names print the
- * same answers and end with the same codes, except where the original ends with 0 although it did nothing.
+ * Compares the replacements of Heartbeat's scripts with a recording of the originals (see cl-status-recorded.test.ts).
+ * Output and exit codes are the same, except where the original exits with 0 although it did nothing.
  */
 
 import { readFileSync } from 'node:fs';
@@ -36,7 +36,7 @@ const answers = (JSON.parse(readFileSync(file, 'utf8')) as Answer[])
   .filter(({ line }) => line.startsWith(directory) && !line.includes(';'))
   .map((answer) => ({ ...answer, words: answer.line.slice(directory.length).split(' ').filter(Boolean) }));
 
-/** The original says nothing, or of a mistake only that it is none: 0. Ours end with 1 and say what is wrong. */
+/** For these the original exits with 0 and reports no error. Pairbeat exits with 1 and explains. */
 const endWithOne = [
   ...['ResourceManager takegroup', 'ResourceManager givegroup', 'ResourceManager statgroup nosuch'],
   ...[
@@ -48,7 +48,7 @@ const endWithOne = [
   ],
   ...['req_resource', 'req_resource nosuch', 'mach_down', 'mach_down nosuch'],
 ];
-/** `status` without a word: 3 there, usage here. `statgroup` prints nothing there. */
+/** The original exits with 3 for `status` without an argument, and prints nothing for `statgroup`. */
 const otherwise = ['ResourceManager status', 'ResourceManager statgroup 192.168.1.100/24/eth0'];
 
 let daemon: FakeDaemon;

@@ -1,4 +1,4 @@
-/** `pairbeat import haresources` as an administrator types it, on the files of the first users. */
+/** `pairbeat import haresources` on the sample configuration in test/data/seed-config. */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,16 +29,16 @@ function importing(...more: string[]): Promise<Run> {
   );
 }
 
-it('writes the group, and says that nothing may run without fencing and what changes that', async () => {
+it('writes the group, and explains that nothing runs until fencing is configured or disabled', async () => {
   const { code, out } = await importing();
   expect(code).toBe(0);
-  expect(out).toContain('group-1, at home on node1');
+  expect(out).toContain('group-1, prefers node1');
   expect(out).toContain('No resource will start with this configuration: no fence device is defined');
   expect(out).toContain(`"crm -c ${output()} configure property stonith-enabled=false"`);
   expect(readFileSync(output(), 'utf8')).toContain('name="ip" value="192.168.1.100"');
 });
 
-it('leaves a configuration alone that is there, unless it is told otherwise', async () => {
+it('keeps an existing configuration, unless --replace is given', async () => {
   writeFileSync(output(), '<cib/>');
   expect((await importing()).code).toBe(108);
   expect(readFileSync(output(), 'utf8')).toBe('<cib/>');
@@ -46,7 +46,7 @@ it('leaves a configuration alone that is there, unless it is told otherwise', as
   expect(readFileSync(output(), 'utf8')).toContain('<group');
 });
 
-it('says nothing of missing fencing where ha.cf has a device', async () => {
+it('does not warn about fencing if ha.cf has a device', async () => {
   const haCf = join(directory, 'ha.cf');
   writeFileSync(
     haCf,
@@ -67,7 +67,7 @@ it('names the line that it cannot read, and writes nothing', async () => {
   expect(() => readFileSync(output())).toThrow();
 });
 
-it('writes to standard output what another command is to read, and nothing else', async () => {
+it('writes only the CIB to standard output', async () => {
   const { out, error } = await importing('--output', '-');
   expect(out).toMatch(/^<cib .*<group.*<\/cib>\s*$/s);
   expect(error).toContain('after 3 failures');

@@ -40,13 +40,13 @@ it.each([
     sealed,
     { signsWith: 1 },
     'heartbeat',
-    'Keys: node1 signs with 2 (aes256gcm); node2 signs with 1 and does not say what it accepts; node2 runs Heartbeat 3 and CANNOT READ what node1 signs so.\n',
+    'Keys: node1 signs with 2 (aes256gcm); node2 signs with 1 and does not report which keys it accepts; node2 runs Heartbeat 3 and CANNOT READ the packets of node1.\n',
   ],
 ] as const)('%j and %j of a %s', (ours, theirs, product, expected) => {
   expect(text(ours, theirs, product)).toBe(expected);
 });
 
-it('names a number under which the other node has another key', () => {
+it('flags a key number for which the peer has a different key', () => {
   const theirs: KeysOfNode = {
     signsWith: 1,
     accepts: [
@@ -54,5 +54,5 @@ it('names a number under which the other node has another key', () => {
       { index: 2, method: 'aes256gcm', agreement: 'other' },
     ],
   };
-  expect(text(sealed, theirs)).toContain('node2 accepts 1, 2 (another key!) and signs with 1 (sha1)');
+  expect(text(sealed, theirs)).toContain('node2 accepts 1, 2 (a different key!) and signs with 1 (sha1)');
 });

@@ -1,4 +1,4 @@
-/** What an administrator reads after a test of the links: every verdict once, and the exit code. */
+/** The output and exit code of `pairbeat link-test`, for every verdict. */
 import { afterEach, expect, it } from 'vitest';
 import { judgeLinks } from '../../../src/cli/pairbeat/link-test/link-test-text.ts';
 import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
@@ -74,7 +74,7 @@ const unheard: LinkTestReport = {
 const services = (alone: PairbeatServices['testLinksAlone']): PairbeatServices =>
   ({ version: '0.1.0', testLinksAlone: alone }) as PairbeatServices;
 
-it('says what is wrong with which link and what to do', async () => {
+it('explains the problem of each link, and gives advice', async () => {
   let transcript = '';
   for (const [name, answer] of Object.entries({ sound: report, every, beside, unheard })) {
     const daemon = await startFakeDaemon({ linkTest: success(answer) });

@@ -90,7 +90,7 @@ describe('an observation', () => {
     expect(sender?.advertisedDeadtimeMs).toBe(300);
   });
 
-  it('counts a keepalive as heard when any link brought it', () => {
+  it('counts a keepalive that arrives on any link', () => {
     const beats = [1, 2, 3, 4].flatMap((sequence) => [
       ...(sequence === 2 ? [] : [packet({ atMs: 1000 + sequence * 100, sequence })]),
       ...(sequence === 3 ? [] : [packet({ atMs: 1001 + sequence * 100, sequence, device: 'eth1' })]),
@@ -112,7 +112,7 @@ describe('an observation', () => {
     expect(sender).toMatchObject({ keepalive: { count: 1, maxMs: 100 }, links: [{ lost: 0, messages: 3 }] });
   });
 
-  it('starts anew with a new generation', () => {
+  it('resets the figures for a new generation', () => {
     const [sender] = observe([
       packet({ atMs: 0, sequence: 100 }),
       packet({ atMs: 9000, sequence: 1, generation: 6 }),
@@ -121,7 +121,7 @@ describe('an observation', () => {
     expect(sender).toMatchObject({ restarts: 1, links: [{ lost: 0 }], keepalive: { count: 1, maxMs: 100 } });
   });
 
-  it('believes nothing that does not verify, and names the method from the length of the MAC', () => {
+  it('ignores packets that do not verify, and derives the method from the length of the MAC', () => {
     const forged = packet({ atMs: 0, sequence: 1, signedWith: keys('sha256', 'another secret') });
     expect(observe([forged])).toMatchObject({
       verification: { verified: 0, refused: 1 },
@@ -136,7 +136,7 @@ describe('an observation', () => {
     });
   });
 
-  it('counts strangers and rubbish', () => {
+  it('counts packets of unknown nodes, and unreadable ones', () => {
     const rubbish = { ...packet({ atMs: 0, sequence: 1 }), bytes: new TextEncoder().encode('hello') };
     expect(observe([packet({ node: 'node9', atMs: 0, sequence: 1 }), rubbish])).toMatchObject({
       strangers: 1,
@@ -189,7 +189,7 @@ describe('the suggested deadtime', () => {
   });
 });
 
-it('losses and intervals are undefined for next to nothing', () => {
+it('losses and intervals need enough packets', () => {
   expect(lost(new Set())).toBe(0);
   expect(intervals(new Map([[1, 0]]))).toBeUndefined();
 });
@@ -235,7 +235,7 @@ describe('pairbeat observe', () => {
   ]);
 
   async function transcript(line: string, given: PairbeatServices): Promise<string> {
-    // Ctrl-C at once: everything that there is to see has been seen.
+    // Interrupt at once, because all packets have already been delivered.
     const result = await run((terminal) => runPairbeat(line.split(' '), terminal, given), {
       interrupted: AbortSignal.timeout(5),
     });
@@ -247,14 +247,14 @@ describe('pairbeat observe', () => {
     expectGolden('observe-json', await transcript('observe --json', services(beats, strong)));
   });
 
-  it('says what is weak, and that nothing was verified', async () => {
+  it('reports weak keys, and that nothing was verified', async () => {
     const weak = beats
       .slice(0, 30)
       .map((_, index) => packet({ atMs: index * 100, sequence: index + 1, signedWith: keys('sha1', 'x') }));
     expectGolden('observe-weak', await transcript('observe', services(weak)));
   });
 
-  it('says what to look at when nothing is heard', async () => {
+  it('gives advice if no packet arrives', async () => {
     expectGolden('observe-nothing', await transcript('observe', services([], strong)));
   });
 });

@@ -1,4 +1,4 @@
-/** The command as a process, from dist (`npm run build` first): what only the entry point puts together. */
+/** Runs `pairbeat` as a process from dist (`npm run build` first), to test the wiring of its entry point. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ describe('a configuration that cannot be used', () => {
     expect(pairbeat('observe', '--ha-dir', haDir).code).toBe(6);
   });
 
-  it('is no matter of starting anything to somebody who only wants to listen', () => {
+  it('is not reported as a failed start by observe', () => {
     writeFileSync(join(haDir, 'ha.cf'), 'keepalive never\n');
     const { error } = pairbeat('observe', '--ha-dir', haDir);
     expect(error).toContain('Nothing was observed');
@@ -42,11 +42,11 @@ describe('a simulation, which is one bundled file with code compiled by the buil
   it.each([
     ['pairbeat.js', 'pairbeat-main.js', ['simulate', '--cib', pair, '--now', '2026-01-01', '--steps', '--json']],
     ['crm_simulate.js', 'crm-simulate-process.js', ['-x', pair, '-S', '-t', '2026-01-01']],
-  ])('%s says the same as module by module', (bundled, modules, argv) => {
+  ])('%s prints the same as the unbundled program', (bundled, modules, argv) => {
     const name = bundled === 'pairbeat.js' ? 'simulate-process' : 'crm-simulate-process';
     const source = readFileSync(join(bin, `${name}.bundle.cjs`), 'utf8');
     const wrapped = `(function (exports, require, module, __filename) {${source}\n})`;
-    // Compiled code counts for the very source that it was made of.
+    // The cache is valid only for the source that it was compiled from.
     const cache = readFileSync(join(bin, `${name}.bundle.cjs.cache`));
     expect(cache.subarray(0, 32).equals(createHash('sha256').update(wrapped).digest())).toBe(true);
     const fast = node(join(bin, bundled), ...argv);

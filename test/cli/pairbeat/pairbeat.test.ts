@@ -80,10 +80,10 @@ describe('pairbeat status', () => {
   it('shows a healthy pair', async () =>
     golden('status-healthy', ['status'], await daemonWith({ status: success(healthy) })));
 
-  it('shows all that can be wrong at once, and what is old as old', async () =>
+  it('shows every kind of problem at once, and the age of outdated reports', async () =>
     golden('status-troubled', ['status'], await daemonWith({ status: success(troubled) })));
 
-  it('shows who of a promotable clone is promoted, in one line', async () => {
+  it('shows the promoted instance of a clone in the same line', async () => {
     const common = { owner: 'node1', resources: ['db'] };
     const holdings = { node1: 'running', node2: 'running' };
     const instance = { ...common, key: 'db', shared: true, holdings } as const;
@@ -94,7 +94,7 @@ describe('pairbeat status', () => {
     expect(out).not.toContain('#promoted');
   });
 
-  it('shows the resources of crm mode by node, without a home, and why one of them runs nowhere', async () => {
+  it('shows the resources of crm mode without a preferred node, and why one is stopped', async () => {
     const [first, ...others] = healthy.groups;
     const idle = { ...first!, key: 'web', holdings: { node1: 'stopped', node2: 'stopped' }, idle: 'It is not to run.' };
     const status = { ...healthy, resourceManager: 'crm', groups: [idle, ...others] } as const;
@@ -112,7 +112,7 @@ describe('pairbeat status', () => {
     expect(out.split('\n').filter((line) => line.length > 80)).toEqual([]);
   });
 
-  it('uses colour only where a person watches', async () => {
+  it('uses colour only on an interactive terminal', async () => {
     const daemon = await daemonWith({ status: success(troubled) });
     expect((await pairbeat('status', daemon)).out).not.toContain('\u001b');
     expect((await pairbeat('status', daemon, { interactive: true })).out).toContain('\u001b[31mCANNOT FAIL OVER');
@@ -158,7 +158,7 @@ describe('pairbeat status', () => {
 });
 
 describe('every subcommand', () => {
-  it('says that no daemon runs, as text and as JSON', async () =>
+  it('reports that no daemon is running, as text and as JSON', async () =>
     golden('pairbeat-stopped', [
       'status',
       'status --json',
@@ -226,12 +226,12 @@ describe('pairbeat timeline', () => {
     expect(daemon.asked.map(({ args }) => args)).toEqual([{}, { count: 5 }]);
   });
 
-  it('says so when there was none', async () =>
+  it('reports that there was no failover', async () =>
     golden('timeline-empty', ['timeline'], await daemonWith({ timeline: success({ failovers: [], entries: [] }) })));
 });
 
 describe('pairbeat cleanup and acknowledge-split', () => {
-  it('tell the daemon, and say what was done', async () => {
+  it('send the request, and print the result', async () => {
     const daemon = await daemonWith({ status: success(troubled) });
     await golden(
       'operate',
@@ -254,7 +254,7 @@ describe('pairbeat cleanup and acknowledge-split', () => {
 });
 
 describe('pairbeat confirm-off', () => {
-  it('asks nothing of the daemon without --yes, and says why', async () => {
+  it('sends no request without --yes, and explains why', async () => {
     const daemon = await daemonWith({});
     await golden(
       'confirm-off',
@@ -295,7 +295,7 @@ describe('pairbeat fence-status', () => {
     ['fails', report(fails)],
     ['none', report()],
     ['not-configured', failure('fencing-not-configured')],
-  ])('says what each device has answered: %s', async (name, answer) => {
+  ])('prints the response of each device: %s', async (name, answer) => {
     const daemon = await daemonWith({ probeFence: answer });
     await golden(`fence-status-${name}`, ['fence-status', 'fence-status --json'], daemon);
   });
@@ -317,7 +317,7 @@ describe('fence devices in the status', () => {
     now: 'node2 is to be fenced: waiting for the next attempt; the last one: external/ipmi: unknown (no answer).',
   } as const;
 
-  it('are listed with what they last said, and what is under way', async () => {
+  it('are listed with their last result, and any fencing in progress', async () => {
     const without = { ...healthy, fencing: { ...fencing, devices: [], now: undefined } } as unknown as typeof healthy;
     await golden('status-fencing', ['status'], await daemonWith({ status: success({ ...healthy, fencing }) }));
     await golden('status-fencing-none', ['status'], await daemonWith({ status: success(without) }));
@@ -325,7 +325,7 @@ describe('fence devices in the status', () => {
 });
 
 describe('pairbeat unmanage and manage', () => {
-  it('tell the daemon, and say what it means and what it does not', async () => {
+  it('send the request, and explain its effect and its limits', async () => {
     const daemon = await daemonWith({});
     await golden('manage', ['unmanage 192.168.1.100', 'manage 192.168.1.100', 'manage x --json', 'unmanage'], daemon);
     expect(daemon.asked.map(({ verb, args }) => [verb, args])).toEqual([
@@ -350,7 +350,7 @@ describe('pairbeat unmanage and manage', () => {
 });
 
 describe('pairbeat shares', () => {
-  it('shows who answers which part of an address, and changes it', async () => {
+  it('shows and moves the shares of an address', async () => {
     const daemon = await daemonWith({ status: success(shared) });
     await golden(
       'shares',
@@ -374,7 +374,7 @@ describe('pairbeat shares', () => {
     ]);
   });
 
-  it('says that there is no such address', async () => {
+  it('reports an unknown address', async () => {
     await golden('shares-none', ['shares', 'shares 192.168.1.50'], await daemonWith({ status: success(healthy) }));
   });
 });
@@ -418,7 +418,7 @@ describe('pairbeat keygen', () => {
     rmSync(haDir, { recursive: true });
   });
 
-  it('says when it cannot write', async () => {
+  it('reports a file that cannot be written', async () => {
     const { code, error } = await pairbeat('keygen --write --ha-dir /nonexistent/ha.d');
     expect({ code, error }).toEqual({
       code: 73,
@@ -429,10 +429,10 @@ describe('pairbeat keygen', () => {
 });
 
 describe('pairbeat check', () => {
-  it("hands its options to the daemon's own parsers and exits as they say", async () => {
+  it('passes its options to the check, and returns its exit code', async () => {
     const { code, out } = await pairbeat('check /tmp/x --as-heartbeat --node node2 --json');
     expect(code).toBe(6);
-    expect(JSON.parse(out)).toEqual({ asHeartbeat: true, json: true, directory: '/tmp/x', node: 'node2' });
+    expect(JSON.parse(out)).toEqual({ asHeartbeat: true, json: true, columns: 80, directory: '/tmp/x', node: 'node2' });
     expect(JSON.parse((await pairbeat('check --ha-dir /tmp/y')).out)).toEqual({
       asHeartbeat: false,
       json: false,
@@ -441,9 +441,9 @@ describe('pairbeat check', () => {
   });
 });
 
-it('pairbeat demo says how', async () => golden('demo', ['demo', 'demo --json']));
+it('pairbeat demo explains how to run the demo', async () => golden('demo', ['demo', 'demo --json']));
 
-it('pairbeat explain tells all of a code or a line, and names what has some words', async () =>
+it('pairbeat explain prints one match in full, and lists several', async () =>
   golden('explain', [
     'explain group-stop-failed',
     'explain Nov 20 18:06:01 node1 heartbeat: [4711]: CRIT: web could not be stopped. It may still run here, so the peer does not start it.',
@@ -452,7 +452,7 @@ it('pairbeat explain tells all of a code or a line, and names what has some word
     'explain flux capacitor',
   ]));
 
-it('pairbeat observe says why it cannot', async () =>
+it('pairbeat observe explains why it cannot capture', async () =>
   golden('observe-refused', ['observe', 'observe --json', 'observe --seconds 0']));
 
 it('finds each command by the name under which the help has it', async () => {
@@ -491,7 +491,7 @@ describe('pairbeat quorum', () => {
     ['both', { ...healthy, quorum }],
     ['minority', { ...healthy, quorum: alone }],
     ['untold', healthy],
-  ])('says whether this node may decide, and why: %s', async (name, status) => {
+  ])('shows whether this node has quorum, and why: %s', async (name, status) => {
     await golden(`quorum-${name}`, ['quorum', 'quorum --json'], await daemonWith({ status: success(status) }));
   });
 });

@@ -1,4 +1,4 @@
-/** The command `pairbeat prove`: what it says, and its exit codes. What it finds: test/prove. */
+/** The output and exit codes of `pairbeat prove`. Its findings are tested in test/prove. */
 import { expect, it } from 'vitest';
 import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import type { ProveAnswer, ProveQuestion, ProveReport } from '../../../src/protocol/prove-report.ts';
@@ -80,7 +80,7 @@ function prove(argv: readonly string[], answer: ProveAnswer, asked: ProveQuestio
   return run((screen) => runPairbeat(['prove', ...argv], screen, services), terminal);
 }
 
-it('says the worst first, with the lines that prevent it', async () => {
+it('prints the most serious result first, with the lines that prevent it', async () => {
   const story = {
     seed: 829,
     failure: 'x',
@@ -123,14 +123,14 @@ it('gives everything as JSON', async () => {
   expect(JSON.parse(out)).toMatchObject({ request: 'pairbeat prove', prove: found, status: { code } });
 });
 
-it('shows how far it is to a person only', async () => {
+it('shows progress only on an interactive terminal', async () => {
   expect((await prove(['/x'], { ok: true, value: clean })).error).toBe('');
   expect((await prove(['/x'], { ok: true, value: clean }, [], { interactive: true })).error).toContain(
     '1 of 2 failures',
   );
 });
 
-it('asks for as many seeds as it was told, or for the story of one', async () => {
+it('passes on --seeds and --seed', async () => {
   const asked: ProveQuestion[] = [];
   await prove(['/x'], { ok: true, value: clean }, asked);
   await prove(['/x', '--seeds', '50'], { ok: true, value: clean }, asked);

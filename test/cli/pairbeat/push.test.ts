@@ -1,4 +1,6 @@
-/** Over a stand-in for ssh that runs its command on this machine, in the directory of "the other node". */
+/**
+ * Tests the copying with a fake ssh, which runs its command on this machine in a directory that represents the peer.
+ */
 import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -71,7 +73,7 @@ describe('push-config', () => {
     expect(statSync(join(target.directory, 'ha.cf')).mode & 0o777).toBe(0o600);
   });
 
-  it('copies, keeps what was there, has it checked and taken up', async () => {
+  it('copies the files, keeps the old ones, then checks and reloads', async () => {
     expect(await push(here, target, ['ha.cf', 'authkeys'])).toMatchObject({ ok: true });
     expect([there('ha.cf'), there('ha.cf.before')]).toEqual(['deadtime 20\nnode a b\n', 'deadtime 10\nnode a b\n']);
     expect(statSync(join(target.directory, 'authkeys')).mode & 0o777).toBe(0o600);
@@ -81,7 +83,7 @@ describe('push-config', () => {
   it.each([
     ['pairbeat', 'push-check-failed'],
     ['heartbeat', 'push-reload-failed'],
-  ])('puts everything back when %s says no over there', async (name, code) => {
+  ])('restores all files if %s fails on the peer', async (name, code) => {
     program(name, 'echo "ha.cf:1: error"; exit 6');
     write(here, { 'pairbeat.conf': 'start_timeout 10s\n' });
     const pushed = await push(here, target, ['ha.cf', 'authkeys', 'pairbeat.conf']);
@@ -90,7 +92,7 @@ describe('push-config', () => {
     expect(existsSync(join(target.directory, 'pairbeat.conf'))).toBe(false);
   });
 
-  it('says what ssh says when it cannot get there', async () => {
+  it('reports the error of ssh if the peer is unreachable', async () => {
     program('ssh', 'echo "Host key verification failed." >&2; exit 255');
     expect(await comparePush(here, target)).toMatchObject({
       ok: false,

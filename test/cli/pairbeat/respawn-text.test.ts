@@ -12,9 +12,9 @@ async function shown(status: Partial<StatusReport>): Promise<string> {
   return out;
 }
 
-it('says nothing where there is nothing', async () => expect(await shown({})).toBe(''));
+it('prints nothing without programs or a watchdog', async () => expect(await shown({})).toBe(''));
 
-it('lists programs with what they are doing', async () => {
+it('lists the programs with their state', async () => {
   const text = await shown({
     services: [
       { kind: 'respawn', user: 'nagios', program: '/usr/local/bin/feed -i 5', phase: 'running' },
@@ -31,12 +31,12 @@ it('lists programs with what they are doing', async () => {
   ]);
 });
 
-it('says what the watchdog will do', async () => {
+it('describes the state of the watchdog', async () => {
   const device = '/dev/watchdog';
   expect(await shown({ watchdog: { device, state: 'armed', timeoutSeconds: 31 } })).toBe(
     'Watchdog /dev/watchdog armed: resets this machine 31 s after the last keepalive.\n',
   );
   expect(await shown({ watchdog: { device, state: 'unavailable', reason: 'EBUSY' } })).toBe(
-    'Watchdog /dev/watchdog does not guard this machine (EBUSY).\n',
+    'Watchdog /dev/watchdog is not protecting this machine (EBUSY).\n',
   );
 });

@@ -1,4 +1,4 @@
-/** `crm_simulate` as a script meets it: everything it says, its exit codes, and the files it writes. */
+/** The output, exit codes and files of `crm_simulate`. */
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ async function transcript(lines: readonly (readonly string[])[]): Promise<string
   return text;
 }
 
-describe('what it says', () => {
+describe('its output', () => {
   it('as text', async () => {
     expectGolden(
       'crm_simulate-text',
@@ -51,7 +51,7 @@ describe('what it says', () => {
     );
   });
 
-  it('of mistakes', async () => {
+  it('for wrong usage', async () => {
     expectGolden(
       'crm_simulate-mistakes',
       await transcript([
@@ -72,7 +72,7 @@ describe('what it says', () => {
   });
 });
 
-describe('what it writes', () => {
+describe('its files', () => {
   const file = (name: string): string => join(folder, name);
 
   it('the CIB before and after, from which the next run goes on', async () => {
@@ -94,7 +94,7 @@ describe('what it writes', () => {
     expect(after.value.cib.status).not.toEqual(before.value.cib.status);
   });
 
-  it('the graph: every trigger names an action of the graph, every arrow a point', async () => {
+  it('the graph, in which every trigger and arrow refers to one of its actions', async () => {
     await crmSimulate('-x', pair, '-S', ...now, '-G', file('graph.xml'), '-D', file('graph.dot'));
     const graph = parseXml(readFileSync(file('graph.xml'), 'utf8'));
     const synapses = childrenNamed(graph, 'synapse');
@@ -110,14 +110,14 @@ describe('what it writes', () => {
     expect(dot).toMatch(/^ digraph "g" \{\n[\s\S]*\}\n$/);
   });
 
-  it('its answer to a file', async () => {
+  it('its output, with --output-to', async () => {
     const done = await crmSimulate('-x', pair, '-R', `--output-to=${file('answer.txt')}`);
     expect(done).toMatchObject({ code: 0, out: '' });
     expect(readFileSync(file('answer.txt'), 'utf8')).toBe((await crmSimulate('-x', pair, '-R')).out);
   });
 });
 
-it('tells its version, and every option in its help', async () => {
+it('prints its version, and every option in its help', async () => {
   expect((await crmSimulate('-$')).out).toMatch(/^Pairbeat 0 /);
   const { out, code } = await crmSimulate('--help');
   expect(code).toBe(0);

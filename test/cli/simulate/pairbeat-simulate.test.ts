@@ -16,7 +16,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const now = ['--now', '2026-01-01T00:00:00Z'];
 const command = (argv: readonly string[]) => (terminal: Terminal) =>
   runProgram(argv, terminal, (program, finish) => addSimulate(program, { terminal, finish }));
-// Wide: the length of the path must not decide where lines end.
+// The terminal is wide, so that the length of the path does not affect the wrapping.
 const simulate = (...argv: string[]) => run(command(['simulate', ...argv]), { columns: 300 });
 
 async function transcript(lines: readonly (readonly string[])[]): Promise<string> {
@@ -28,7 +28,7 @@ async function transcript(lines: readonly (readonly string[])[]): Promise<string
   return text;
 }
 
-it('shows what is, what would be done and why, the steps, and what would be then', async () => {
+it('shows the current state, the actions with reasons, the steps, and the resulting state', async () => {
   expectGolden(
     'simulate',
     await transcript([
@@ -45,7 +45,7 @@ it('shows what is, what would be done and why, the steps, and what would be then
 it.each<[string, BufferEncoding]>([
   ['UTF-16', 'utf16le'],
   ['ISO-8859-1', 'latin1'],
-])('reads a file in %s, as its first line says', async (name, encoding) => {
+])('reads a file in the declared encoding %s', async (name, encoding) => {
   const text = readFileSync(pair, 'utf8').replace(/^<\?xml[^>]*>\s*/, '');
   const mark = encoding === 'utf16le' ? '\ufeff' : '';
   const file = join(folder, `${encoding}.xml`);
@@ -53,7 +53,7 @@ it.each<[string, BufferEncoding]>([
   expect((await simulate('--cib', file, ...now)).out).toBe((await simulate('--cib', pair, ...now)).out);
 });
 
-it('ends with what it does not understand, at most twenty of it', async () => {
+it('ends with at most twenty remarks', async () => {
   const constraints = Array.from(
     { length: 25 },
     (_, index) => `<rsc_location id="l${index}" rsc="gone" node="node1" score="1"/>`,
@@ -76,7 +76,7 @@ it('has all of it as JSON', async () => {
   expectGolden('simulate-json', await transcript([['--cib', pair, ...now, '--why', 'ip', '--json']]));
 });
 
-it('does not say of what has moved that it runs on both nodes, though crm_simulate 2.1 does', async () => {
+it('does not show a moved resource on both nodes, unlike crm_simulate 2.1', async () => {
   const cib = ['--cib', join(import.meta.dirname, 'old-monitor.xml'), ...now];
   const text = await simulate(...cib);
   expect(text.out).toMatch(/Afterwards\n {2}web {2}Started on node2\n$/);
@@ -91,7 +91,7 @@ it('names the version that wrote the configuration, or the one that was asked fo
   expect((await asked('--as-pacemaker', '3')).asPacemaker).toBe('3');
 });
 
-it('says of every mistake what it is and what to do', async () => {
+it('explains every mistake, and gives advice', async () => {
   writeFileSync(join(folder, 'text.xml'), 'no XML');
   writeFileSync(join(folder, 'half.xml'), '<cib>\n  <configuration>\n');
   expectGolden(
@@ -114,7 +114,7 @@ it('says of every mistake what it is and what to do', async () => {
   );
 });
 
-it('gives the same bytes for the same question', async () => {
+it('gives identical output for identical input', async () => {
   const [one, other] = [
     await simulate('--cib', pair, ...now, '--json'),
     await simulate('--cib', pair, ...now, '--json'),
@@ -145,20 +145,20 @@ it('holds the configuration against the schema only when asked, with line and co
   expect(out).toMatch(/Line 1, column \d+: The id a of <primitive id="a"> is already used by/);
 });
 
-it('asks why of a resource that does not exist: that is said', async () => {
+it('reports an unknown resource in --why', async () => {
   const { code, error } = await simulate('--cib', pair, ...now, '--why', 'nix');
   expect(code).not.toBe(0);
   expect(error).toContain('no primitive nix');
 });
 
-it('makes at most a thousand instances of a clone, and says so', async () => {
+it('limits a clone to a thousand instances, and reports that', async () => {
   const meta = '<meta_attributes id="m"><nvpair id="n" name="clone-max" value="100000000"/></meta_attributes>';
   const file = saved('clones.xml', cibOf(`<clone id="c">${meta}${dummy('d')}</clone>`));
   const { out } = await simulate('--cib', file, ...now);
   expect(out).toContain('more instances than the limit of 1000');
 });
 
-it('ends in words where colocations hang together in a chain too long to follow', async () => {
+it('reports a chain of colocations that is too long, instead of crashing', async () => {
   const length = 3000;
   const names = Array.from({ length }, (_, index) => `r${index}`);
   const chain = names

@@ -1,3 +1,7 @@
+/**
+ * Restricts a status snapshot to one node, one resource or both, for `crm_mon --node` and `--resource`. As in
+ * Pacemaker, an unknown name leaves nothing to show.
+ */
 import { primitivesIn } from '../../../admin/status-view.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -34,7 +38,7 @@ export function filterSnapshot(
 
 type AnyResource = Snapshot['view']['resources'][number];
 
-/** What runs elsewhere counts as not running. */
+/** Returns the resource as if it ran only on `node`. Instances on other nodes count as stopped. */
 function placedOn<View extends AnyResource>(view: View, node: string): View {
   if (view.kind === 'primitive') {
     const nodes = view.nodes.filter(({ name }) => name === node);

@@ -161,7 +161,10 @@ export function renderStatus(call: Call, format: Format, snapshot: Snapshot, sho
   return options.has('web-cgi') ? `Content-Type: text/html\n\n${value}` : value;
 }
 
-/** The XML output with the same names: attributes are fields, children are lists by their name. */
+/**
+ * Converts the XML output to JSON with the same names. Attributes become fields, and child elements become lists under
+ * their name.
+ */
 function jsonOf(call: Call, snapshot: Snapshot, shown: SelectedSections): string {
   const parts = elementsOfStatus(snapshot, shown, false).map((part) => [part.name, fieldsOf(part)]);
   const status = { code: 0, message: 'OK' };
@@ -218,7 +221,7 @@ function notConnected(call: Call, format: Format, { problem }: Extract<Result<ne
   return code;
 }
 
-/** `CLUSTER OK: ...` with the exit codes of a monitoring plugin. */
+/** Prints one line such as `CLUSTER OK: ...`, and returns the exit code of a monitoring plugin. */
 async function printSimpleStatus(call: Call): Promise<number> {
   const snapshot = await readSnapshot(call);
   if (!snapshot.ok) {

@@ -1,3 +1,7 @@
+/**
+ * Reads fail counts and recorded operations in the order and format in which Pacemaker shows them, for `crm_mon`,
+ * `crm_resource` and `crm_simulate`.
+ */
 import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
 import { historyName } from '../../../core/scheduler/resource-queries.ts';

@@ -1,3 +1,8 @@
+/**
+ * `attrd_updater`: sets, deletes and prints transient node attributes, which disappear when their node leaves the
+ * cluster. Changes are requests to the daemon, and queries read the files that the daemon keeps. Inside resource
+ * agents, src/commands/quick.sh handles the common cases without this program.
+ */
 import { ask } from '../../../client/connection.ts';
 import { readPublishedAttributes } from '../../../client/published-attributes.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

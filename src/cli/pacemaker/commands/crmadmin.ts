@@ -1,3 +1,7 @@
+/**
+ * `crmadmin`: lists the configured nodes, and prints the coordinator or the state of a node. It uses Pacemaker's
+ * wording, in which the coordinator is the "Designated Controller" (DC).
+ */
 import { readTree } from '../../../admin/cib-session.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';

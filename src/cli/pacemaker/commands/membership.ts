@@ -1,3 +1,4 @@
+/** Reads the running daemon's view of the nodes, for `crm_node` and `crmadmin`. */
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';

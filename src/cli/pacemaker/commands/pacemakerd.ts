@@ -1,3 +1,7 @@
+/**
+ * `pacemakerd`: exists only because resource agents call it to find out the Pacemaker version. It never starts
+ * anything.
+ */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type CrmCommand, featureSet, pacemakerVersion } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';

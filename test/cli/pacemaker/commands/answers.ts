@@ -1,7 +1,8 @@
 /**
- * Command lines with what Pacemaker 2.1.5's programs answered to them, on copies of `answers/cib.xml`, in the form of a terminal:
- * `$` the command (with `+`: on what the one before has left), two blanks and its output, `!` standard error, `exit`, and `-` and `+`
- * for lines of the file that went and came.
+ * Reads the transcripts that were recorded from Pacemaker 2.1.5 on copies of `answers/cib.xml`, and produces the same
+ * form for Pairbeat. `$` begins a command, and `$ +` continues on the previous result. Standard output is indented by
+ * two spaces, and `!` marks standard error. After `exit`, `-` and `+` mark the lines removed from and added to the
+ * file.
  */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,7 +27,7 @@ export function recordedIn(name: string): Recorded[] {
   });
 }
 
-/** Without what differs from run to run; changed lines in the order of their text. */
+/** Replaces times that differ from run to run, and sorts the changed lines. */
 function alike(lines: readonly string[]): string[] {
   const told = lines.map((line) =>
     line
@@ -37,7 +38,7 @@ function alike(lines: readonly string[]): string[] {
   return [...told.filter((line) => !isChange(line)), ...told.filter(isChange).sort()];
 }
 
-/** One other provider, whatever this machine has. */
+/** A fixed OCF directory with one other provider, independent of this machine. */
 const agents = async () => agentsOfThisMachine(join(import.meta.dirname, 'ocf'));
 
 export async function answerOf({ line, isContinued }: Recorded, file: string): Promise<string[]> {

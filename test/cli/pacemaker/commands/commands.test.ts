@@ -1,4 +1,7 @@
-/** What the recorded answers cannot say: no cluster, monitoring, other forms, and command lines as people type them. */
+/**
+ * The cases that the recorded transcripts do not cover: no cluster, monitoring, other output formats, and option
+ * spellings.
+ */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -47,13 +50,13 @@ describe('without a cluster', () => {
     expect((await call(line)).code).toBe(code);
   });
 
-  it('says so in XML too', async () => {
+  it('reports it in XML too', async () => {
     const { out } = await call('crm_mon -1 --output-as=xml');
     expect(out).toContain('<status code="102" message="Not connected">');
   });
 });
 
-describe('with a CIB_file that is not there', () => {
+describe('with a missing CIB_file', () => {
   it.each([
     'crm_mon -1',
     'crm_resource -L',
@@ -61,7 +64,7 @@ describe('with a CIB_file that is not there', () => {
     'crm_attribute -n a -v 1',
     'cibadmin -Q',
     'crm_verify -L',
-  ])('%s names it, and shows no cluster without resources', async (line) => {
+  ])('%s names the file, instead of showing an empty cluster', async (line) => {
     const [name = '', ...argv] = line.split(' ');
     const file = join(scratch, 'misspelt.xml');
     const done = await run((terminal) => runCrmCommand(name, crmCommands[name]!, argv, terminal), {
@@ -105,12 +108,12 @@ describe('what monitoring looks for in crm_mon -1rf', () => {
     expect((await call('crm_mon -1rf', sample)).out).toMatch(pattern);
   });
 
-  it('and that there is no cluster', async () => {
+  it('reports that there is no cluster', async () => {
     expect((await call('crm_mon -1rf')).error).toMatch(/Connection to cluster failed:(.*)/);
   });
 });
 
-describe('other forms', () => {
+describe('other output formats', () => {
   it('JSON has what XML has', async () => {
     const { out } = await call('crm_mon -1 --output-as=json', sample);
     const status = JSON.parse(out) as { nodes: { node: object[] }; status: object };
@@ -129,21 +132,21 @@ describe('other forms', () => {
 });
 
 describe('crm_resource --force-start', () => {
-  // Its agent is on no machine.
+  // This agent is not installed anywhere.
   const stopped = sample
     .replace(/<lrm_resource id="d1".*?<\/lrm_resource>/gs, '')
     .replace('id="d1" class="ocf" provider="pacemaker"', 'id="d1" class="ocf" provider="nobody"');
   const lost = 'uname="beta" in_ccm="false" crmd="offline"';
   const [start, online] = ['crm_resource -r d1 --force-start', 'uname="beta" in_ccm="true" crmd="online"'];
 
-  it('starts nothing here while the other node is silent, without fencing too: it may run there', async () => {
+  it('starts nothing while the peer is silent, also without fencing', async () => {
     expect(await call(start, stopped.replace(online, lost))).toMatchObject({
       code: 107,
-      error: expect.stringContaining('nobody knows what beta runs'),
+      error: expect.stringContaining('the state of beta is unknown'),
     });
   });
 
-  it('calls the agent where the other node has none, or has said goodbye', async () => {
+  it('runs the agent if the peer does not run the resource, or has shut down', async () => {
     const state = `${online} crm-debug-origin="x" join="member" expected="member"`;
     const gone = stopped.replace(state, `${lost} join="down" expected="down"`);
     expect(gone).not.toBe(stopped);
@@ -151,14 +154,14 @@ describe('crm_resource --force-start', () => {
   });
 });
 
-describe('crm_resource calls the agent past the cluster', () => {
+describe('crm_resource runs an agent directly', () => {
   const unknown = sample.replace('id="d1" class="ocf" provider="pacemaker"', 'id="d1" class="ocf" provider="nobody"');
   it.each(['force-stop', 'force-check', 'force-demote', 'validate'])('with --%s', async (action) => {
     const { code, out } = await call(`crm_resource -r d1 --${action}`, unknown);
     expect(out).toContain(`Operation ${action} for d1 (ocf:nobody:`);
     expect(code).toBe(5);
   });
-  it('and tells of those of Pairbeat as well', async () => {
+  it('also lists the built-in agents', async () => {
     expect((await call('crm_resource --show-metadata ocf:pairbeat:Dummy')).out).toContain('<resource-agent');
     expect((await call('crm_resource --list-agents ocf:heartbeat')).out).toContain('IPaddr2\n');
   });
@@ -167,7 +170,7 @@ describe('crm_resource calls the agent past the cluster', () => {
 describe('crm_verify', () => {
   const alone = sample.replace('class="stonith" type="fence_dummy"', 'class="ocf" provider="heartbeat" type="Dummy"');
   const unprotected = alone.replace(/(name="stonith-enabled" value=)"false"/, '$1"true"');
-  it('does not call a configuration right with which nothing starts', async () => {
+  it('rejects a configuration with which nothing would start', async () => {
     const commentedOut = unprotected.replace(
       '</resources>',
       '<!-- <primitive id="f" class="stonith"/> --></resources>',

@@ -1,4 +1,6 @@
-/** The commands of crm mode answer as Pacemaker's do: `answers/` has what those said (answers.ts). */
+/**
+ * The Pacemaker-compatible commands give the output that was recorded from Pacemaker in `answers/` (see answers.ts).
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

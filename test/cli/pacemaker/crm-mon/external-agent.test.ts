@@ -1,4 +1,4 @@
-/** The program behind `crm_mon -E`: what it is told, and that nothing is told twice. */
+/** The notifications of `crm_mon -E`: their variables, and that none is sent twice. */
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ const history = (...operations: ShownOperation[]): readonly NodeHistory[] => [
   },
 ];
 
-it('tells each operation once, and one that was repeated again', () => {
+it('reports each operation once, and again when it is repeated', () => {
   const start = operation('start');
   const first = newOperationsSince(new Map(), history(start));
   expect(first.fresh).toEqual([{ node: 'alpha', resource: 'web', operation: start }]);
@@ -39,7 +39,7 @@ it('tells each operation once, and one that was repeated again', () => {
   expect(newOperationsSince(first.now, history({ ...start, call: '3' })).fresh).toHaveLength(1);
 });
 
-it('gives the program what it was in the variables of Pacemaker', async () => {
+it('describes the operation in the variables of Pacemaker', async () => {
   const failed = { node: 'alpha', resource: 'web', operation: operation('monitor', { rc: 7, intervalMs: 10_000 }) };
   expect(environmentOf(failed, 'ops@example.org')).toEqual({
     CRM_notify_recipient: 'ops@example.org',
@@ -60,6 +60,6 @@ it('gives the program what it was in the variables of Pacemaker', async () => {
   rmSync(folder, { recursive: true });
 });
 
-it('is no harm when there is no such program', () => {
+it('tolerates a missing program', () => {
   notifyAgent('/nonexistent/agent', '', [{ node: 'alpha', resource: 'web', operation: operation('start') }]);
 });

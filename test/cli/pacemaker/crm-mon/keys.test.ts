@@ -13,7 +13,7 @@ describe('a key at crm_mon', () => {
       true,
     ]);
     expect(applyKey(more, 'r')!.has('inactive')).toBe(false);
-    expect(keysText(more)).toContain('* A: attributes of the nodes');
+    expect(keysText(more)).toContain('* A: node attributes');
     expect(keysText(more)).toContain('  b: resources of one agent in one line');
   });
 
@@ -23,7 +23,7 @@ describe('a key at crm_mon', () => {
     expect(applyKey(begun, ' ')).toBe(begun);
   });
 
-  it('is one key, an arrow too: the letter in it is nobody\u2019s', () => {
+  it('treats an arrow as one key, and ignores the letter in its escape sequence', () => {
     expect(keysIn('\u001b[Ar\u001b[3~\u001bOPq')).toEqual(['\u001b[A', 'r', '\u001b[3~', '\u001bOP', 'q']);
   });
 });

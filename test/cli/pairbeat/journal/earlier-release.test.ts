@@ -1,6 +1,6 @@
 /**
- * Journals that commit 838c15b wrote (test/data/release-838c15b): a pair that moves its groups there and back, hands one to
- * an administrator and takes it again, and loses a node. This version reads all of it.
+ * Reads the journals that release 838c15b wrote (test/data/release-838c15b). In them, a pair moves its groups and moves
+ * them back, unmanages and manages one, and loses a node.
  */
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -13,19 +13,22 @@ const services = { version: '0.1.0', openJournal } as unknown as PairbeatService
 const directory = join(import.meta.dirname, '../../../data/release-838c15b');
 const pairbeat = (...words: readonly string[]) => run((terminal) => runPairbeat(words, terminal, services));
 
-it.each(['node1', 'node2'])('opens the journal of %s whole, and says that another version decided', async (node) => {
-  const { out } = await pairbeat('replay', join(directory, node), '--json');
-  const { replay } = JSON.parse(out);
-  expect(replay).toMatchObject({ versions: ['0.1.0'], otherRelease: true, gaps: [], daemons: 1 });
-  // It looks at boot for what runs already, which that version did not.
-  expect(replay.divergence).toMatchObject({ step: 1, what: 'effects' });
-  const told = await pairbeat('replay', join(directory, node));
-  expect(told.out.replaceAll(/\s+/g, ' ')).toContain(
-    'Recorded by version 0.1.0, but an earlier state of it; this is 0.1.0: a difference may be no more',
-  );
-});
+it.each(['node1', 'node2'])(
+  'opens the whole journal of %s, and reports that another version recorded it',
+  async (node) => {
+    const { out } = await pairbeat('replay', join(directory, node), '--json');
+    const { replay } = JSON.parse(out);
+    expect(replay).toMatchObject({ versions: ['0.1.0'], otherRelease: true, gaps: [], daemons: 1 });
+    // This version probes for running resources at boot, which that version did not.
+    expect(replay.divergence).toMatchObject({ step: 1, what: 'effects' });
+    const told = await pairbeat('replay', join(directory, node));
+    expect(told.out.replaceAll(/\s+/g, ' ')).toContain(
+      'Recorded by version 0.1.0 (an earlier build); this is 0.1.0: a difference may be no more',
+    );
+  },
+);
 
-it('tells the story of both nodes', async () => {
+it('shows the timeline of both nodes', async () => {
   const { code, out } = await pairbeat(
     'timeline',
     '--journal',

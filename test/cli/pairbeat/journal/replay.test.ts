@@ -1,4 +1,4 @@
-/** `pairbeat replay` on the journal of a pair that has lived: the same core, and one that decided something else. */
+/** `pairbeat replay` on the journal of a simulated pair, unchanged and with altered decisions. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -41,7 +41,7 @@ async function replay(records: readonly (JournalRecord | string)[], ...options: 
   return run((terminal) => runPairbeat(['replay', directory, ...options], terminal, services));
 }
 
-/** Times and counts change with every version of the core. */
+/** Removes times and counts, which change with every version of the core. */
 const without = (figures: Run): Run => {
   const hide = (text: string) => text.replaceAll(/(?<!\w)\d+(?:[-.:,]\d+)*/g, '#').replaceAll(/\s*\n\s+(?!-|\+)/g, ' ');
   return { ...figures, out: hide(figures.out) };
@@ -61,18 +61,18 @@ const changed = (found: (effect: NodeEffect) => boolean): JournalRecord[] => {
 const isStart = (effect: NodeEffect): boolean => effect.type === 'operation' && effect.operation.action === 'start';
 
 describe('pairbeat replay', () => {
-  it('of the core that wrote it says that all is identical, and shows the decisions when asked', async () => {
+  it('reports an unchanged journal as identical, and prints the decisions on request', async () => {
     const transcript = transcribe('pairbeat replay DIR', without(await replay(journal)));
     rmSync(join(directory, 'journal'), { recursive: true });
     const decisions = transcribe('pairbeat replay DIR --decisions', without(await replay(journal, '--decisions')));
     expectGolden('replay-identical', transcript + decisions);
   });
 
-  it('shows the first thing that the other core decided differently, and exits with 104', async () => {
+  it('shows the first decision that differs, and exits with 104', async () => {
     expectGolden('replay-different', transcribe('pairbeat replay DIR', without(await replay(changed(isStart)))));
   });
 
-  it('says the same in JSON', async () => {
+  it('gives the same result as JSON', async () => {
     const { code, out } = await replay(changed(isStart), '--json');
     const answer = JSON.parse(out) as { replay: { divergence: { what: string; event: { type: string } } } };
     expect(code).toBe(104);
@@ -82,13 +82,13 @@ describe('pairbeat replay', () => {
     });
   });
 
-  it('notices a step with the same effects after which the node said something else of itself', async () => {
+  it('notices a step with the same effects but a different advertised state', async () => {
     const at = journal.findIndex((record) => 'said' in record && record.kind === 'event');
     const other = journal.with(at, { ...journal[at], said: 'another' } as JournalRecord);
     expect((await replay(other)).code).toBe(104);
   });
 
-  it('ends where it is told', async () => {
+  it('stops at --until', async () => {
     const all = JSON.parse((await replay(journal, '--json')).out) as {
       replay: { events: number; fromWallSeconds: number };
     };
@@ -99,7 +99,7 @@ describe('pairbeat replay', () => {
     expect(part.replay.events).toBeLessThan(all.replay.events);
   });
 
-  it('reports a torn end, lost records and another version, and is identical all the same', async () => {
+  it('reports an incomplete last line, lost records and another version, and is still identical', async () => {
     const [head, ...rest] = journal;
     const middle = rest.findIndex(({ kind }) => kind === 'digest');
     const records = [
@@ -111,7 +111,7 @@ describe('pairbeat replay', () => {
     expectGolden('replay-gaps', transcribe('pairbeat replay DIR', without(await replay(records))));
   });
 
-  it('of a journal without steps says which version wrote it', async () => {
+  it('names the version that wrote a journal without steps', async () => {
     const { code, error } = await replay([journal[0]!, { kind: 'boot', us: 5, node: 'node1' as never }]);
     expect([code, error]).toEqual([65, expect.stringContaining('0.1.0')]);
   });

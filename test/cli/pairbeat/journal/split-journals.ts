@@ -1,4 +1,4 @@
-/** Two journals of one split, made by hand: clocks that have nothing to do with each other, messages in both directions. */
+/** Constructs the two journals of one split brain, with unrelated clocks and with messages in both directions. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { groupKey, nodeName } from '../../../../src/core/base/types.ts';
@@ -17,7 +17,7 @@ const wallSeconds = 1_795_615_200;
 interface Side {
   readonly self: string;
   readonly peer: string;
-  /** Of the own clock when the story begins. */
+  /** The node's own clock at the beginning of the scenario. */
   readonly zeroUs: number;
   readonly generation: number;
   readonly peerGeneration: number;
@@ -26,7 +26,7 @@ interface Side {
 const first: Side = { self: 'node1', peer: 'node2', zeroUs: 5_000_000_000, generation: 11, peerGeneration: 22 };
 const second: Side = { self: 'node2', peer: 'node1', zeroUs: 70_000_000, generation: 22, peerGeneration: 11 };
 
-/** Milliseconds of the story. */
+/** An event with its effects, at a time in milliseconds since the beginning. */
 type Told = readonly [number, object, (readonly NodeEffect[])?];
 
 export function writeSplit(directory: string): { readonly node1: string; readonly node2: string } {

@@ -33,7 +33,7 @@ async function golden(name: string, ...lines: readonly string[]): Promise<void> 
   expectGolden(name, transcript);
 }
 
-it('tells a split from both journals: who, when, why, and what both owned', async () => {
+it('shows a split brain from both journals, and the resources that both nodes owned', async () => {
   await golden(
     'timeline-split',
     'timeline --last --journal DIR/node1 --peer DIR/node2',
@@ -45,7 +45,7 @@ it('tells a split from both journals: who, when, why, and what both owned', asyn
   );
 });
 
-it('says why it cannot', async () => {
+it('explains each failure', async () => {
   await golden(
     'timeline-refused',
     'timeline --last --journal DIR/nothing',
@@ -55,7 +55,7 @@ it('says why it cannot', async () => {
   );
 });
 
-it('exports what the other node reads like a journal, and overwrites nothing', async () => {
+it('exports a file that the peer can read as a journal, and overwrites nothing', async () => {
   const since = '2026-11-25T13:00:00Z';
   expect((await pairbeat(`timeline --journal DIR/node2 --export DIR/node2.ndjson --since ${since}`)).code).toBe(0);
   const [whole, exported] = await Promise.all([

@@ -1,4 +1,4 @@
-/** authkeys as text: what is changed is what was meant, and Heartbeat's own rules for the file hold afterwards. */
+/** The edits of authkeys change only the intended lines, and the file remains valid for Heartbeat. */
 import { describe, expect, it } from 'vitest';
 import { exchangeIn, signingWith, withKey, withoutKey } from '../../../../src/cli/pairbeat/keys/authkeys-text.ts';
 import { createReporter } from '../../../../src/core/config/findings.ts';
@@ -21,7 +21,7 @@ const files = {
 };
 
 describe.each(Object.entries(files))('a file %s', (_name, text) => {
-  it('goes through an exchange', () => {
+  it('goes through a rotation', () => {
     const added = withKey(text, exchange, 'sha256', 'second');
     expect(parsed(added)).toBe('1: 1 sha1 first, 2 sha256 second');
     const signing = signingWith(added, exchange);
@@ -29,7 +29,7 @@ describe.each(Object.entries(files))('a file %s', (_name, text) => {
     const done = withoutKey(signing, exchange);
     expect(parsed(done)).toBe('2: 2 sha256 second');
     for (const step of [added, signing, done]) expect(exchangeIn(step)).toEqual(exchange);
-    // And through the next one, with the number that has become free.
+    // The next rotation reuses the number that has become free.
     const again = withKey(done, { next: 1, old: 2 }, 'aes256gcm', 'third');
     expect(parsed(again)).toBe('2: 1 aes256gcm third, 2 sha256 second');
     expect(exchangeIn(again)).toEqual({ next: 1, old: 2 });
@@ -45,6 +45,6 @@ it('comments and other keys stay', () => {
   for (const line of ['# ours', '# of last year']) expect(done.split('\n')).toContain(line);
 });
 
-it('a file that says nothing of an exchange has none', () => {
+it('finds no rotation in a file without the comment', () => {
   expect(exchangeIn('# rotate-key is a command\nauth 1\n1 sha1 x\n')).toEqual({});
 });

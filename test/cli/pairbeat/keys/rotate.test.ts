@@ -1,4 +1,7 @@
-/** `pairbeat rotate-key` with two daemons that read the real file and say what they accept: restarts, refusals, what is written. */
+/**
+ * `pairbeat rotate-key` against two fake daemons that read the real files: interrupted runs, refusals, and the files
+ * written.
+ */
 import { existsSync, lstatSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -14,7 +17,7 @@ import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../fake
 import { healthy } from '../../fixtures.ts';
 import { type Run, run } from '../../run-command.ts';
 
-/** One node: its file, what its daemon has in force, and whether that takes a new file. */
+/** One node: its file, the keys that are active in its daemon, and whether the daemon accepts a new file. */
 interface Node {
   readonly name: 'node1' | 'node2';
   readonly haDir: string;
@@ -105,7 +108,7 @@ const numbersOf = ({ inForce }: Node) =>
   `${inForce.sendIndex}: ${inForce.keys.map(({ index, method }) => `${index} ${method}`).join(', ')}`;
 
 describe('rotate-key', () => {
-  it('leads both nodes to the new key, step by step, and says what to run', async () => {
+  it('takes both nodes to the new key step by step, and prints the commands to run', async () => {
     const [node1, node2] = nodes;
     const begun = await rotateOn(node1, '--wait', '0');
     expect(begun.code).toBe(111);
@@ -126,7 +129,7 @@ describe('rotate-key', () => {
     expect(textOf(node1)).toBe(textOf(node2));
   });
 
-  it('shows no secret, with --json neither', async () => {
+  it('prints no secret, also with --json', async () => {
     const [node1] = nodes;
     const shown = [await rotateOn(node1, '--wait', '0'), await rotateOn(node1, '--wait', '0', '--json')];
     for (const { secret } of node1.inForce.keys) expect(JSON.stringify(shown)).not.toContain(secret);
@@ -136,16 +139,16 @@ describe('rotate-key', () => {
     });
   });
 
-  it('goes on from a file that was written and never read', async () => {
+  it('resumes from a file that was written but not reloaded', async () => {
     const [node1, node2] = nodes;
     await rotateOn(node1, '--step', 'add');
-    // As if the call had been killed between the two.
+    // This is the state after a call was killed between writing and reloading.
     node1.inForce = parse(first);
     copy(nodes);
     const { code, out } = await rotateOn(node2, '--step');
     // node1 does not accept the key as long as its daemon has not read it.
     expect([code, numbersOf(node2)]).toEqual([111, '1: 1 sha1, 2 sha256']);
-    expect(out).toContain('authkeys was changed; the daemon has read it.');
+    expect(out).toContain('authkeys has changed; the daemon has reloaded it.');
     expect((await rotateOn(node1, '--step')).code).toBe(0);
     expect(numbersOf(node1)).toBe('2: 1 sha1, 2 sha256');
   });
@@ -157,7 +160,7 @@ describe('rotate-key', () => {
     copy(nodes);
     nodes[1].inForce = parse(before);
     const refusing = rotateOn(node1, '--step', 'sign');
-    // From the first look on, which reads the file as it is.
+    // The daemon refuses only after the first reload, which reads the unchanged file.
     const { asked } = node1.daemon;
     const seen = asked.length;
     while (asked.length === seen) await new Promise((resolve) => setImmediate(resolve));
@@ -169,14 +172,17 @@ describe('rotate-key', () => {
   it('changes nothing in a dry run, nor when the step asked for is not due', async () => {
     const [node1] = nodes;
     const dry = await rotateOn(node1, '--dry-run');
-    expect([dry.code, dry.out]).toEqual([0, 'This node would add key 2 to authkeys here, accepted beside key 1.\n']);
+    expect([dry.code, dry.out]).toEqual([
+      0,
+      'This node would add key 2 to authkeys, and accept it in addition to key 1.\n',
+    ]);
     for (const step of ['sign', 'remove']) expect((await rotateOn(node1, '--step', step)).code).toBe(107);
     expect(textOf(node1)).toBe(first);
     expect(existsSync(`${fileOf(node1)}.backup`)).toBe(false);
     expect((await rotateOn(node1, '--step', 'bogus')).code).toBe(64);
   });
 
-  it('writes what the other node is to take over, for its owner only', async () => {
+  it('writes the file for the peer, readable only by its owner', async () => {
     const [node1] = nodes;
     const path = join(node1.haDir, 'for-node2');
     const { out } = await rotateOn(node1, '--wait', '0', '--method', 'chacha20poly1305', '--peer-file', path);
@@ -186,7 +192,7 @@ describe('rotate-key', () => {
     expect(numbersOf(node1)).toBe('1: 1 sha1, 2 chacha20poly1305');
   });
 
-  it('begins another exchange only when told to, and keeps a better method', async () => {
+  it('begins another rotation only with --new, and keeps a stronger method', async () => {
     const [node1] = nodes;
     await rotateOn(node1, '--wait', '0', '--method', 'aes256gcm');
     copy(nodes);

@@ -1,4 +1,4 @@
-/** The order of an exchange of keys, over every state that two nodes can be in. */
+/** The order of the steps of a key rotation, for every state of the two nodes. */
 import { describe, expect, it } from 'vitest';
 import {
   factsFrom,
@@ -10,7 +10,7 @@ import {
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../../src/protocol/status.ts';
 import { healthy } from '../../fixtures.ts';
 
-/** `1*2`: accepts 1 and 2, signs with 1 (the star stands behind it). `2!`: another secret under that number. */
+/** Parses a node's keys. `1* 2` accepts 1 and 2, and signs with 1. `2!` is a different secret under that number. */
 function keysIn(text: string): KeysOfNode {
   const words = [...text.matchAll(/(\d+)(\*?)(!?)/g)];
   const signsWith = Number(words.find(([, , star]) => star === '*')![1]);
@@ -47,7 +47,7 @@ const wordOf = (plan: Plan | string) =>
 
 const begun = { next: 2, old: 1 };
 
-describe('what is next', () => {
+describe('the next step', () => {
   it.each([
     ['1*', '1*', {}, 'add'],
     ['1* 2', '1*', begun, 'peer-accepts'],
@@ -59,7 +59,7 @@ describe('what is next', () => {
     ['1 2*', '2*', begun, 'remove'],
     ['2*', '1 2*', begun, 'peer-removes'],
     ['2*', '2*', begun, 'done'],
-    // Where the file does not say, or says what is not so.
+    // The file records no rotation, or a wrong one.
     ['1* 2', '1* 2', {}, 'rotation-unclear'],
     ['1* 2', '1* 2', { next: 2 }, 'sign'],
     ['1 2*', '1 2*', { next: 2 }, 'remove'],
@@ -68,7 +68,7 @@ describe('what is next', () => {
     ['1*', '1* 2', {}, 'rotation-files-differ'],
     ['1*', '1*!', {}, 'rotation-files-differ'],
     ['1*', '1*', begun, 'rotation-key-missing'],
-    // A real Heartbeat only shows what it signs with.
+    // Heartbeat 3 reveals only the key that it signs with.
     ['1*', 'heartbeat 1', {}, 'add'],
     ['1* 2', 'heartbeat 1', begun, 'peer-signs'],
     ['1* 2', 'heartbeat 2', begun, 'sign'],
@@ -83,7 +83,7 @@ describe('what is next', () => {
     expect(planOf('2*', '2*')).toMatchObject({ exchange: { next: 1, old: 2 } });
   });
 
-  it('is nothing while the peer is not heard', () => {
+  it('does not exist while the peer is unreachable', () => {
     const facts = factsFrom(statusOf('1*', '1*', { status: 'dead' }), {});
     expect(!facts.ok && facts.problem.code).toBe('rotation-peer-not-heard');
   });
@@ -114,7 +114,7 @@ describe('any interleaving of steps on both nodes', () => {
       }
       const plans = [planOf(keys[0], keys[1], begun), planOf(keys[1], keys[0], begun)].map(wordOf);
       if (plans.every((word) => word === 'done')) ends.add(name);
-      // Never do both only wait for each other.
+      // The nodes never both wait for each other.
       else if (keys[0] !== '1*' && keys[1] !== '1*') expect(plans.some((word) => word in after)).toBe(true);
     };
     explore({ keys: ['1* 2', '1* 2'] });
