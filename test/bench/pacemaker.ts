@@ -1,5 +1,5 @@
 /** The real Pacemaker over Corosync, with one address and no fencing, as its tutorials begin. */
-import { eventually, patienceMs } from '../lab/expect.ts';
+import { eventually, waitTimeoutMs } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { missingPrograms, RealPacemaker } from '../pacemaker/real-pacemaker.ts';
@@ -49,7 +49,7 @@ export async function bothOnline(
       `${host.name} sees both nodes`,
       () => on(host, 'crm_mon', '-1'),
       (text) => /Online: \[ node1 node2 \]/.test(text),
-      patienceMs,
+      waitTimeoutMs,
     );
   }
 }

@@ -65,10 +65,10 @@ function told(row: Row): Row {
 }
 
 function cells({ what, report, takenOverMs }: Row): string[] {
-  const { connections, datagrams, longestGapMs, stoodStillMs } = report;
+  const { connections, datagrams, longestGapMs, stallMs } = report;
   const lost = datagrams.asked - datagrams.answered;
   const counts = [connections.asked, connections.failed.length, datagrams.asked, lost, datagrams.twice, longestGapMs];
-  return [what, ...counts.map(String), takenOverMs?.toFixed(1) ?? '-', `${stoodStillMs}`];
+  return [what, ...counts.map(String), takenOverMs?.toFixed(1) ?? '-', `${stallMs}`];
 }
 
 async function openPair(options: string) {

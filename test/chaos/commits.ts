@@ -2,7 +2,7 @@
  * Somebody who changes the configuration five times a second, on either node, whatever happens to them. What he is told to be on both is
  * never lost; and when the pair is whole, both soon go by the same again.
  */
-import { patienceMs } from '../lab/expect.ts';
+import { waitTimeoutMs } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { change, optionIn, readFrom, withOption } from '../lab/live-configuration.ts';
@@ -68,7 +68,7 @@ export class Committer {
       texts = await Promise.all(this.#hosts.map(async (host) => (await quietly(readFrom(host)))?.text));
       if (this.#isSame(texts)) break;
       await sleep(lookEveryMs);
-    } while (performance.now() - beganMs < patienceMs);
+    } while (performance.now() - beganMs < waitTimeoutMs);
     this.#agreedMs = Math.max(this.#agreedMs, performance.now() - beganMs);
     if (!this.#isSame(texts)) this.#troubles.push(`${when}: the nodes stay with different configurations`);
     for (const text of texts)

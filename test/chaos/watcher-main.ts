@@ -9,8 +9,8 @@
  */
 import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { say } from '../lab/answering.ts';
 import { createWaiter, fastBootClock, runAtRealTimePriority } from '../lab/libc.ts';
+import { say } from '../lab/request-reader.ts';
 import { addressGroup, listAddresses, readAddressNews } from './addresses.ts';
 import { Holdings } from './holdings.ts';
 import { openPidfd, routeSocketOf } from './namespaces.ts';

@@ -112,8 +112,9 @@ export const cloneKindTests: readonly LabTest[] = [
     await giveAddresses(lab.client, few);
     const sharesOn = (host: Host): Promise<string> =>
       host.exec(program('pairbeat', 'shares', address)).then(({ stdout }) => stdout.trim());
-    const bothSay = async (): Promise<string> => [await sharesOn(node1), await sharesOn(node2)].sort().join(' ');
-    await eventually('each node has a share', bothSay, (words) => words === '1 2');
+    const expectBothReport = async (): Promise<string> =>
+      [await sharesOn(node1), await sharesOn(node2)].sort().join(' ');
+    await eventually('each node has a share', expectBothReport, (words) => words === '1 2');
     await serve(lab.hosts, address);
     await knowEachOther(lab.hosts);
     const report = await startLoad(lab.client, address, 100, few).end();

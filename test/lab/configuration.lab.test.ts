@@ -12,11 +12,11 @@ export const configurationTests: readonly LabTest[] = [
     const scene = await openEmptyScene(context);
     const { node1, node2 } = scene;
     expectEqual(await change(node1, withDummy('one')), 'committed', 'the first commit');
-    await inForce(scene, 'one');
+    await waitUntilActive(scene, 'one');
     expectEqual(await change(node2, withDummy('two')), 'committed', 'one on the other node');
-    await inForce(scene, 'one two');
+    await waitUntilActive(scene, 'one two');
     expectEqual(await change(node1, withoutDummy('one')), 'committed', 'a removal');
-    await inForce(scene, 'two');
+    await waitUntilActive(scene, 'two');
   }),
 
   labTest('configuration: a commit is refused with a key that can be forged', async (context) => {
@@ -31,7 +31,7 @@ export const configurationTests: readonly LabTest[] = [
       const scene = await openEmptyScene(context);
       const { node1, node2 } = scene;
       expectEqual(await change(node1, withDummy('one')), 'committed', 'before the cut');
-      await inForce(scene, 'one');
+      await waitUntilActive(scene, 'one');
       node1.isolate(false);
       const isAlone = async (host: Host): Promise<boolean> => (await change(host, withDummy(host.name))) === 'here';
       for (const host of [node1, node2]) await eventually(`${host.name} commits alone`, () => isAlone(host), Boolean);
@@ -133,7 +133,7 @@ async function resourcesOf(host: Host): Promise<string> {
 }
 
 /** Waits until the daemon uses the configuration too. */
-async function inForce({ pair, node1, node2 }: Scene, resources: string): Promise<void> {
+async function waitUntilActive({ pair, node1, node2 }: Scene, resources: string): Promise<void> {
   for (const host of [node1, node2]) {
     const goesBy = async (): Promise<string> =>
       ((await pair.status(host))?.groups ?? []).map(({ key }) => key).join(' ');

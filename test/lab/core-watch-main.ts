@@ -5,7 +5,7 @@
 import { createWaiter, fastBootClock, pinToCore, runAtRealTimePriority } from './libc.ts';
 
 const tickUs = 5000;
-const stoodStillUs = 5_000;
+const stallUs = 5_000;
 
 // At normal priority, a busy machine would look like a stalled one.
 if (!pinToCore(Number(process.argv[2])) || !runAtRealTimePriority(99)) process.exit(0);
@@ -16,6 +16,6 @@ for (let before = nowUs(); ; ) {
   if (parentIsGone) process.exit(0);
   const now = nowUs();
   const lateUs = now - before - tickUs;
-  if (lateUs >= stoodStillUs) console.log(`${Math.round(now)} ${Math.round(lateUs / 1000)}`);
+  if (lateUs >= stallUs) console.log(`${Math.round(now)} ${Math.round(lateUs / 1000)}`);
   before = now;
 }

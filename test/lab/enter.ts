@@ -18,7 +18,7 @@ export type LabAvailability =
   | { readonly available: false; readonly reason: string; readonly packages: readonly string[] };
 
 const insideMarker = 'PAIRBEAT_LAB_MODE';
-const lifeLineFd = 3;
+const callerPipeFd = 3;
 
 /** The commands that the lab needs, each with its Debian package. */
 const requiredCommands: ReadonlyArray<readonly [command: string, debianPackage: string]> = [
@@ -68,7 +68,7 @@ function tryModes(modes: readonly LabMode[]): LabAvailability {
 export async function enterLab(moduleUrl: string, main: (mode: LabMode) => Promise<number>): Promise<never> {
   const inside = currentLabMode();
   if (inside !== undefined) {
-    holdLifeLine();
+    watchCallerPipe();
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => process.exit(130));
     process.exit(await main(inside));
   }
@@ -106,8 +106,8 @@ function outcomeOf(child: ChildProcess): Promise<number> {
   });
 }
 
-function holdLifeLine(): void {
-  const line = new Socket({ fd: lifeLineFd, readable: true, writable: false });
+function watchCallerPipe(): void {
+  const line = new Socket({ fd: callerPipeFd, readable: true, writable: false });
   line.on('close', () => process.exit(137));
   line.on('error', () => process.exit(137));
   line.resume();

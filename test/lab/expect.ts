@@ -26,14 +26,14 @@ function complaint(sentence: string, values: readonly unknown[]): string {
 }
 
 /** The timeout for waits. It is longer than the busiest machine needs. */
-export const patienceMs = 180_000;
+export const waitTimeoutMs = 180_000;
 
 /** Polls until the result is accepted. On a timeout, the error contains the last result. */
 export async function eventually<T>(
   sentence: string,
   question: () => Promise<T> | T,
   pleases: (answer: T) => boolean,
-  timeoutMs = patienceMs,
+  timeoutMs = waitTimeoutMs,
 ): Promise<T> {
   const giveUpAt = performance.now() + timeoutMs;
   for (;;) {

@@ -1,6 +1,6 @@
 /** Lab tests of failing agents: a failed start moves the group, and a failed stop blocks it. */
 import { ask } from '../../src/client/connection.ts';
-import { eventually, expectEqual, expectTrue, patienceMs } from './expect.ts';
+import { eventually, expectEqual, expectTrue, waitTimeoutMs } from './expect.ts';
 import { sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
@@ -46,7 +46,7 @@ export const failureTests: readonly LabTest[] = [
       );
       expectTrue(pair.httpdRuns(node1), 'it still runs on node1');
       failHttpd(node1, 'stop', false);
-      const answer = await ask(node1.path('/run/heartbeat'), 'cleanup', {}, { timeoutMs: patienceMs });
+      const answer = await ask(node1.path('/run/heartbeat'), 'cleanup', {}, { timeoutMs: waitTimeoutMs });
       expectTrue(answer.ok, 'cleanup is accepted', answer);
       await pair.settled();
       await eventually(

@@ -94,10 +94,10 @@ export const fencingTests: readonly LabTest[] = [
         'the alarm tells that the device failed',
         report?.alarms,
       );
-      const mendedUs = lab.nowUs();
+      const repairedUs = lab.nowUs();
       power.behave('works');
       await probe.steady({ owner: 'node2' });
-      context.note(`taken over ${ms((lab.nowUs() - mendedUs) / 1000)} after the device was mended`);
+      context.note(`taken over ${ms((lab.nowUs() - repairedUs) / 1000)} after the device was mended`);
       await eventually('the web server follows', () => pair.httpdRuns(node2), Boolean);
       expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
     },

@@ -98,7 +98,7 @@ export const linkTests: readonly LabTest[] = [
       const { pair, node1, node2, lab } = await openScene(context, { start: false });
       for (const [index, host] of lab.hosts.entries()) {
         host.writeConfiguration({
-          haCf: `${besideHeartbeat}serial ${line.ends[index]}\nbcast eth0\n`,
+          haCf: `${mixedPairHaCf}serial ${line.ends[index]}\nbcast eth0\n`,
           authkeys: 'auth 1\n1 sha1 labsecret\n',
           haresources: 'node1 192.168.1.100/24/eth0\n',
         });
@@ -138,7 +138,7 @@ export const linkTests: readonly LabTest[] = [
 ];
 
 /** A configuration without ping nodes. Heartbeat 3 would wait for them, and ignore script messages until then. */
-const besideHeartbeat = `logfile /var/log/ha-log
+const mixedPairHaCf = `logfile /var/log/ha-log
 keepalive 500ms
 deadtime 5
 initdead 12

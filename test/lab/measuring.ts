@@ -28,7 +28,7 @@ export interface Stall {
   readonly ms: number;
 }
 
-export interface Claim {
+export interface Announcement {
   readonly atUs: number;
   readonly mac: string;
   readonly kind: 'gratuitous' | 'answer' | 'advertisement';

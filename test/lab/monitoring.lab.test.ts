@@ -104,7 +104,7 @@ async function isTrusted(scene: Scene, host: Host): Promise<void> {
 const hook = (name: string): string => `#!/bin/sh\necho "${name} $*" "$HA_ipaddr" >> /var/log/hooks-actions\n`;
 
 /** Checks that a status which always reports "stopped" causes no action and is logged once. */
-async function muteIsLeftAlone(node1: Host, pair: Pair): Promise<void> {
+async function expectUnreliableStatusIgnored(node1: Host, pair: Pair): Promise<void> {
   const done = (action: string) => actions(node1, 'mute').filter((word) => word === action).length;
   await eventually(
     'it was asked several times',
@@ -130,7 +130,7 @@ export const monitoringTests: readonly LabTest[] = [
     context.note(`serves again after ${took.map(ms).join(', ')} (asked every 200 ms)`);
     expectEqual(await probe.steady(), 'node1', 'the address has not moved');
     expectTrue(!actions(node2, 'web').includes('start'), 'node2 had no part in it', actions(node2, 'web'));
-    await muteIsLeftAlone(node1, pair);
+    await expectUnreliableStatusIgnored(node1, pair);
     await isTrusted(scene, node1);
     await sleep(300);
     await killWeb(node1);

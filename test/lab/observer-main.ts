@@ -5,10 +5,11 @@
  *
  * Usage: observer-main DEVICE ADDRESS INTERVAL_US OWN_MAC OWN_ADDRESS
  */
-import { createQuestionReader, say } from './answering.ts';
+
 import { createWaiter, fastBootClock, runAtRealTimePriority } from './libc.ts';
 import type { DoubleOwnerSpell, OwnerSpell } from './measuring.ts';
 import { openArpAsker, openPacketReader } from './packets.ts';
+import { createQuestionReader, say } from './request-reader.ts';
 
 const [, , device = 'eth0', target = '', intervalText = '2000', ownMac = '', ownAddress = ''] = process.argv;
 const intervalUs = Number(intervalText);

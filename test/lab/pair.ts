@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../src/client/connection.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
-import { eventually, patienceMs } from './expect.ts';
+import { eventually, waitTimeoutMs } from './expect.ts';
 import type { Host } from './host.ts';
 import type { Lab } from './lab.ts';
 import { type ExecResult, type LabProcess, pidInside } from './processes.ts';
@@ -66,7 +66,7 @@ export class Pair {
   }
 
   run(host: Host, name: string, ...args: readonly string[]): Promise<ExecResult> {
-    return host.exec(program(name, ...args), { timeoutMs: patienceMs });
+    return host.exec(program(name, ...args), { timeoutMs: waitTimeoutMs });
   }
 
   /** Returns the status, or `undefined` while the daemon does not answer. */
@@ -82,7 +82,7 @@ export class Pair {
    * Waits until every running host sees all of them as active and no group is in transition. That is also true just
    * before a first start, a failback or a planner's answer, so wait for the expected event first.
    */
-  async settled(timeoutMs = patienceMs): Promise<void> {
+  async settled(timeoutMs = waitTimeoutMs): Promise<void> {
     const hosts = this.lab.hosts.filter((one) => one.running && this.daemons.has(one.name));
     // Check twice: the first host may have been asked just before it began an action, and the second before it learned
     // of it.

@@ -5,17 +5,18 @@
  *
  * Usage: probe-main DEVICE ADDRESS INTERVAL_US
  */
-import { createQuestionReader, say } from './answering.ts';
+
 import { createWaiter, fastBootClock, runAtRealTimePriority } from './libc.ts';
-import type { Claim, MeasuringQuery, OutageAnswer, OwnerSpell, ProbeEvent, Stall } from './measuring.ts';
+import type { Announcement, MeasuringQuery, OutageAnswer, OwnerSpell, ProbeEvent, Stall } from './measuring.ts';
 import { openEchoSender, openPacketReader } from './packets.ts';
+import { createQuestionReader, say } from './request-reader.ts';
 
 const [, , device = 'eth0', target = '', intervalText = '1000'] = process.argv;
 const intervalUs = Number(intervalText);
 /** The shortest outage that is reported as an event. Queries also find shorter ones. */
 const silenceUs = Math.max(5 * intervalUs, 5000);
 const capacity = 1 << 20;
-const claimLimit = 10_000;
+const announcementLimit = 10_000;
 
 const nowUs = fastBootClock();
 const identifier = process.pid & 0xffff;
@@ -29,7 +30,7 @@ const times = new Float64Array(capacity);
 const owners = new Uint8Array(capacity);
 let count = 0;
 const macs: string[] = [];
-const claims: Claim[] = [];
+const announcements: Announcement[] = [];
 /** The periods in which this process did not run, despite its priority. */
 const stalls: Stall[] = [];
 const stallUs = 3000;
@@ -49,10 +50,10 @@ function run(): void {
       sender.send(sequence);
       sequence += 1;
       if (now - nextSend > intervalUs) late += 1;
-      if (now - nextSend > stallUs && stalls.length < claimLimit)
+      if (now - nextSend > stallUs && stalls.length < announcementLimit)
         stalls.push({ atUs: now, ms: (now - nextSend) / 1000 });
       nextSend = Math.max(nextSend + intervalUs, now - 10 * intervalUs);
-      noticeSilence(now);
+      detectOutage(now);
     }
     const [packets, commands] = wait(nextSend - nowUs());
     if (packets) readPackets();
@@ -63,7 +64,7 @@ function run(): void {
 function readPackets(): void {
   for (let seen = reader.read(); seen !== undefined; seen = reader.read()) {
     if (seen.kind === 'echo') noteAnswer(seen.mac, nowUs());
-    else if (claims.length < claimLimit) noteClaim(seen);
+    else if (announcements.length < announcementLimit) recordAnnouncement(seen);
   }
 }
 
@@ -81,15 +82,15 @@ function noteAnswer(mac: string, at: number): void {
   count += 1;
 }
 
-function noteClaim(seen: NonNullable<ReturnType<typeof reader.read>>): void {
+function recordAnnouncement(seen: NonNullable<ReturnType<typeof reader.read>>): void {
   const atUs = nowUs();
-  if (seen.kind === 'neighbour advertisement') claims.push({ atUs, mac: seen.mac, kind: 'advertisement' });
+  if (seen.kind === 'neighbour advertisement') announcements.push({ atUs, mac: seen.mac, kind: 'advertisement' });
   if (seen.kind !== 'arp' || seen.senderAddress !== target) return;
-  if (seen.senderAddress === seen.targetAddress) claims.push({ atUs, mac: seen.mac, kind: 'gratuitous' });
-  else if (seen.operation === 2) claims.push({ atUs, mac: seen.mac, kind: 'answer' });
+  if (seen.senderAddress === seen.targetAddress) announcements.push({ atUs, mac: seen.mac, kind: 'gratuitous' });
+  else if (seen.operation === 2) announcements.push({ atUs, mac: seen.mac, kind: 'answer' });
 }
 
-function noticeSilence(now: number): void {
+function detectOutage(now: number): void {
   if (count === 0 || silentSince !== undefined) return;
   const last = (count - 1) % capacity;
   if (now - times[last]! < silenceUs) return;
@@ -101,7 +102,8 @@ function answer(query: MeasuringQuery): unknown {
   if (query.query === 'outage') return longestOutage(query.fromUs, query.toUs);
   if (query.query === 'moves') return moves(query.fromUs, query.toUs);
   if (query.query === 'owners') return ownerSpells(query.fromUs, query.toUs);
-  if (query.query === 'claims') return claims.filter((claim) => claim.atUs >= query.fromUs && claim.atUs <= query.toUs);
+  if (query.query === 'claims')
+    return announcements.filter((announcement) => announcement.atUs >= query.fromUs && announcement.atUs <= query.toUs);
   if (query.query === 'stalls') return stalls.filter((stall) => stall.atUs >= query.fromUs && stall.atUs <= query.toUs);
   return late;
 }

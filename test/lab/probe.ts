@@ -3,10 +3,10 @@
  * which detects two owners.
  */
 import { readFileSync } from 'node:fs';
-import { patienceMs } from './expect.ts';
+import { waitTimeoutMs } from './expect.ts';
 import type { Lab } from './lab.ts';
 import { sleep } from './machine.ts';
-import type { Claim, DoubleOwnerSpell, OutageAnswer, OwnerSpell, ProbeEvent, Stall } from './measuring.ts';
+import type { Announcement, DoubleOwnerSpell, OutageAnswer, OwnerSpell, ProbeEvent, Stall } from './measuring.ts';
 import { type MeasuringChild, startMeasuring } from './measuring-child.ts';
 
 export interface Outage extends Omit<OutageAnswer, 'before' | 'after'> {
@@ -62,9 +62,9 @@ export class Probe {
   }
 
   /** Returns the ARP packets and neighbour advertisements that reached the client. */
-  async claims(fromUs: number, toUs = this.lab.nowUs()): Promise<Array<Claim & { owner: string }>> {
-    const claims = await this.child.ask<Claim[]>({ query: 'claims', fromUs, toUs });
-    return claims.map((claim) => ({ ...claim, owner: this.lab.nameOf(claim.mac) }));
+  async claims(fromUs: number, toUs = this.lab.nowUs()): Promise<Array<Announcement & { owner: string }>> {
+    const announcements = await this.child.ask<Announcement[]>({ query: 'claims', fromUs, toUs });
+    return announcements.map((announcement) => ({ ...announcement, owner: this.lab.nameOf(announcement.mac) }));
   }
 
   /** Returns the longest stall of the probe itself, in milliseconds. */
@@ -81,7 +81,7 @@ export class Probe {
   /** Waits until `host` (any host if not given) answers without a gap for `steadyMs`. */
   async steady(options: { owner?: string; steadyMs?: number; timeoutMs?: number } = {}): Promise<string> {
     const steadyUs = (options.steadyMs ?? 50) * 1000;
-    const giveUpAt = this.lab.nowUs() + (options.timeoutMs ?? patienceMs) * 1000;
+    const giveUpAt = this.lab.nowUs() + (options.timeoutMs ?? waitTimeoutMs) * 1000;
     for (;;) {
       const now = this.lab.nowUs();
       const recent = await this.owners(now - steadyUs, now);

@@ -59,7 +59,7 @@ export const reloadTests: readonly LabTest[] = [
       .filter(({ atUs: us }) => us > movedUs || us < beforeUs);
     expectEqual(touched, [], 'what was done to the web server by the reloads');
     expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
-    await expectNobodyTakenForDead(scene);
+    await expectNoNodeDeclaredDead(scene);
   }),
 
   labTest(
@@ -155,7 +155,7 @@ export const reloadTests: readonly LabTest[] = [
       expectEqual((await pair.status(node1))?.groups.length, 1, 'groups after an empty haresources was refused');
       expectEqual(removed(), [], 'removals of the address while times and links change');
       expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
-      await expectNobodyTakenForDead(scene);
+      await expectNoNodeDeclaredDead(scene);
     },
   ),
 
@@ -194,7 +194,7 @@ async function reload({ pair }: Scene, host: Host): Promise<void> {
 const logOf = (host: Host): string => readFileSync(join(host.logDirectory, 'ha-log'), 'utf8');
 
 /** Checks that neither node has logged its peer as silent. */
-async function expectNobodyTakenForDead({ pair, node1, node2 }: Scene): Promise<void> {
+async function expectNoNodeDeclaredDead({ pair, node1, node2 }: Scene): Promise<void> {
   for (const host of [node1, node2]) {
     const other = (await pair.status(host))!.nodes.find(({ self }) => !self)!;
     expectEqual(other.status, 'active', `${other.name} as ${host.name} sees it`);

@@ -10,14 +10,14 @@ afterEach(() => void printed.splice(0));
 const tooLate = () => expectAtMost(102, 20, 'outage');
 
 /** Runs a test that fails the given number of times, with a core stall of the given length each time. */
-async function run(failures: number, stoodStillMs: number, fail = tooLate) {
+async function run(failures: number, stallMs: number, fail = tooLate) {
   let runs = 0;
   const test: LabTest = labTest('a test', async () => {
     runs += 1;
     if (runs <= failures) fail();
   });
   const count = await runLabTests([test], {
-    cores: { longestSince: async () => stoodStillMs, stop: () => undefined },
+    cores: { longestSince: async () => stallMs, stop: () => undefined },
   });
   return { runs, ...count };
 }

@@ -40,7 +40,7 @@ class Skipped extends Error {}
 const defaultTimeoutMs = 600_000;
 const attemptsMax = 3;
 /** The shortest stall that counts. The tightest limits of the tests are 20 ms. */
-const stoodStillMs = 15;
+const stallMs = 15;
 
 export function labTest(
   name: string,
@@ -90,7 +90,7 @@ async function runUntilTrue(test: LabTest, skipIsFailure: boolean, cores: CoreWa
     const outcome = await runOne(test, skipIsFailure);
     if (outcome !== 'limit exceeded') return outcome;
     const longestMs = await cores.longestSince(sinceUs);
-    if (longestMs < stoodStillMs || attempt === attemptsMax) return 'failed';
+    if (longestMs < stallMs || attempt === attemptsMax) return 'failed';
     console.log(`again: a core of this machine stood still for ${longestMs} ms meanwhile`);
   }
 }
@@ -122,7 +122,7 @@ async function runOne(test: LabTest, skipIsFailure: boolean): Promise<keyof LabC
     }
     console.log(`FAILED   ${seconds().padStart(7)}  ${test.name}`);
     console.log(indent(error instanceof Error ? (error.stack ?? error.message) : String(error)));
-    for (const lab of labs) console.log(indent(lastWordsOf(lab)));
+    for (const lab of labs) console.log(indent(logTails(lab)));
     return error instanceof LimitExceeded ? 'limit exceeded' : 'failed';
   } finally {
     for (const lab of labs) await lab.close();
@@ -135,7 +135,7 @@ async function timeoutOf(test: LabTest): Promise<never> {
 }
 
 /** Returns the end of every log on the hosts' disks. */
-function lastWordsOf(lab: Lab): string {
+function logTails(lab: Lab): string {
   const logs = lab.hosts.flatMap((host) =>
     readdirSync(host.logDirectory, { withFileTypes: true })
       .filter((entry) => entry.isFile())

@@ -39,18 +39,18 @@ export const serviceTests: readonly LabTest[] = [
     });
     const { pair, node1, node2 } = scene;
     await prepare(node1);
-    const standIn = await prepare(node2);
+    const fake = await prepare(node2);
     await pair.startBoth();
     const [first] = await eventually(
       'it runs',
-      () => lives(node1, 'first'),
+      () => runs(node1, 'first'),
       (all) => all.length === 1,
     );
     expectEqual([first?.user, first?.colour], [user(), 'blue'], 'user and environment');
     await node1.exec(['kill', '-KILL', first!.pid]);
     const [, again] = await eventually(
       'it runs again',
-      () => lives(node1, 'first'),
+      () => runs(node1, 'first'),
       (all) => all.length === 2,
     );
 
@@ -64,7 +64,7 @@ export const serviceTests: readonly LabTest[] = [
       (status) => status?.services !== undefined && status.watchdog !== undefined,
     );
     await sleep(500);
-    expectEqual(lives(node1, 'first').length, 2, 'lives after the daemon was restarted');
+    expectEqual(runs(node1, 'first').length, 2, 'lives after the daemon was restarted');
     expectTrue(existsSync(node1.path(`/proc/${again!.pid}`)), 'the restarted daemon left it running');
     const report = await pair.status(node1);
     expectEqual(
@@ -85,14 +85,14 @@ export const serviceTests: readonly LabTest[] = [
     // A last write may still be on its way from the daemon through the agent host to the FIFO.
     await reaches(`/proc/${pair.daemon(node2).pid}`, 'stopped');
     await reaches(node2.path(`/proc/${hostPid}`), 'sleeping');
-    await reaches(`/proc/${standIn.pid}`, 'sleeping');
-    const frozen = signs(node2);
+    await reaches(`/proc/${fake.pid}`, 'sleeping');
+    const frozen = watchdogWrites(node2);
     await sleep(800);
-    expectEqual(signs(node2), frozen, 'signs of life while the daemon is suspended');
+    expectEqual(watchdogWrites(node2), frozen, 'signs of life while the daemon is suspended');
     node2.resume(pair.daemon(node2).pid);
     await eventually(
       'signs of life again',
-      () => signs(node2).length,
+      () => watchdogWrites(node2).length,
       (count) => count > frozen.length,
     );
 
@@ -100,20 +100,20 @@ export const serviceTests: readonly LabTest[] = [
     expectEqual(ended(node1), ['second', 'first'], 'order of the stop');
     const said = await eventually(
       'the stand-in has copied the last word',
-      () => signs(node1),
+      () => watchdogWrites(node1),
       (text) => text.endsWith('V'),
     );
     context.note(`${said.length - 1} signs of life, then ${JSON.stringify(said.at(-1))}`);
     expectTrue(/^\0+V$/.test(said), 'zeros while keepalives went out, V when nothing was held', said);
 
     // The program exits more than ten times, a second apart.
-    const tired = await eventually(
+    const givenUp = await eventually(
       'what dies at once is given up',
       () => pair.status(node2),
       (status) => status?.services?.[2]?.phase === 'given-up',
     );
     expectEqual(
-      tired?.alarms.map(({ code }) => code),
+      givenUp?.alarms.map(({ code }) => code),
       ['service-given-up'],
       'alarms',
     );
@@ -133,7 +133,7 @@ export const serviceTests: readonly LabTest[] = [
     await probe.steady({ owner: 'node1' });
     const [vital] = await eventually(
       'it runs',
-      () => lives(node1, 'vital'),
+      () => runs(node1, 'vital'),
       (all) => all.length === 1,
     );
     const pid = node1.processes().find(({ argv }) => argv.includes('/etc/ha.d/lab-program'))?.pid;
@@ -211,13 +211,13 @@ export const serviceTests: readonly LabTest[] = [
 async function prepare(host: Host): Promise<LabProcess> {
   host.writeFile('lab-program', program, 0o755);
   await host.exec(['mkdir', '-m', '777', '-p', '/run/lives']);
-  const standIn = await host.spawn([
+  const fake = await host.spawn([
     'sh',
     '-c',
     'mkfifo /run/watchdog && exec 3<>/run/watchdog && exec cat <&3 >/var/log/watchdog',
   ]);
   await eventually('the stand-in is there', () => existsSync(host.path('/run/watchdog')), Boolean);
-  return standIn;
+  return fake;
 }
 
 /**
@@ -231,13 +231,13 @@ async function reaches(directory: string, state: 'stopped' | 'sleeping'): Promis
   );
 }
 
-interface Life {
+interface ProgramRun {
   readonly pid: string;
   readonly user: string | undefined;
   readonly colour: string | undefined;
 }
 
-function lives(host: Host, name: string): Life[] {
+function runs(host: Host, name: string): ProgramRun[] {
   return lines(host, name).map((line) => {
     const [, pid = '', owner, colour] = line.split(' ');
     return { pid, user: owner, colour };
@@ -253,4 +253,4 @@ function lines(host: Host, name: string): string[] {
 }
 
 /** Returns everything that was written to the fake watchdog. */
-const signs = (host: Host): string => readFileSync(join(host.logDirectory, 'watchdog'), 'latin1');
+const watchdogWrites = (host: Host): string => readFileSync(join(host.logDirectory, 'watchdog'), 'latin1');

@@ -1,7 +1,7 @@
 /** The basic lab tests: the address and the service move when they should, once, and quickly. */
 import { accountOf } from '../demo/failover-account.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue, patienceMs } from './expect.ts';
+import { eventually, expectEqual, expectTrue, waitTimeoutMs } from './expect.ts';
 import { sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers } from './scene.ts';
@@ -89,7 +89,9 @@ export const takeoverTests: readonly LabTest[] = [
 
   labTest('a graceful stop hands over before the daemon ends', async (context) => {
     // The deadtime is longer than any wait below, so that neither the peer nor the guardian acts on it.
-    const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, { deadtimeMs: 3 * patienceMs });
+    const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, {
+      deadtimeMs: 3 * waitTimeoutMs,
+    });
     const atUs = lab.nowUs();
     expectEqual(await pair.stop(node1), 0, 'exit code of the daemon');
     await probe.steady({ owner: 'node2' });

@@ -5,7 +5,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { enterLab } from '../lab/enter.ts';
-import { eventually, patienceMs } from '../lab/expect.ts';
+import { eventually, waitTimeoutMs } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
 import { createLab } from '../lab/lab.ts';
 import { Pair } from '../lab/pair.ts';
@@ -22,7 +22,7 @@ function placementIn(xml: string): string {
   return [...new Set(lines)].sort().join('\n');
 }
 
-const patientMs = 4 * patienceMs;
+const patientMs = 4 * waitTimeoutMs;
 
 async function runPairbeat(
   hosts: readonly Host[],

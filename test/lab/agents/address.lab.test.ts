@@ -4,7 +4,7 @@ import { eventually, expectEqual, expectTrue } from '../expect.ts';
 import type { Machine } from '../machine.ts';
 import { program } from '../pair.ts';
 import { type LabTest, labTest } from '../runner.ts';
-import { Hand } from './hand.ts';
+import { Hand } from './address-client.ts';
 
 const address = '192.168.1.100';
 const argument = `${address}/24/eth0`;

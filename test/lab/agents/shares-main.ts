@@ -22,11 +22,11 @@ export interface LoadReport {
   /** The lab time at which the last unanswered datagram was sent. */
   readonly lastLostUs?: number;
   /** The longest stall of the client process itself. */
-  readonly stoodStillMs: number;
+  readonly stallMs: number;
 }
 
 const port = 7001;
-const patienceMs = 15_000;
+const waitTimeoutMs = 15_000;
 const lastAnswersMs = 1500;
 const tickMs = 5;
 const burstMax = 20;
@@ -89,7 +89,7 @@ function load(rate: number): void {
       isOver = true;
     };
     // Timers run before sockets are read, so after a stall the answer may already be there.
-    socket.setTimeout(patienceMs, () => setImmediate(() => isOver || socket.destroy(new Error('no answer'))));
+    socket.setTimeout(waitTimeoutMs, () => setImmediate(() => isOver || socket.destroy(new Error('no answer'))));
     socket.on('connect', () => socket.write('?'));
     socket.once('data', (answer) => {
       if (isOver) return;
@@ -105,10 +105,10 @@ function load(rate: number): void {
   let isToEnd = false;
   let beganMs = performance.now();
   let tickedMs = beganMs;
-  let stoodStillMs = 0;
+  let stallMs = 0;
   const timer = setInterval(() => {
     const nowMs = performance.now();
-    stoodStillMs = Math.max(stoodStillMs, nowMs - tickedMs - tickMs);
+    stallMs = Math.max(stallMs, nowMs - tickedMs - tickMs);
     tickedMs = nowMs;
     const due = Math.min(turn + burstMax, ((nowMs - beganMs) / 1000) * rate);
     // After a stall, skip the missed requests instead of sending them in a burst.
@@ -144,7 +144,7 @@ function load(rate: number): void {
       servers: Object.fromEntries([...servers].map(([from, names]) => [from, [...names]])),
       changes,
       longestGapMs: Math.round(longestGapMs),
-      stoodStillMs: Math.round(stoodStillMs),
+      stallMs: Math.round(stallMs),
       ...(lastLostUs === undefined ? {} : { lastLostUs }),
     };
     process.stdout.write(`${JSON.stringify(told)}\n`, () => process.exit(0));

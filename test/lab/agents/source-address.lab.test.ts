@@ -10,7 +10,7 @@ import type { Machine } from '../machine.ts';
 import type { LabProcess } from '../processes.ts';
 import { type LabTest, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
-import { Hand } from './hand.ts';
+import { Hand } from './address-client.ts';
 
 const main = fileURLToPath(new URL('./source-main.js', import.meta.url));
 const local = '192.168.1.200';

@@ -10,7 +10,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 
 const port = 7000;
-const patienceMs = 5000;
+const waitTimeoutMs = 5000;
 const [, , role, ...addresses] = process.argv;
 const plain = (address: string | undefined): string => (address ?? '').replace(/^::ffff:/, '');
 
@@ -36,7 +36,7 @@ if (role === 'serve') {
 
 async function byStream(to: string): Promise<string> {
   const socket = connect(port, to);
-  socket.setTimeout(patienceMs, () => socket.destroy(new Error('no answer')));
+  socket.setTimeout(waitTimeoutMs, () => socket.destroy(new Error('no answer')));
   try {
     await once(socket, 'connect');
     socket.write('?');
@@ -57,7 +57,7 @@ function byDatagram(to: string): Promise<string> {
       socket.close();
       resolve(answer);
     };
-    const timer = setTimeout(finish, patienceMs, 'no answer');
+    const timer = setTimeout(finish, waitTimeoutMs, 'no answer');
     socket.on('error', (error) => finish(error.message));
     socket.on('message', (answer) => finish(String(answer)));
     socket.send('?', port, to);

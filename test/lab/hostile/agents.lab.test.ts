@@ -11,7 +11,7 @@ import { usageOf } from './flood.ts';
 const growthLimitKb = 48 * 1024;
 
 /** The misbehaviours of the agent's `status` action. Its `start` and `stop` behave normally. */
-const tricks = {
+const misbehaviours = {
   'pours bytes without a newline': 'exec cat /dev/zero',
   'pours noise on both pipes': 'cat /dev/urandom >&2 & exec cat /dev/urandom',
   'pours lines': 'exec yes "running, or is it"',
@@ -29,7 +29,7 @@ status)
   [ -e /run/monster ] || { echo stopped; exit 3; }
   read -r trick < /etc/ha.d/trick || trick=none
   case "$trick" in
-${Object.entries(tricks)
+${Object.entries(misbehaviours)
   .map(([name, text]) => `  "${name}") ${text} ;;`)
   .join('\n')}
   *) echo running ;;
@@ -37,7 +37,7 @@ ${Object.entries(tricks)
 esac
 `;
 
-type Trick = keyof typeof tricks;
+type Trick = keyof typeof misbehaviours;
 
 async function endure(context: LabTestContext, wanted: readonly Trick[], milliseconds: number): Promise<void> {
   const { lab, pair, node1, probe } = await openScene(context, {
@@ -90,6 +90,6 @@ export const hostileAgentTests: readonly LabTest[] = [
 
 export const longHostileAgentTests: readonly LabTest[] = [
   labTest('every misbehaviour of an agent, one after the other', (context) =>
-    endure(context, Object.keys(tricks) as Trick[], 6000),
+    endure(context, Object.keys(misbehaviours) as Trick[], 6000),
   ),
 ];

@@ -28,7 +28,7 @@ const seconds = Number(secondsText ?? '2');
 const recordedMax = 64;
 const recordingUs = 400_000;
 /** How long to wait for the first packet on a busy machine. */
-const patienceUs = 20_000_000;
+const waitTimeoutUs = 20_000_000;
 const port = 694;
 const noise = randomBytes(60_000);
 const kinds = ['garbage', 'replay', 'spoofed', 'forged', 'strangers'];
@@ -39,7 +39,7 @@ const nowUs = fastBootClock();
 const recorded: Recorded[] = [];
 let number = 0;
 
-const giveUpUs = nowUs() + patienceUs;
+const giveUpUs = nowUs() + waitTimeoutUs;
 while (recorded.length === 0 && nowUs() < giveUpUs) record(nowUs() + recordingUs);
 if (recorded.length === 0) throw new Error('nothing of the pair was heard');
 runAtRealTimePriority(60);

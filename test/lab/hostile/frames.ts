@@ -19,7 +19,7 @@ const udpBytes = 8;
 const fragmentBytes = 1480;
 const protocolUdp = 17;
 const moreFragments = 0x2000;
-const toEverybody = 'ffffffffffff';
+const broadcast = 'ffffffffffff';
 
 /** Returns the frame of a datagram, or its fragments. */
 export function udpFrames(datagram: UdpFrame): Buffer[] {
@@ -43,7 +43,7 @@ let identification = 0;
 
 function headers({ sourceMac, sourceAddress, targetAddress }: UdpFrame, length: number, flags: number): Buffer {
   const bytes = Buffer.alloc(ethernetBytes + addressBytes);
-  bytes.write(`${toEverybody}${sourceMac.replaceAll(':', '')}0800`, 'hex');
+  bytes.write(`${broadcast}${sourceMac.replaceAll(':', '')}0800`, 'hex');
   const ip = bytes.subarray(ethernetBytes);
   ip[0] = 0x45;
   ip.writeUInt16BE(addressBytes + length, 2);

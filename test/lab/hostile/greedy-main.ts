@@ -12,7 +12,7 @@ import { join } from 'node:path';
 const [, , runDirectory = '/run/heartbeat', secondsText = '2', codesText = '', ...wanted] = process.argv;
 const awaited = codesText.split(',').filter(Boolean);
 /** The time after which it prints what it has. It is shorter than the daemon's idle timeout. */
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 const fifo = '/var/lib/heartbeat/fifo';
 const sockets = ['status.sock', 'oper.sock', 'admin.sock'];
 const told: Record<string, number> = {};
@@ -80,10 +80,10 @@ const kinds: Readonly<Record<string, (socket: string) => void>> = {
 };
 
 for (const kind of wanted.length > 0 ? wanted : Object.keys(kinds)) for (const socket of sockets) kinds[kind]!(socket);
-setTimeout(endWhenTold, Number(secondsText) * 1000, performance.now() + patienceMs);
+setTimeout(exitOnRequest, Number(secondsText) * 1000, performance.now() + waitTimeoutMs);
 
-function endWhenTold(giveUpMs: number): void {
+function exitOnRequest(giveUpMs: number): void {
   if (awaited.some((code) => told[code] === undefined) && performance.now() < giveUpMs)
-    setTimeout(endWhenTold, 20, giveUpMs);
+    setTimeout(exitOnRequest, 20, giveUpMs);
   else process.stdout.write(JSON.stringify(told), () => process.exit(0));
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { connect } from '../../../src/client/connection.ts';
 import { defaultLimits } from '../../../src/daemon/control/limits.ts';
 import type { RightsClass } from '../../../src/protocol/verbs.ts';
-import { eventually, expectAtMost, expectEqual, expectTrue, patienceMs } from '../expect.ts';
+import { eventually, expectAtMost, expectEqual, expectTrue, waitTimeoutMs } from '../expect.ts';
 import type { Host } from '../host.ts';
 import { sleep } from '../machine.ts';
 import { Pair } from '../pair.ts';
@@ -55,7 +55,7 @@ async function endure(context: LabTestContext, pair: Pair, { kinds, seconds, tol
     friends.map(async (friend) => {
       if (!friend.ok) throw new Error(friend.problem.code);
       const askedMs = performance.now();
-      const answer = await friend.value.request('status', {}, { timeoutMs: patienceMs });
+      const answer = await friend.value.request('status', {}, { timeoutMs: waitTimeoutMs });
       expectTrue(answer.ok, `a friend is answered beside ${kinds.join(', ')}`, answer);
       friend.value.close();
       return Math.round(performance.now() - askedMs);
@@ -91,9 +91,9 @@ async function endure(context: LabTestContext, pair: Pair, { kinds, seconds, tol
 
 /** Returns the number of clients on all sockets, as this socket reports it, or the problem. */
 async function clientsOf(host: Host, rights: RightsClass): Promise<number | string | undefined> {
-  const client = await connect(host.path('/run/heartbeat'), rights, patienceMs);
+  const client = await connect(host.path('/run/heartbeat'), rights, waitTimeoutMs);
   if (!client.ok) return client.problem.code;
-  const answer = await client.value.request('status', {}, { timeoutMs: patienceMs });
+  const answer = await client.value.request('status', {}, { timeoutMs: waitTimeoutMs });
   client.value.close();
   return answer.ok ? answer.value.counters['controlClients'] : answer.problem.code;
 }

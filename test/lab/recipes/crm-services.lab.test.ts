@@ -15,7 +15,7 @@ import { storageDirectory } from '../storage.ts';
 
 const mountPoint = '/run/disk';
 const diskBytes = 16 << 20;
-const lookEveryMs = 100;
+const pollIntervalMs = 100;
 
 export const crmServiceTests: readonly LabTest[] = [
   labTest(
@@ -103,7 +103,7 @@ export function watchMounts(hosts: readonly Host[]): { end(): Promise<number> } 
   const looking = (async () => {
     while (!isOver) {
       if (hosts.every(isMounted)) both++;
-      await sleep(lookEveryMs);
+      await sleep(pollIntervalMs);
     }
   })();
   return {

@@ -13,7 +13,7 @@ import { program } from '../pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene, type Scene } from '../scene.ts';
 import { seedAddress } from '../seed.ts';
-import { databasePatienceMs, type Stall, told, Writers } from './writers.ts';
+import { databaseTimeoutMs, type Stall, told, Writers } from './writers.ts';
 
 const recipes = join(import.meta.dirname, '..', '..', '..', '..', 'docs', 'recipes');
 /** The folder of the commands that agents call. */
@@ -139,7 +139,7 @@ async function hasAddress({ pair }: Scene, host: Host): Promise<void> {
     async () =>
       (await pair.status(host))?.groups.find(({ resources }) => resources.some(isAddress))?.holdings[host.name],
     (word) => word === 'running',
-    databasePatienceMs,
+    databaseTimeoutMs,
   );
 }
 
@@ -157,7 +157,7 @@ export async function openDatabase(
   const { node1, node2, pair } = scene;
   for (const host of [node1, node2]) await prepare(host, database);
   await database.create(scene);
-  const cib = patient(arranged(await cibOf(node1, database)));
+  const cib = withLongTimeouts(arranged(await cibOf(node1, database)));
   for (const host of [node1, node2]) putCib(host, cib);
   await pair.startBoth();
   if (database.isCopied === true) {
@@ -170,7 +170,7 @@ export async function openDatabase(
 }
 
 /** Lengthens the recipe's timeouts, which assume a machine without other load. */
-const patient = (cib: string): string => cib.replaceAll(/ timeout="\d+s"/g, ' timeout="600s"');
+const withLongTimeouts = (cib: string): string => cib.replaceAll(/ timeout="\d+s"/g, ' timeout="600s"');
 
 export function putCib(host: Host, cib: string): void {
   const directory = join(host.stateDirectory, 'crm');
@@ -187,7 +187,7 @@ export async function prepare(host: Host, database: DatabasePair): Promise<void>
 }
 
 /** Gives the host a private copy of the agents, to which a recipe's scripts can add one. */
-export async function ownAgents(host: Host): Promise<void> {
+export async function usePrivateAgents(host: Host): Promise<void> {
   const agents = join(host.storage, 'agents');
   mkdirSync(agents, { recursive: true });
   await must(host, 'cp', '--recursive', '--no-clobber', '/usr/lib/ocf/.', agents);
@@ -195,7 +195,7 @@ export async function ownAgents(host: Host): Promise<void> {
 }
 
 async function comeBack({ pair }: Scene, { beforeReturn }: DatabasePair, host: Host): Promise<void> {
-  await pair.settled(databasePatienceMs);
+  await pair.settled(databaseTimeoutMs);
   await beforeReturn?.(host);
   await must(host, ...program('crm', 'node', 'online', host.name));
 }
@@ -233,7 +233,7 @@ export async function inSync({ node1, node2 }: Scene, database: DatabasePair): P
       return database.states([node1, node2]);
     },
     (words) => database.inSync.includes(words),
-    databasePatienceMs,
+    databaseTimeoutMs,
   );
   return found === database.inSync[0] ? [node1, node2] : [node2, node1];
 }
@@ -251,6 +251,6 @@ export const runScript = (host: Host, recipe: string, script: string, ...args: r
   must(host, recipeFile(recipe, script), ...args);
 
 export async function must(host: Host, ...argv: readonly string[]): Promise<void> {
-  const { code, stdout, stderr } = await host.exec(argv, { timeoutMs: databasePatienceMs });
+  const { code, stdout, stderr } = await host.exec(argv, { timeoutMs: databaseTimeoutMs });
   if (code !== 0) throw new Error(`${argv.join(' ')} on ${host.name} ended with ${code}: ${stdout}${stderr}`);
 }

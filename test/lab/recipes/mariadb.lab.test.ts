@@ -13,12 +13,12 @@ import {
   inSync,
   must,
   openDatabase,
-  ownAgents,
   prepare as prepareAgain,
   recipeFile,
   runScript,
+  usePrivateAgents,
 } from './database-pair.ts';
-import { outOfSightTest } from './out-of-sight.ts';
+import { outOfSightTest } from './partitioned-primary.ts';
 
 const password = 'replication';
 const configuration = '/etc/mysql/mariadb.conf.d';
@@ -32,7 +32,7 @@ async function prepare(host: Host): Promise<void> {
   const files = join(host.storage, 'mysql-configuration');
   for (const directory of [data, files]) mkdirSync(directory, { recursive: true });
   await must(host, 'sh', '-c', `cp -n ${configuration}/* ${files}`);
-  await ownAgents(host);
+  await usePrivateAgents(host);
   await must(host, 'install', '-d', '-o', 'mysql', data, '/run/mysqld', '/var/log/mysql');
   await must(host, 'mount', '--bind', data, '/var/lib/mysql');
   await must(host, 'mount', '--bind', files, configuration);
@@ -40,7 +40,7 @@ async function prepare(host: Host): Promise<void> {
 
 /** Returns whether the server is writable with up-to-date replicas, or is a replica itself. */
 async function stateOf(host: Host): Promise<string> {
-  const [readOnly, followers, isFollowed, follows] = (
+  const [readOnly, replicas, isFollowed, follows] = (
     await query(
       host,
       `select @@read_only; select variable_value from information_schema.global_status
@@ -48,7 +48,7 @@ async function stateOf(host: Host): Promise<string> {
        order by variable_name`,
     )
   ).split('\n');
-  if (readOnly === '0') return `primary-${followers}-${isFollowed}`;
+  if (readOnly === '0') return `primary-${replicas}-${isFollowed}`;
   return follows === 'ON' && !(await lacksWrites(host)) ? 'follows' : 'apart';
 }
 

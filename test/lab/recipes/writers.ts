@@ -8,7 +8,7 @@ import { eventually } from '../expect.ts';
 import type { Machine } from '../machine.ts';
 
 /** The timeout for a database move, in which the agent makes hundreds of calls one after the other. */
-export const databasePatienceMs = 600_000;
+export const databaseTimeoutMs = 600_000;
 
 const batch = 20;
 const clients = 3;
@@ -69,7 +69,7 @@ export class Writers {
       'writes are acknowledged',
       () => this.acknowledged().length,
       (count) => count > before + clients * batch,
-      databasePatienceMs,
+      databaseTimeoutMs,
     );
   }
 

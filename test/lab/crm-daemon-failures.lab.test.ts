@@ -195,13 +195,13 @@ async function allOn({ pair }: Scene, host: Host): Promise<void> {
   await pair.settled();
   await eventually(
     'crm_simulate has nothing to do',
-    () => wishes(host),
+    () => pendingActions(host),
     (wanted) => wanted === '',
   );
 }
 
 /** Returns the actions that `crm_simulate` would take. It uses Pacemaker's if that is installed. */
-async function wishes(host: Host): Promise<string> {
+async function pendingActions(host: Host): Promise<string> {
   const { stdout: live } = await host.exec([command('cibadmin'), '--query']);
   const simulator = findCommand('crm_simulate') ?? command('crm_simulate');
   const { code, stdout, stderr } = await host.exec([simulator, '--xml-pipe', '--simulate', '--quiet'], { input: live });
