@@ -53,3 +53,7 @@ export const outermostParentOf = ({ configuration }: Cib, id: string): ResourceD
 
 /** Returns the configured ID for the ID of a clone instance: `db:1` becomes `db`. */
 export const withoutInstanceNumber = (id: string): string => id.replace(/:\d+$/, '');
+
+/** Returns whether the cluster calls an agent with this action. */
+export const isOperationName = (name: string): boolean =>
+  /^(monitor|start|stop|promote|demote|notify|migrate_to|migrate_from|reload|reload-agent)$/.test(name);

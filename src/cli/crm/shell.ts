@@ -16,6 +16,7 @@ import { completionScript, shells } from './completion-script.ts';
 import { findUnexpectedCharacter } from './configure/pasted-characters.ts';
 import { isSessionCommand } from './configure/session.ts';
 import { splitWords } from './configure/tokenize.ts';
+import { checkCall } from './context/check-call.ts';
 import type { Call, Command, Level } from './context/command.ts';
 import { printError, printPaged, reportFault, sourceOfLine } from './context/output.ts';
 import type { ShellContext } from './context/shell-context.ts';
@@ -153,6 +154,7 @@ export class Shell {
     const call: Call = {
       context: this.desk,
       words,
+      options: new Map(),
       line,
       request,
       answer: (data, text, code = exitCodes.ok) => succeed(invocation, data, () => text, code),
@@ -160,7 +162,9 @@ export class Shell {
       misuse: (reason) =>
         this.#refuse(request, { code: 'crm-misuse', fields: { reason, usage: `${command.keyword} ${command.usage}` } }),
     };
-    return (await runInHaresourcesMode(level, command.keyword, call)) ?? command.run(call);
+    const checked = checkCall(command, call);
+    if (typeof checked === 'number') return checked;
+    return (await runInHaresourcesMode(level, command.keyword, checked)) ?? command.run(checked);
   }
 
   #withNearest(problem: Problem): Problem {

@@ -1,13 +1,20 @@
-/** What a level of the shell consists of, and what a command is given when it runs. */
+/**
+ * The types from which the crm shell's command table is built. A level, such as `resource`, is a list of commands. When a
+ * line names a command, the shell checks the arguments against the command's syntax (`syntax.ts`), and then calls its `run`
+ * function with a `Call`.
+ */
 import type { Problem } from '../../../core/base/result.ts';
 import type { CommandHelp } from '../configure/statements.ts';
 import type { ShellContext } from './shell-context.ts';
+import type { Syntax } from './syntax.ts';
 
 export interface Command extends CommandHelp {
-  /** @returns the exit code. */
+  /** The arguments that the command accepts. Without this, `usage` is the syntax. */
+  readonly syntax?: Syntax;
+  /** The command has an effect other than a commit, and cannot preview it. With `--dry-run` the shell does not run it. */
+  readonly hasNoDryRun?: true;
+  /** Returns the exit code. */
   readonly run: (call: Call) => number | Promise<number>;
-  /** It works with words of its own, and completes them itself. */
-  readonly isOpen?: true;
 }
 
 export interface Level {
@@ -17,17 +24,21 @@ export interface Level {
   readonly commands: readonly Command[];
 }
 
+/** One invocation of a command. The three methods print text or JSON, and return the exit code. */
 export interface Call {
   readonly context: ShellContext;
+  /** The arguments without the options. They match one of the command's forms, and keywords are in lower case. */
   readonly words: readonly string[];
-  /** The line as it was written, for commands that quote it. */
+  /** The values of each option that was given, under the option's first name. A flag has an empty value. */
+  readonly options: ReadonlyMap<string, readonly string[]>;
+  /** The line as it was typed, for error messages that quote it. */
   readonly line: string;
-  /** `crm resource move`, for the envelope of JSON. */
+  /** The command's full name, such as `crm resource move`. It is the `request` field of the JSON output. */
   readonly request: string;
-  /** Did what was asked. `code` other than 0 is an answer, not a failure. */
+  /** Reports a result. A `code` other than 0 is a negative answer, such as "the files differ", and not a failure. */
   answer(data: object, text: string, code?: number): number;
-  /** Did not. */
+  /** Reports that the command has failed. */
   refuse(problem: Problem, code?: number): number;
-  /** A word is missing, or one too many. */
+  /** Reports a wrong argument, followed by the command's usage. */
   misuse(reason: string): number;
 }

@@ -5,7 +5,7 @@
 
 import { type CibSnapshot, commitCib, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
-import { failure, type Result, success } from '../../../core/base/result.ts';
+import { type Result, success } from '../../../core/base/result.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
@@ -77,6 +77,11 @@ export class ShellContext {
     this.#undo = new UndoStack(system);
   }
 
+  /** The file that commands work on: the shadow CIB in use, or else `options.file`. `undefined` means the cluster. */
+  get file(): string | undefined {
+    return this.shadow === undefined ? this.options.file : shadowPath(this.system, this.shadow);
+  }
+
   get undo(): UndoStack {
     return this.#undo;
   }
@@ -92,7 +97,7 @@ export class ShellContext {
   }
 
   async source(): Promise<Result<CibSource>> {
-    const file = this.shadow === undefined ? this.options.file : shadowPath(this.system, this.shadow);
+    const { file } = this;
     if (this.#source !== undefined && this.#sourceOf === file) return success(this.#source);
     const opened = await this.system.openCib(file);
     if (opened.ok) {
@@ -165,6 +170,3 @@ export class ShellContext {
 
 export const shadowPath = ({ directories, terminal }: SystemAccess, name: string): string =>
   `${terminal.environment['CIB_shadow_dir'] || `${directories.stateDir}/crm/shadow`}/${name}.xml`;
-
-/** Problem code `crm-no-such-object`. */
-export const noSuchObject = (id: string, kind = 'object'): Result<never> => failure('crm-no-such-object', { id, kind });

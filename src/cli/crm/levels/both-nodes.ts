@@ -9,6 +9,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 import { splitWords } from '../configure/tokenize.ts';
 import type { Call, Command } from '../context/command.ts';
+import { flagsWithoutEffect } from '../context/syntax.ts';
 import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 
 const copiedBytesMax = 64 << 20;
@@ -16,7 +17,7 @@ const copiedBytesMax = 64 << 20;
 export const bothNodes: readonly Command[] = [
   {
     keyword: 'run',
-    usage: '"COMMAND" [NODE]',
+    usage: '"COMMAND" [NODE ...]',
     summary: 'a command on both nodes, or on one of them',
     examples: ['run "uptime"', 'run "systemctl status nginx" beta'],
     run: runOnNodes,
@@ -30,7 +31,8 @@ export const bothNodes: readonly Command[] = [
   },
   {
     keyword: 'diff',
-    usage: '[FILE]',
+    usage: '[FILE] [NODE]',
+    syntax: { options: flagsWithoutEffect('--checksum') },
     summary: 'in what a file differs on the other node; without one, those of heartbeat',
     examples: ['diff', 'diff /etc/nginx/nginx.conf'],
     run: diffFile,
@@ -74,8 +76,7 @@ async function otherNode(call: Call, named: string | undefined): Promise<string 
 }
 
 async function copyFile(call: Call): Promise<number> {
-  const [file, named] = call.words;
-  if (file === undefined) return call.misuse('A file is missing');
+  const [file = '', named] = call.words;
   const node = await otherNode(call, named);
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
@@ -101,8 +102,9 @@ async function copyFile(call: Call): Promise<number> {
 
 async function diffFile(call: Call): Promise<number> {
   const { system } = call.context;
-  const [file, named] = call.words.filter((word) => word !== '--checksum');
-  if (file === undefined) return system.runProgram('pairbeat', ['check', '--peer']);
+  const [file, named] = call.words;
+  if (file === undefined)
+    return system.runProgram('pairbeat', ['check', '--peer', ...(call.context.options.json ? ['--json'] : [])]);
   const node = await otherNode(call, named);
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });

@@ -1,11 +1,18 @@
 /** `cib`: shadows, copies of the configuration to work on without touching it. */
+
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
+import type { Cib } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { isForced } from '../context/check-call.ts';
 import type { Call, Level } from '../context/command.ts';
+import { printWarning } from '../context/output.ts';
 import { type ShellContext, shadowPath } from '../context/shell-context.ts';
+import { forceOption } from '../context/syntax.ts';
+import { dryRunText, withSnapshot } from './commit-change.ts';
+import { answerAfterWaiting } from './wait.ts';
 
 export const cib: Level = {
   name: 'cib',
@@ -14,6 +21,9 @@ export const cib: Level = {
     {
       keyword: 'new',
       usage: 'NAME [empty] [--force]',
+      // A shadow always includes the status section, which crmsh copies only for `withstatus`.
+      syntax: { forms: ['NAME'], options: [forceOption, { names: ['empty'] }, { names: ['withstatus'] }] },
+      hasNoDryRun: true,
       summary: 'a copy of what is in force, or an empty one, and works on it from now on',
       examples: ['new test'],
       run: create,
@@ -21,6 +31,7 @@ export const cib: Level = {
     {
       keyword: 'use',
       usage: '[NAME]',
+      syntax: { options: [{ names: ['withstatus'] }] },
       summary: 'works on a shadow; without a name on the cluster again',
       examples: ['use test', 'use'],
       run: (call) => {
@@ -53,6 +64,8 @@ export const cib: Level = {
     {
       keyword: 'commit',
       usage: '[NAME]',
+      // This command never asks, so `force` needs no effect.
+      syntax: { options: [forceOption] },
       summary: 'makes a shadow the configuration of the cluster',
       examples: ['commit test'],
       run: commit,
@@ -60,6 +73,7 @@ export const cib: Level = {
     {
       keyword: 'import',
       usage: 'FILE [NAME]',
+      hasNoDryRun: true,
       summary: 'makes a shadow of a configuration in a file, and works on it from now on',
       examples: ['import /var/lib/pacemaker/cib/cib.xml old'],
       run: importFile,
@@ -67,22 +81,23 @@ export const cib: Level = {
     {
       keyword: 'reset',
       usage: '[NAME]',
+      hasNoDryRun: true,
       summary: 'makes a shadow a copy of what is in force again',
       examples: ['reset test'],
       run: (call) => {
         const name = call.words[0] ?? call.context.shadow;
-        if (name === undefined) return call.misuse('Which shadow?');
+        if (name === undefined) return call.misuse('Name a shadow, because none is in use');
         return isThere(call, name) ? copyLive(call, name) : missing(call, name);
       },
     },
     {
       keyword: 'delete',
       usage: 'NAME',
+      hasNoDryRun: true,
       summary: 'forgets a shadow',
       examples: ['delete test'],
       run: (call) => {
-        const [name] = call.words;
-        if (name === undefined) return call.misuse('Which shadow?');
+        const [name = ''] = call.words;
         if (!isThere(call, name)) return missing(call, name);
         rmSync(shadowPath(call.context.system, name));
         if (call.context.shadow === name) switchTo(call.context, undefined);
@@ -92,7 +107,10 @@ export const cib: Level = {
   ],
 };
 
-const isName = (text: string): boolean => /^[\w.-]+$/.test(text);
+/** `live` is reserved, because `cib use live` selects the cluster. */
+const isName = (text: string): boolean => /^[\w.-]+$/.test(text) && text !== 'live';
+const invalidNameReason =
+  'The name of a shadow may contain only letters, digits, "_", "-" and ".", and cannot be "live"';
 
 /** "../other" is a file of somebody else, and no shadow. */
 const isThere = ({ context }: Call, name: string): boolean =>
@@ -107,12 +125,11 @@ function switchTo(context: ShellContext, name: string | undefined): void {
 }
 
 async function create(call: Call): Promise<number> {
-  const [name, ...rest] = call.words;
-  if (name === undefined || !isName(name)) return call.misuse('A name is missing: letters, digits, "-" and "."');
-  const isForced = call.context.options.force || rest.includes('--force') || rest.includes('force');
-  if (existsSync(shadowPath(call.context.system, name)) && !isForced)
+  const [name = ''] = call.words;
+  if (!isName(name)) return call.misuse(invalidNameReason);
+  if (existsSync(shadowPath(call.context.system, name)) && !isForced(call))
     return call.refuse({ code: 'crm-shadow-there', fields: { name } });
-  const code = rest.includes('empty') ? writeShadow(call, name, emptyCib) : await copyLive(call, name);
+  const code = call.options.has('empty') ? writeShadow(call, name, emptyCib) : await copyLive(call, name);
   if (code === exitCodes.ok) switchTo(call.context, name);
   return code;
 }
@@ -136,10 +153,9 @@ function writeShadow(call: Call, name: string, text: string): number {
 
 /** What an old cluster leaves behind is often compressed. */
 async function importFile(call: Call): Promise<number> {
-  const [file, named] = call.words;
-  if (file === undefined) return call.misuse('A file is missing');
+  const [file = '', named] = call.words;
   const name = named ?? basename(file).replace(/\.(xml|bz2|gz)\b/g, '');
-  if (!isName(name)) return call.misuse('Say how the shadow is to be called, behind the file');
+  if (!isName(name)) return call.misuse(invalidNameReason);
   if (!existsSync(file))
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: 'there is no such file' } });
   const isPacked = file.endsWith('.bz2');
@@ -174,7 +190,7 @@ async function shadowText(call: Call, name: string): Promise<string | number> {
 
 async function diff(call: Call): Promise<number> {
   const name = call.words[0] ?? call.context.shadow;
-  if (name === undefined) return call.misuse('Which shadow?');
+  if (name === undefined) return call.misuse('Name a shadow, because none is in use');
   const [live, shadow] = [await liveText(call), await shadowText(call, name)];
   if (typeof live === 'number' || typeof shadow === 'number') return exitCodes.error;
   const [before, after] = [parseCib(live), parseCib(shadow)];
@@ -186,23 +202,30 @@ async function diff(call: Call): Promise<number> {
 
 async function commit(call: Call): Promise<number> {
   const { context } = call;
-  const name = call.words.find((word) => !/force/.test(word)) ?? context.shadow;
-  if (name === undefined) return call.misuse('Which shadow?');
+  const name = call.words[0] ?? context.shadow;
+  if (name === undefined) return call.misuse('Name a shadow, because none is in use');
   const shadow = await shadowText(call, name);
   if (typeof shadow === 'number') return shadow;
   const parsed = parseCib(shadow);
   if (!parsed.ok) return call.refuse(parsed.problem);
-  const former = context.shadow;
+  // The commit and the wait are for the cluster, although the shell may still be working on the shadow.
+  const shadowInUse = context.shadow;
   context.shadow = undefined;
-  const snapshot = await context.read();
-  const done = snapshot.ok
-    ? await context.commit(
-        snapshot.value,
-        { ...snapshot.value.cib, configuration: parsed.value.cib.configuration },
-        'crm cib commit',
-      )
-    : snapshot;
-  context.shadow = former;
-  if (!done.ok) return call.refuse(done.problem);
-  return call.answer({ ...done.value }, `The shadow ${name} is the configuration now.\n`);
+  try {
+    return await replaceConfiguration(call, name, parsed.value.cib);
+  } finally {
+    context.shadow = shadowInUse;
+  }
+}
+
+function replaceConfiguration(call: Call, name: string, { configuration }: Cib): Promise<number> {
+  const { context, request } = call;
+  return withSnapshot(call, async (snapshot) => {
+    const committed = await context.commit(snapshot, { ...snapshot.cib, configuration }, request);
+    if (!committed.ok) return call.refuse(committed.problem);
+    const { difference, notice } = committed.value;
+    printWarning(context, notice);
+    const text = context.options.dryRun ? dryRunText(difference) : `The shadow ${name} is now the configuration.\n`;
+    return answerAfterWaiting(call, committed.value, committed.value, text);
+  });
 }

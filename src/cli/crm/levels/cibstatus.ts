@@ -1,12 +1,19 @@
 /** `cibstatus`: a situation made up step by step, and what the cluster would do in it. */
 
+import { existsSync } from 'node:fs';
+import { withCibNodeNames } from '../../../admin/preview/prepare-simulation.ts';
 import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
+import { activeNodesOf } from '../../../admin/resource-locations.ts';
+import { isOperationName } from '../../../admin/resources.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { parseBoolean, parseDurationMs } from '../../../core/cib/values.ts';
+import { parseDurationMs } from '../../../core/cib/values.ts';
 import { printCib } from '../../../core/cib/xml.ts';
 import { type Injection, inject } from '../../../core/scheduler/simulation/inject.ts';
 import type { Call, Level } from '../context/command.ts';
+import { printWarning } from '../context/output.ts';
+import { shadowPath } from '../context/shell-context.ts';
+import { flagsWithoutEffect, simulationFlags } from '../context/syntax.ts';
 
 const nodeStates = { online: 'up', offline: 'down', unclean: 'failed' } as const;
 const exitCodeNames: Readonly<Record<string, number>> = {
@@ -34,25 +41,18 @@ export const cibstatus: Level = {
       usage: '[FILE]',
       summary: 'begins with the situation in a file, or with that of the cluster',
       examples: ['load', 'load situation.xml'],
-      run: async (call) => {
-        const source = await call.context.system.openCib(call.words[0] ?? call.context.options.file);
-        const snapshot = source.ok ? await source.value.read() : source;
-        if (!snapshot.ok) return call.refuse(snapshot.problem);
-        call.context.scenario = undefined;
-        const cib = await situationOf(call, snapshot.value.text);
-        return cib.ok ? call.answer({}, '') : call.refuse(cib.problem);
-      },
+      run: loadScenario,
     },
     {
       keyword: 'save',
       usage: 'FILE',
+      hasNoDryRun: true,
       summary: 'writes the situation into a file',
       examples: ['save situation.xml'],
       run: async (call) => {
         const cib = await situationOf(call);
         if (!cib.ok) return call.refuse(cib.problem);
-        const [file] = call.words;
-        if (file === undefined) return call.misuse('A file is missing');
+        const [file = ''] = call.words;
         const written = call.context.system.replaceFile(file, printCib(cib.value));
         return written.ok ? call.answer({ file }, '') : call.refuse(written.problem);
       },
@@ -60,6 +60,7 @@ export const cibstatus: Level = {
     {
       keyword: 'show',
       usage: '',
+      syntax: { options: flagsWithoutEffect('changed') },
       summary: 'the nodes and resources as the situation has them',
       examples: ['show'],
       run: async (call) => {
@@ -83,7 +84,6 @@ export const cibstatus: Level = {
       run: (call) => {
         const [node = '', word = ''] = call.words;
         const state = nodeStates[word as keyof typeof nodeStates];
-        if (state === undefined) return call.misuse('It takes a node, and online, offline or unclean');
         return happen(call, { kind: 'node', node, state });
       },
     },
@@ -92,29 +92,15 @@ export const cibstatus: Level = {
       usage: 'true|false',
       summary: 'whether there is quorum',
       examples: ['quorum false'],
-      run: (call) => {
-        const have = parseBoolean(call.words[0]);
-        return have === undefined ? call.misuse('It takes true or false') : happen(call, { kind: 'quorum', have });
-      },
+      run: (call) => happen(call, { kind: 'quorum', have: call.words[0] === 'true' }),
     },
     {
       keyword: 'op',
       usage: 'OPERATION[:INTERVAL] RESOURCE RESULT [done|timeout|error] [NODE]',
+      syntax: { forms: ['OPERATION RESOURCE RESULT [done|timeout|error|notsupported|cancelled] [NODE]'] },
       summary: 'an agent has answered: a number, or such as success, unknown, not_running',
       examples: ['op monitor:10s web not_running alpha'],
-      run: async (call) => {
-        const [operation = '', resource = '', result = '', ...rest] = call.words;
-        const rc = exitCodeNames[result] ?? Number(result);
-        if (resource === '' || !Number.isInteger(rc))
-          return call.misuse('It takes an operation, a resource and a result');
-        const cib = await situationOf(call);
-        if (!cib.ok) return call.refuse(cib.problem);
-        const [task = '', interval = '0'] = operation.split(':');
-        const named = rest.find((word) => !/^(done|timeout|error|notsupported|cancelled)$/.test(word));
-        const node = named ?? cib.value.configuration.nodes[0]?.uname ?? '';
-        const intervalMs = parseDurationMs(interval) ?? 0;
-        return happen(call, { kind: 'operation', operation: { resource, task, intervalMs, node, rc } });
-      },
+      run: injectOperation,
     },
     {
       keyword: 'ticket',
@@ -129,16 +115,14 @@ export const cibstatus: Level = {
           standby: { standby: 'true' },
           activate: { standby: 'false' },
         };
-        const said = attributes[word];
-        return said === undefined
-          ? call.misuse('It takes a ticket, and grant, revoke, standby or activate')
-          : happen(call, { kind: 'ticket', ticket, attributes: said });
+        return happen(call, { kind: 'ticket', ticket, attributes: attributes[word]! });
       },
     },
     {
       keyword: 'run',
       aliases: ['simulate'],
       usage: '',
+      syntax: { options: simulationFlags },
       summary: 'what the cluster would do in this situation',
       examples: ['run'],
       run: async (call) => {
@@ -152,6 +136,46 @@ export const cibstatus: Level = {
     },
   ],
 };
+
+/** As in crmsh, the source may also be `live` or `shadow:NAME`. */
+async function loadScenario(call: Call): Promise<number> {
+  const {
+    context,
+    words: [origin = 'live'],
+  } = call;
+  const shadow = /^shadow:([\w.-]+)$/.exec(origin)?.[1];
+  const path = shadow === undefined ? origin : shadowPath(context.system, shadow);
+  // A missing file would be read as an empty CIB.
+  if (origin !== 'live' && !existsSync(path)) return call.refuse({ code: 'cib-file-missing', fields: { path } });
+  const source = await context.system.openCib(origin === 'live' ? context.options.file : path);
+  const reading = source.ok ? await source.value.read() : source;
+  if (!reading.ok) return call.refuse(reading.problem);
+  context.scenario = undefined;
+  const cib = await situationOf(call, reading.value.text);
+  return cib.ok ? call.answer({}, '') : call.refuse(cib.problem);
+}
+
+/** Without a node, the operation happens on the one node on which the resource is active. */
+async function injectOperation(call: Call): Promise<number> {
+  const [operation = '', resource = '', result = '', ...rest] = call.words;
+  const [task = '', interval = '0', surplus] = operation.split(':');
+  const intervalMs = parseDurationMs(interval);
+  if (!(isOperationName(task) || task === 'probe') || intervalMs === undefined || surplus !== undefined)
+    return call.misuse(`"${operation}" is not an operation such as start or monitor:10s`);
+  const rc = Object.hasOwn(exitCodeNames, result) ? exitCodeNames[result]! : Number(result);
+  if (!Number.isInteger(rc)) return call.misuse(`"${result}" is not an exit code or the name of one`);
+  const hasStatus = /^(done|timeout|error|notsupported|cancelled)$/.test(rest[0] ?? '');
+  const [status, namedNode] = hasStatus ? rest : ['done', ...rest];
+  if (status !== 'done') printWarning(call.context, `"${status}" has no effect: only the exit code is simulated.`);
+  const cib = await situationOf(call);
+  if (!cib.ok) return call.refuse(cib.problem);
+  const [node, otherNode] = namedNode === undefined ? activeNodesOf(cib.value, resource) : [namedNode];
+  if (node === undefined || otherNode !== undefined)
+    return call.misuse(`Name a node, because ${resource} is not active on exactly one`);
+  // A probe is a monitor without an interval.
+  const spec = { resource, task: task === 'probe' ? 'monitor' : task, intervalMs, node, rc };
+  return happen(call, { kind: 'operation', operation: spec });
+}
 
 /** As it has been made so far; it begins with what is so. */
 async function situationOf({ context }: Call, text?: string): Promise<Result<Cib>> {
@@ -171,7 +195,9 @@ async function situationOf({ context }: Call, text?: string): Promise<Result<Cib
 
 async function happen(call: Call, injection: Injection): Promise<number> {
   const cib = await situationOf(call);
-  const changed = cib.ok ? inject(cib.value, [injection], Math.floor(Date.now() / 1000)) : cib;
+  const changed = cib.ok
+    ? inject(cib.value, withCibNodeNames(cib.value, [injection]), Math.floor(Date.now() / 1000))
+    : cib;
   if (!changed.ok) return call.refuse(changed.problem);
   call.context.scenario = changed.value;
   return call.answer({}, '');

@@ -33,6 +33,7 @@ function command(verb: Verb, summary: string): Command {
   return {
     keyword: verb,
     usage: '[--all | NODE ...]',
+    syntax: { forms: ['--all', '[NODE ...]'] },
     summary,
     examples: [verb, `${verb} beta`, `${verb} --all`],
     run: (call) => controlService(call, verb),
@@ -55,39 +56,54 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
     if (code !== exitCodes.ok) return call.refuse({ code: 'crm-node-unreachable', fields: { node, verb } });
   }
 
-  const runOn = (node: string): Promise<number> => runOnNode(call, node, verb, commandLine);
-  const codes =
-    verb === 'stop' || verb === 'restart'
-      ? await inSequence(await leastBusyFirst(call, nodes), runOn)
-      : await Promise.all(nodes.map(runOn));
-  const failed = codes.find((code) => code !== exitCodes.ok);
-  if (failed !== undefined) return failed;
-  const startsHere = nodes.includes(ownNode) && (verb === 'start' || verb === 'restart');
-  return options.wait && startsHere ? waitForStart(call, startTimeoutMs) : exitCodes.ok;
+  const runOn = (node: string): Promise<number> => runOnNode(call, node, commandLine);
+  const isSequential = verb === 'stop' || verb === 'restart';
+  const ordered = isSequential ? await leastBusyFirst(call, nodes) : nodes;
+  const codes = isSequential ? await inSequence(ordered, runOn) : await Promise.all(ordered.map(runOn));
+  const failedIndex = codes.findIndex((code) => code !== exitCodes.ok);
+  if (failedIndex >= 0) {
+    const [node, code] = [ordered[failedIndex]!, codes[failedIndex]!];
+    // The exit code of a local command is passed on. That of ssh says little about the remote command.
+    return call.refuse(
+      { code: 'crm-service-failed', fields: { node, verb, code } },
+      node === ownNode ? code : exitCodes.error,
+    );
+  }
+  const waits = options.wait && (verb === 'start' || verb === 'restart');
+  return waits ? waitForDaemons(call, nodes) : call.answer({ nodes }, '');
+}
+
+/** The peer is asked over ssh, because the local daemon, which would also see it, need not be running. */
+async function waitForDaemons(call: Call, nodes: readonly string[]): Promise<number> {
+  const localNode = localNodeOf(call);
+  for (const node of nodes.filter((name) => name !== localNode)) {
+    const { code } = await runOverSsh(call, node, `crm cluster wait_for_startup ${startTimeoutMs / 1000}`);
+    if (code !== exitCodes.ok)
+      return call.refuse({ code: 'crm-peer-not-started', fields: { node } }, exitCodes.timeout);
+  }
+  const text = `Heartbeat runs on ${nodes.join(' and ')}.\n`;
+  if (!nodes.includes(localNode)) return call.answer({ nodes }, text);
+  return waitForStart({ ...call, answer: (data) => call.answer({ ...data, nodes }, text) }, startTimeoutMs);
 }
 
 async function selectNodes(call: Call): Promise<{ readonly nodes: readonly string[] } | { readonly mistake: string }> {
   const { words } = call;
   if (words.length === 0) return { nodes: [localNodeOf(call)] };
-  const unknownOption = words.find((word) => word.startsWith('-') && word !== '--all');
-  if (unknownOption !== undefined) return { mistake: `The option ${unknownOption} is unknown` };
   const pair = await nodesOfPair(call);
-  const names = words.filter((word) => word !== '--all').map((word) => word.toLowerCase());
-  if (words.includes('--all')) {
-    if (names.length > 0) return { mistake: 'Give either --all or node names, not both' };
+  if (words.includes('--all'))
     return pair.length < 2 ? { mistake: '--all needs the names of both nodes in ha.cf' } : { nodes: pair };
-  }
+  const names = words.map((word) => word.toLowerCase());
   const unknownNode = names.find((name) => !pair.includes(name));
   if (unknownNode === undefined) return { nodes: [...new Set(names)] };
   return { mistake: `${unknownNode} is not a node of this cluster (${pair.join(', ')})` };
 }
 
-async function runOnNode(call: Call, node: string, verb: Verb, commandLine: CommandLine): Promise<number> {
+async function runOnNode(call: Call, node: string, commandLine: CommandLine): Promise<number> {
   const { system } = call.context;
   const [program, ...words] = commandLine;
   if (node === localNodeOf(call)) return system.runProgram(program, words);
   const { code } = await runOverSsh(call, node, commandLine.map(shellQuote).join(' '));
-  return code === exitCodes.ok ? code : call.refuse({ code: 'crm-service-failed', fields: { node, verb, code } });
+  return code;
 }
 
 /** Sorts by the number of running resources. If the standby node stops first, nothing moves to a node that is about to stop. */

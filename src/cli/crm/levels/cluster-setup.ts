@@ -1,93 +1,156 @@
-/** Two machines become a pair: the first one writes ha.cf and makes the key, the second one fetches both. */
+/**
+ * `crm cluster init` and `crm cluster join`, which turn two machines into a pair in crm mode. `init` writes ha.cf and creates
+ * the key on the first machine. `join` copies both files to the second machine over ssh. Neither starts the cluster.
+ */
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { authkeysText } from '../../../admin/keygen.ts';
-import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call } from '../context/command.ts';
+import { nodesInHaCf } from '../../../admin/nodes.ts';
+import type { Result } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { isForced } from '../context/check-call.ts';
+import type { Call, Command } from '../context/command.ts';
+import { flagsWithoutEffect, forceOption, type OptionSyntax } from '../context/syntax.ts';
+import { localNodeOf } from './pair-nodes.ts';
 
-/** Values of an option that may come several times. */
-function valuesOf(words: readonly string[], ...names: readonly string[]): string[] {
-  return words.flatMap((word, at) => (names.includes(word) && words[at + 1] !== undefined ? [words[at + 1]!] : []));
-}
+/** `-y` tells crmsh not to ask questions, and these commands never ask any. It does not overwrite files as `--force` does. */
+const commonOptions: readonly OptionSyntax[] = [forceOption, { names: ['-y'] }, ...flagsWithoutEffect('-q', '--quiet')];
 
-/** As ssh takes it. */
-const isHost = (text: string): boolean => /^([A-Za-z0-9_][\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]{0,252}$/.test(text);
+export const setupCommands: readonly Command[] = [
+  {
+    keyword: 'init',
+    usage: '-N PEER [-i INTERFACE ...] [--name NAME] [--force]',
+    syntax: {
+      forms: [''],
+      options: [
+        { names: ['--node', '-N', '--nodes'], takesValue: true, isRepeatable: true },
+        { names: ['--interface', '-i'], takesValue: true, isRepeatable: true },
+        { names: ['--name', '-n'], takesValue: true },
+        // These select Corosync's transport.
+        ...flagsWithoutEffect('-u', '--unicast', '-U', '--multicast', '-M', '--multi-heartbeats', '-I', '--ipv6'),
+        ...commonOptions,
+      ],
+    },
+    summary: 'make this machine the first node of a pair: write ha.cf and create a key',
+    examples: ['init -N beta', 'init -N beta -i eth0 -i eth1'],
+    run: initCluster,
+  },
+  {
+    keyword: 'join',
+    usage: '-c NODE [--force]',
+    syntax: {
+      forms: [''],
+      options: [
+        { names: ['--cluster-node', '-c'], takesValue: true },
+        // The interfaces are those in the ha.cf of the first node.
+        { names: ['--interface', '-i'], takesValue: true, isRepeatable: true, hasNoEffect: true },
+        ...commonOptions,
+      ],
+    },
+    summary: 'make this machine the second node: copy ha.cf and the key from the first, over ssh',
+    examples: ['join -c alpha'],
+    run: joinCluster,
+  },
+];
 
-const isName = (text: string): boolean => /^[A-Za-z0-9][A-Za-z0-9.-]{0,63}$/.test(text);
+/** Matches `HOST` or `USER@HOST`. */
+const isSshDestination = (text: string): boolean =>
+  /^([A-Za-z0-9_][\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]{0,252}$/.test(text);
 
-export async function initCluster(call: Call): Promise<number> {
-  const { system, options } = call.context;
-  const { directories, localNode: ownNode } = system;
-  // crmsh names both nodes, and whom it is to reach them as.
-  const nodes = valuesOf(call.words, '-N', '--node', '--nodes').flatMap((names) => names.split(/[\s,]+/));
-  const peer = nodes.map((name) => name.replace(/^.*@/, '')).find((name) => name !== '' && name !== ownNode);
-  const named = valuesOf(call.words, '-i', '--interface');
-  const devices = named.length > 0 ? named : system.interfaces();
-  if (peer === undefined || !isName(peer)) return call.misuse('The other node is missing: -N NAME');
-  if (devices.length === 0 || !devices.every(isName))
-    return call.misuse('No interface has an address here; name one: -i eth0');
-  const path = join(directories.haDir, 'ha.cf');
-  if (existsSync(path) && !options.force && !call.words.includes('--force'))
-    return call.refuse({ code: 'crm-pair-there', fields: { path } });
-  const text = haCf([ownNode, peer], devices);
-  if (options.dryRun) return call.answer({ haCf: text }, text);
-  mkdirSync(directories.haDir, { recursive: true });
-  keepFormer(path);
-  const written = system.replaceFile(path, text);
+/** Matches the name of a node or a network interface. */
+const isPlainName = (text: string): boolean => /^[A-Za-z0-9][A-Za-z0-9.-]{0,63}$/.test(text);
+
+async function initCluster(call: Call): Promise<number> {
+  const { context, options } = call;
+  const { system } = context;
+  const localNode = localNodeOf(call);
+  // crmsh accepts a list that includes the local node, and a user name in front of each node.
+  const nodes = (options.get('--node') ?? []).flatMap((list) => list.toLowerCase().split(/[\s,]+/));
+  const hosts = new Set(nodes.map((name) => name.replace(/^.*@/, '')));
+  const [peer, thirdNode] = [...hosts].filter((name) => name !== '' && name !== localNode);
+  if (peer === undefined) return call.misuse('The peer is missing. Name it with -N');
+  if (thirdNode !== undefined)
+    return call.misuse(`A pair has two nodes, but ${localNode}, ${peer} and ${thirdNode} were named`);
+  const devices = options.get('--interface') ?? system.interfaces();
+  if (devices.length === 0)
+    return call.misuse('No interface of this machine has an address. Name one, such as -i eth0');
+  const invalidName = [peer, ...devices].find((name) => !isPlainName(name));
+  if (invalidName !== undefined) return call.misuse(`"${invalidName}" is not a valid name for a node or interface`);
+
+  const { haDir } = system.directories;
+  const path = join(haDir, 'ha.cf');
+  if (existsSync(path) && !isForced(call)) return call.refuse({ code: 'crm-pair-there', fields: { path } });
+  const text = haCfText([localNode, peer], devices);
+  if (context.options.dryRun) return call.answer({ haCf: text }, text);
+  const [clusterName] = options.get('--name') ?? [];
+  const named = clusterName === undefined ? undefined : await storeClusterName(call, clusterName);
+  if (named?.ok === false) return call.refuse(named.problem);
+  const written = replaceWithBackup(call, path, text);
   if (!written.ok) return call.refuse(written.problem);
-  const keys = join(directories.haDir, 'authkeys');
+  const keys = join(haDir, 'authkeys');
   if (!existsSync(keys)) {
-    const made = system.replaceFile(keys, authkeysText({ method: 'sha256', index: 1 }));
-    if (!made.ok) return call.refuse(made.problem);
+    const created = system.replaceFile(keys, authkeysText({ method: 'sha256', index: 1 }));
+    if (!created.ok) return call.refuse(created.problem);
   }
-  const next = `${path} and ${keys} are written; the nodes speak over ${devices.join(' and ')}. Next:
-  crm cluster join -c ${ownNode}     on ${peer}
+  const singleLinkWarning = 'A single link is a single point of failure. Name a second interface with another -i.\n';
+  const nextSteps = `${path} and ${keys} are written. The nodes communicate over ${devices.join(' and ')}. Next:
+  crm cluster join -c ${localNode}     on ${peer}
   crm cluster start                 on both
-${devices.length === 1 ? 'One link is one cable that may fail: name a second interface with another -i.\n' : ''}`;
-  return call.answer({ path, keys }, next);
+${devices.length === 1 ? singleLinkWarning : ''}`;
+  return call.answer({ path, keys }, nextSteps);
 }
 
-/** --yes is said soon, and somebody's ha.cf is the work of years. */
-function keepFormer(path: string): void {
+export const withClusterName = (cib: Cib, name: string): Cib =>
+  withAttributeChanges(cib, [{ location: { scope: 'crm_config' }, name: 'cluster-name', value: name }]);
+
+/** The name is a cluster option. While the daemon is not running, this writes the CIB that it will start with. */
+async function storeClusterName({ context, request }: Call, name: string): Promise<Result<unknown>> {
+  const snapshot = await context.read();
+  return snapshot.ok ? context.commit(snapshot.value, withClusterName(snapshot.value.cib, name), request) : snapshot;
+}
+
+/** Keeps an existing file as `FILE.before`, because `--force` is easy to type and an ha.cf can be hard to reconstruct. */
+function replaceWithBackup({ context: { system } }: Call, path: string, text: string): Result<void> {
+  mkdirSync(system.directories.haDir, { recursive: true });
   if (existsSync(path)) copyFileSync(path, `${path}.before`);
+  return system.replaceFile(path, text);
 }
 
-const haCf = (nodes: readonly string[], devices: readonly string[]): string => `# Written by "crm cluster init".
+/** The log file and the timings are those of the example in the README. */
+const haCfText = (nodes: readonly string[], devices: readonly string[]): string => `# Written by "crm cluster init".
 node ${nodes.join(' ')}
-${devices.map((device) => `bcast ${device}\n`).join('')}keepalive 200ms
-deadtime 2
-warntime 1
-initdead 60
+${devices.map((device) => `bcast ${device}\n`).join('')}logfile /var/log/ha-log
+keepalive 500ms
+warntime 3
+deadtime 10
+initdead 30
 auto_failback off
 crm respawn
 `;
 
-export async function joinCluster(call: Call): Promise<number> {
+async function joinCluster(call: Call): Promise<number> {
   const { system, options } = call.context;
   const { haDir } = system.directories;
-  const [host] = valuesOf(call.words, '-c', '--cluster-node');
-  if (host === undefined || !isHost(host)) return call.misuse('The first node is missing: -c NAME');
-  if (existsSync(join(haDir, 'ha.cf')) && !options.force && !call.words.includes('--force'))
-    return call.refuse({ code: 'crm-pair-there', fields: { path: join(haDir, 'ha.cf') } });
-  const texts: [string, string][] = [];
+  const [host] = call.options.get('--cluster-node') ?? [];
+  if (host === undefined) return call.misuse('The first node is missing. Name it with -c');
+  if (!isSshDestination(host)) return call.misuse(`"${host}" is not a valid host name`);
+  const haCfPath = join(haDir, 'ha.cf');
+  if (existsSync(haCfPath) && !isForced(call))
+    return call.refuse({ code: 'crm-pair-there', fields: { path: haCfPath } });
+  const contents = new Map<string, string>();
   for (const name of ['ha.cf', 'authkeys']) {
     const { code, output } = await system.programOutput('ssh', [host, 'cat', `/etc/ha.d/${name}`]);
     if (code !== 0) return call.refuse({ code: 'crm-join-failed', fields: { host, name } });
-    texts.push([join(haDir, name), output]);
+    contents.set(join(haDir, name), output);
   }
-  const nodes = texts[0]![1].matchAll(/^\s*node\s+(.+)$/gm);
-  const isNamed = [...nodes].some(([, names = '']) => names.split(/\s+/).includes(system.localNode));
-  if (!isNamed) return call.refuse({ code: 'crm-join-not-named', fields: { host, node: system.localNode } });
-  if (options.dryRun) return call.answer({ files: texts.map(([path]) => path) }, 'The files could be fetched.\n');
-  mkdirSync(haDir, { recursive: true });
-  for (const [path, text] of texts) {
-    keepFormer(path);
-    const written = system.replaceFile(path, text);
+  if (!nodesInHaCf(contents.get(haCfPath) ?? '').includes(localNodeOf(call)))
+    return call.refuse({ code: 'crm-join-not-named', fields: { host, node: system.localNode } });
+  const files = [...contents.keys()];
+  if (options.dryRun) return call.answer({ files }, 'The files can be fetched. Nothing was written.\n');
+  for (const [path, text] of contents) {
+    const written = replaceWithBackup(call, path, text);
     if (!written.ok) return call.refuse(written.problem);
   }
-  return call.answer(
-    { files: texts.map(([path]) => path) },
-    'This machine belongs to the pair. Start it: crm cluster start\n',
-    exitCodes.ok,
-  );
+  return call.answer({ files }, 'This machine now belongs to the pair. Start it with "crm cluster start".\n');
 }

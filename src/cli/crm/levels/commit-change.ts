@@ -1,36 +1,77 @@
-/** A command that changes the configuration at once: read, change, commit, and tell what has become of it. */
+/**
+ * The common steps of crm commands that act at once, outside the `configure` level: read the CIB, then commit a change or send
+ * a request to the daemon, and report the result. They implement `--dry-run` and `--wait` for those commands.
+ */
+import { type CibSnapshot, isUnchanged } from '../../../admin/cib-session.ts';
+import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import type { Call } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
 import { answerAfterWaiting } from './wait.ts';
 
-export interface CibChange {
-  readonly cib: Cib;
-  /** What was done, for a person. */
+/** Reads the CIB and passes it to `run`, or reports why it cannot be read. */
+export async function withSnapshot(
+  call: Call,
+  run: (snapshot: CibSnapshot, source: CibSource) => number | Promise<number>,
+): Promise<number> {
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const source = await call.context.source();
+  return source.ok ? run(snapshot.value, source.value) : call.refuse(source.problem);
+}
+
+export interface Outcome {
+  /** The text that reports what was done. */
   readonly message: string;
+  /** The fields of the JSON output. */
   readonly data?: object;
+}
+
+export interface CibChange extends Outcome {
+  readonly cib: Cib;
   readonly warnings?: readonly string[];
 }
 
-export async function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>): Promise<number> {
+/** Applies `edit` to the current CIB, and commits the result unless it is the same. */
+export function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>): Promise<number> {
   const { context, request } = call;
-  const snapshot = await context.read();
-  if (!snapshot.ok) return call.refuse(snapshot.problem);
-  const changed = edit(snapshot.value.cib);
-  if (!changed.ok) return call.refuse(changed.problem);
-  const { cib, message, data = {}, warnings = [] } = changed.value;
-  for (const warning of warnings) printWarning(context, warning);
-  if (cib.configuration === snapshot.value.cib.configuration && cib.status === snapshot.value.cib.status)
-    return call.answer({ ...data, changed: false }, message);
-  const done = await context.commit(snapshot.value, cib, request);
-  if (!done.ok) return call.refuse(done.problem);
-  const { difference, notice } = done.value;
-  printWarning(context, notice);
-  const isTried = context.options.dryRun;
-  const text = isTried
-    ? `Nothing was changed. This would be:\n${difference.map((line) => `  ${line}\n`).join('')}`
-    : message;
-  const told = { ...data, changed: !isTried, difference, ...(notice === undefined ? {} : { notice }) };
-  return answerAfterWaiting(call, done.value, told, text);
+  return withSnapshot(call, async (snapshot) => {
+    const change = edit(snapshot.cib);
+    if (!change.ok) return call.refuse(change.problem);
+    const { cib, message, data = {}, warnings = [] } = change.value;
+    for (const warning of warnings) printWarning(context, warning);
+    if (isUnchanged(snapshot.cib, cib)) return answerAfterWaiting(call, {}, { ...data, changed: false }, message);
+    const committed = await context.commit(snapshot, cib, request);
+    if (!committed.ok) return call.refuse(committed.problem);
+    const { difference, notice } = committed.value;
+    printWarning(context, notice);
+    const { dryRun } = context.options;
+    const fields = { ...data, changed: !dryRun, difference, ...(notice === undefined ? {} : { notice }) };
+    return answerAfterWaiting(call, committed.value, fields, dryRun ? dryRunText(difference) : message);
+  });
 }
+
+export const dryRunText = (difference: readonly string[]): string =>
+  `Nothing was changed. Without --dry-run, the changes would be:\n${difference.map((line) => `  ${line}\n`).join('')}`;
+
+export interface DaemonRequest extends Outcome {
+  /** Completes the sentence "Would ..." of a dry run. */
+  readonly intent: string;
+  send(runDir: string): Promise<Result<unknown>>;
+}
+
+/** Sends a request that changes the state of the running cluster instead of its configuration. */
+export async function requestFromDaemon(
+  call: Call,
+  { intent, send, message, data = {} }: DaemonRequest,
+): Promise<number> {
+  const { options, system } = call.context;
+  if (options.dryRun) return call.answer(data, `Would ${intent}.\n`);
+  const done = await send(system.directories.runDir);
+  return done.ok ? answerAfterWaiting(call, {}, data, message) : call.refuse(done.problem);
+}
+
+/** Refuses a command that needs a running cluster. */
+export const refuseWithoutCluster = (call: Call, source: Pick<CibSource, 'name'>): number =>
+  call.refuse({ code: 'crm-nothing-runs-here', fields: { source: source.name } });

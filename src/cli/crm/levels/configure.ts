@@ -21,6 +21,7 @@ import type { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call, Level } from '../context/command.ts';
 import { printPaged, printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
+import { simulationFlags } from '../context/syntax.ts';
 import { commit, previewOf, previewText } from './configure-commit.ts';
 import { deletionWarnings, keepRunningResources } from './configure-deletion.ts';
 import { editDraft, filterDraft, selection } from './configure-edit.ts';
@@ -34,6 +35,12 @@ export const configure: Level = {
     {
       keyword: 'commit',
       usage: '[force] [--confirm TIME]',
+      syntax: {
+        forms: [
+          '[force|--force|replace] [--confirm] [force|--force]',
+          '[force|--force|replace] --confirm TIME [force|--force]',
+        ],
+      },
       summary: 'show the effects of the draft and apply it',
       examples: ['commit', 'commit --confirm 60s'],
       run: commit,
@@ -41,6 +48,7 @@ export const configure: Level = {
     {
       keyword: 'confirm',
       usage: '',
+      hasNoDryRun: true,
       summary: 'keep a change that was committed with --confirm',
       examples: ['confirm'],
       run: confirm,
@@ -62,6 +70,7 @@ export const configure: Level = {
       keyword: 'simulate',
       aliases: ['ptest'],
       usage: '',
+      syntax: { options: simulationFlags },
       summary: 'show the actions that committing the draft would cause',
       examples: ['simulate'],
       run: withWorkingCopy((call, workingCopy) => {
@@ -130,6 +139,7 @@ export const configure: Level = {
     {
       keyword: 'graph',
       usage: '[FILE]',
+      syntax: { forms: ['[dot] [FILE]'] },
       summary: 'print resources and constraints as a Graphviz graph',
       examples: ['graph', 'graph pair.dot'],
       run: withWorkingCopy((call, workingCopy) => {

@@ -2,6 +2,7 @@
  * A commit that is there for now. The cluster keeps the deadline itself, on both nodes. For a file there is a guard, a process of its own,
  * started before the commit: it does its work also when the terminal from which it came is gone.
  */
+
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -11,6 +12,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
 import type { CibSnapshot, ShellContext } from '../context/shell-context.ts';
+import { answerAfterWaiting } from './wait.ts';
 
 export interface RollbackTimer {
   readonly token: string;
@@ -98,7 +100,12 @@ export async function undoCommits(
       await source.value.confirm?.('crm undo');
   }
   const lines = done.value.difference.map((line) => `  ${line}\n`).join('');
-  return call.answer({ ...done.value }, `${context.options.dryRun ? 'This would be undone' : 'Undone'}:\n${lines}`);
+  return answerAfterWaiting(
+    call,
+    done.value,
+    done.value,
+    `${context.options.dryRun ? 'This would be undone' : 'Undone'}:\n${lines}`,
+  );
 }
 
 /** Without the updates of its state, which no commit counts. */

@@ -3,48 +3,48 @@
  * It begins only when both nodes are well, and ends with what has become of each resource.
  */
 
+import { withAttributeChanges } from '../../../admin/attributes.ts';
+import { requireNode } from '../../../admin/nodes.ts';
 import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { ask } from '../../../client/connection.ts';
-import { setAttribute } from '../../../core/cib/edit.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
+import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
-import { nodeMeant } from './node-meant.ts';
+import { forceOption } from '../context/syntax.ts';
+import { attributeChanges } from './node-state.ts';
+import { localNodeOf } from './pair-nodes.ts';
 import { waitUntilSettled } from './wait.ts';
 
 export const crashTest: Command = {
   keyword: 'crash_test',
   aliases: ['crash-test', 'drill'],
   usage: '[--switchover|--kill-heartbeat]',
+  // crmsh's three `--kill-...` options all kill the daemon here.
+  syntax: {
+    forms: ['[--switchover|--kill-heartbeat|--kill-corosync|--kill-pacemakerd|--kill-sbd]'],
+    options: [forceOption],
+  },
   summary:
     'a rehearsal: empties the node that serves and lets it back, or kills heartbeat here, and tells what became of the services',
   examples: ['crash_test', 'crash_test --kill-heartbeat'],
   run: rehearse,
 };
 
-const kinds: Readonly<Record<string, 'switchover' | 'kill'>> = {
-  '--switchover': 'switchover',
-  '--kill-heartbeat': 'kill',
-  // As crmsh calls them.
-  '--kill-corosync': 'kill',
-  '--kill-pacemakerd': 'kill',
-  '--kill-sbd': 'kill',
-};
 const killedMostMs = 60_000;
 
 async function rehearse(call: Call): Promise<number> {
   const { context, words } = call;
-  const kind = kinds[words[0] ?? '--switchover'];
-  if (kind === undefined || words.length > 1)
-    return call.misuse('It takes --switchover or --kill-heartbeat; "crm node fence NODE" tries a fence device');
+  const kind = words[0]?.startsWith('--kill-') ? 'kill' : 'switchover';
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
   if (!source.value.isLive)
     return call.refuse({ code: 'crm-nothing-runs-here', fields: { source: source.value.name } });
-  const { localNode: ownNode, hasSystemd } = context.system;
+  const { hasSystemd } = context.system;
+  const ownNode = localNodeOf(call);
   if (kind === 'kill' && !hasSystemd) return call.refuse({ code: 'crm-no-systemd', fields: { verb: 'restart' } });
   const before = await context.read();
   if (!before.ok) return call.refuse(before.problem);
@@ -53,7 +53,7 @@ async function rehearse(call: Call): Promise<number> {
   const emptied = busyNode(before.value.cib, ownNode);
   const what = kind === 'kill' ? `heartbeat on ${ownNode} is killed` : `everything leaves ${emptied}`;
   if (context.options.dryRun) return call.answer({ kind }, `Would begin now: ${what}.\n`);
-  if (!context.options.force) {
+  if (!isForced(call)) {
     if (context.prompt === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what } });
     if (!/^y/i.test(await context.prompt(`Now ${what}; services are away for a moment. Do it? [y/n] `)))
       return exitCodes.error;
@@ -113,9 +113,9 @@ async function setStandby(
   const snapshot = await context.read();
   if (!snapshot.ok) return refuse(snapshot.problem);
   const { cib } = snapshot.value;
-  const node = nodeMeant(cib, name, name);
+  const node = requireNode(cib, name);
   if (!node.ok) return refuse(node.problem);
-  const changed = setAttribute(cib, node.value.id, 'attributes', 'standby', value);
+  const changed = withAttributeChanges(cib, attributeChanges([node.value], 'nodes', 'standby', value));
   const done = await context.commit(snapshot.value, changed, request, { skipUndo: true });
   if (!done.ok) return refuse(done.problem);
   printWarning(context, done.value.notice);

@@ -1,36 +1,23 @@
-/** Commands of the shell that are another program's: one place does the work, and both names lead there. */
+/**
+ * Builds crm commands that are other names for a `pairbeat` command, such as `crm link test` for `pairbeat link-test`. The
+ * user's arguments are appended unchecked, because `pairbeat` checks them itself.
+ */
 import type { Command } from '../context/command.ts';
 
-interface DelegatedCommand {
-  readonly keyword: string;
-  readonly aliases?: readonly string[];
+interface DelegatedCommand extends Pick<Command, 'keyword' | 'aliases' | 'summary' | 'hasNoDryRun'> {
   readonly usage?: string;
-  readonly summary: string;
   readonly example?: string;
-  readonly program?: string;
+  /** The arguments of `pairbeat`. */
   readonly argv: readonly string[];
 }
 
-export function delegated({
-  keyword,
-  aliases,
-  usage = '',
-  summary,
-  example,
-  program = 'pairbeat',
-  argv,
-}: DelegatedCommand): Command {
+export function delegated({ usage = '', example, argv, ...command }: DelegatedCommand): Command {
   return {
-    keyword,
-    ...(aliases === undefined ? {} : { aliases }),
+    ...command,
     usage,
-    summary,
-    examples: [example ?? keyword],
+    syntax: { isDelegated: true },
+    examples: [example ?? command.keyword],
     run: ({ context, words }) =>
-      context.system.runProgram(program, [
-        ...argv,
-        ...words,
-        ...(context.options.json && program === 'pairbeat' ? ['--json'] : []),
-      ]),
+      context.system.runProgram('pairbeat', [...argv, ...words, ...(context.options.json ? ['--json'] : [])]),
   };
 }

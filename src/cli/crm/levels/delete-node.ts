@@ -1,29 +1,34 @@
-/** `node delete` and `cluster remove`. */
-
+/**
+ * `crm node delete`, which is also `crm cluster remove`. It removes a former node from the CIB: one that ha.cf no longer names,
+ * for example after a machine was replaced. The two members of the pair cannot be removed.
+ */
 import { readMemberNames, removeFormerNode } from '../../../admin/nodes.ts';
 import { success } from '../../../core/base/result.ts';
-import type { Call } from '../context/command.ts';
+import type { Call, Command } from '../context/command.ts';
 import { commitChange } from './commit-change.ts';
 
-export async function deleteNode(call: Call): Promise<number> {
-  const { context } = call;
-  // crmsh writes "cluster remove -c NODE".
-  const [name, ...more] = call.words.filter(
-    (word) => !['-c', '--cluster-node', '-y', '--yes', '-F', '--force'].includes(word),
-  );
-  if (name === undefined || name.startsWith('-') || more.length > 0)
-    return call.misuse('It takes the name of one node');
+export const deleteNodeCommand = (keyword: string): Command => ({
+  keyword,
+  usage: 'NODE',
+  // crmsh writes `cluster remove -y -c NODE`. This command never asks, so the confirmations need no effect.
+  syntax: { forms: ['[-c|--cluster-node] NODE'], options: [{ names: ['--force', '-F', '--yes', '-y'] }] },
+  summary: 'remove a node that ha.cf no longer names from the configuration',
+  examples: [`${keyword} gamma`],
+  run: deleteNode,
+});
+
+async function deleteNode(call: Call): Promise<number> {
+  const { context, words } = call;
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
-  // The ha.cf of this machine says nothing about a CIB in a file.
-  const named =
-    source.value.isLive || source.value.isStored ? await readMemberNames(context.system.directories) : undefined;
+  const isLocalCluster = source.value.isLive || source.value.isStored;
+  const members = isLocalCluster ? await readMemberNames(context.system.directories) : undefined;
   return commitChange(call, (before) => {
-    const removed = removeFormerNode(before, name, named);
+    const removed = removeFormerNode(before, words.at(-1) ?? '', members);
     if (!removed.ok) return removed;
     const { cib, node, constraints } = removed.value;
-    const left = `These location constraints still name it: ${constraints.join(' ')}. Change or delete them with "crm configure".\n`;
-    const message = `${node} was removed from the configuration.\n${constraints.length === 0 ? '' : left}`;
+    const hint = `These location constraints still name it: ${constraints.join(' ')}. Change or delete them with "crm configure".\n`;
+    const message = `${node} was removed from the configuration.\n${constraints.length === 0 ? '' : hint}`;
     return success({ cib, message, data: { node, constraints } });
   });
 }

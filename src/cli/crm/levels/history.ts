@@ -1,4 +1,5 @@
 /** `history`: what has happened, from the journal of the pair, and how the configuration has changed. */
+import { isSameNodeName } from '../../../admin/nodes.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -54,12 +55,17 @@ function textOf({ text = '', fields: { resource, group } = {} }: Moment): string
 function about(keyword: string, owner: string, summary: string): Command {
   return {
     keyword,
-    usage: owner,
+    usage: `${owner} ...`,
     summary,
     examples: [`${keyword} ${owner === 'NODE' ? 'alpha' : 'web'}`],
     run: async (call) => {
-      const [name] = call.words;
-      if (name === undefined) return call.misuse(`A ${keyword} is missing`);
+      const names = call.words;
+      const concerns = (moment: Moment, name: string): boolean =>
+        keyword === 'node'
+          ? isSameNodeName(moment.node ?? '', name)
+          : textOf(moment)
+              .split(/[\s.,:;]+/)
+              .includes(name);
       const { code, output } = await call.context.system.programOutput('pairbeat', [
         'timeline',
         '--since',
@@ -70,13 +76,7 @@ function about(keyword: string, owner: string, summary: string): Command {
       if (incidents === undefined) return code === 0 ? exitCodes.error : code;
       const told = incidents.flatMap(({ fromWallSeconds, moments }) =>
         moments
-          .filter((moment) =>
-            keyword === 'node'
-              ? moment.node === name
-              : textOf(moment)
-                  .split(/[\s.,:;]+/)
-                  .includes(name),
-          )
+          .filter((moment) => names.some((name) => concerns(moment, name)))
           .map((moment) => ({
             at: timeText(fromWallSeconds + moment.atMs / 1000),
             node: moment.node,
@@ -84,7 +84,10 @@ function about(keyword: string, owner: string, summary: string): Command {
           })),
       );
       const lines = told.map(({ at, node, text }) => `${at}  ${node}  ${text}\n`);
-      return call.answer({ events: told }, lines.join('') || `Nothing is known of ${name} in the last day.\n`);
+      return call.answer(
+        { events: told },
+        lines.join('') || `The journal has no events for ${names.join(', ')} in the last day.\n`,
+      );
     },
   };
 }

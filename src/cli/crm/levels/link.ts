@@ -29,6 +29,7 @@ export const link: Level = {
     {
       keyword: 'edit',
       usage: '',
+      hasNoDryRun: true,
       summary: 'opens ha.cf in your editor, and checks it; "reload" and "push" are up to you',
       examples: ['edit'],
       run: async (call) => {
@@ -44,8 +45,18 @@ export const link: Level = {
       summary: 'in what the files of the two nodes differ',
       argv: ['check', '--peer'],
     }),
-    delegated({ keyword: 'push', summary: 'copies the files of this node to the other one', argv: ['push-config'] }),
-    delegated({ keyword: 'reload', summary: 'has the files of this node read again', argv: ['reload'] }),
+    delegated({
+      keyword: 'push',
+      summary: 'copies the files of this node to the other one',
+      argv: ['push-config'],
+      hasNoDryRun: true,
+    }),
+    delegated({
+      keyword: 'reload',
+      summary: 'has the files of this node read again',
+      argv: ['reload'],
+      hasNoDryRun: true,
+    }),
   ],
 };
 

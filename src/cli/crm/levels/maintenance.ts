@@ -1,64 +1,64 @@
-/** `maintenance`: hands off everything, or one resource, and agents called by hand meanwhile. */
+/**
+ * The crm shell's `maintenance` level. It puts the whole cluster or single resources into maintenance, where the cluster does
+ * not start, stop or monitor them. `action` calls a resource's agent directly in the meantime.
+ */
+import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { success } from '../../../core/base/result.ts';
-import { setProperty } from '../../../core/cib/edit.ts';
 import type { Call, Level } from '../context/command.ts';
-import { partlyUnmanagedWarnings } from '../preview/partly-unmanaged.ts';
-import { commitChange } from './commit-change.ts';
-import { withMeta } from './resource-meta.ts';
-
-const handActions: Readonly<Record<string, string>> = {
-  monitor: '--force-check',
-  start: '--force-start',
-  stop: '--force-stop',
-  promote: '--force-promote',
-  demote: '--force-demote',
-};
+import { commitChange, refuseWithoutCluster } from './commit-change.ts';
+import { changeMaintenance } from './resource-state.ts';
 
 export const maintenance: Level = {
   name: 'maintenance',
-  summary: 'hands off the services while somebody works on them',
+  summary: 'keep the cluster from acting on resources while you work on them',
   commands: [
     {
       keyword: 'on',
-      usage: '[RESOURCE]',
-      summary: 'nothing is started, stopped or watched',
+      usage: '[RESOURCE ...]',
+      summary: 'start maintenance of the named resources, or of the whole cluster',
       examples: ['on', 'on web'],
-      run: (call) => set(call, 'true'),
+      run: (call) => switchMaintenance(call, true),
     },
     {
       keyword: 'off',
-      usage: '[RESOURCE]',
-      summary: 'the cluster looks after it again',
+      usage: '[RESOURCE ...]',
+      summary: 'end maintenance of the named resources, or of the whole cluster',
       examples: ['off'],
-      run: (call) => set(call, undefined),
+      run: (call) => switchMaintenance(call, false),
     },
     {
       keyword: 'action',
       usage: 'RESOURCE monitor|start|stop|promote|demote',
-      summary: 'calls the agent of a resource by hand, on this node; refused where another node has it',
+      summary: "call a resource's agent on this node; a start is refused if the peer may run it",
       examples: ['action web monitor'],
-      run: ({ context, words: [id, action = 'monitor'], misuse }) => {
-        const option = handActions[action];
-        return id === undefined || option === undefined
-          ? misuse(`It takes a resource, and ${Object.keys(handActions).join(', ')}`)
-          : context.system.runProgram('crm_resource', [option, '-r', id]);
-      },
+      hasNoDryRun: true,
+      run: callAgent,
     },
   ],
 };
 
-function set(call: Call, value: string | undefined): Promise<number> {
-  const [id] = call.words;
-  return commitChange(call, (cib) => {
-    const what = id ?? 'everything';
-    const message =
-      value === undefined
-        ? `${what} is looked after again.\n`
-        : `Hands off ${what}: it is neither restarted nor taken over.\n`;
-    if (id === undefined) return success({ cib: setProperty(cib, 'maintenance-mode', value), message });
-    const changed = withMeta(cib, id, 'maintenance', value);
-    const warnings =
-      value === undefined ? [] : partlyUnmanagedWarnings(cib, [id], (group) => `crm maintenance on ${group}`);
-    return changed.ok ? success({ cib: changed.value, message, warnings }) : changed;
-  });
+function switchMaintenance(call: Call, isOn: boolean): Promise<number> {
+  if (call.words.length > 0) return changeMaintenance(call, call.words, isOn, (group) => `crm maintenance on ${group}`);
+  const change = {
+    location: { scope: 'crm_config' },
+    name: 'maintenance-mode',
+    value: isOn ? 'true' : undefined,
+  } as const;
+  const message = isOn
+    ? 'The cluster is in maintenance mode: no resource is started, stopped, monitored or taken over.\n'
+    : 'Maintenance mode has ended.\n';
+  return commitChange(call, (cib) => success({ cib: withAttributeChanges(cib, [change]), message }));
+}
+
+function callAgent(call: Call): number | Promise<number> {
+  const {
+    context,
+    words: [id = '', action],
+  } = call;
+  const { terminal, runProgram } = context.system;
+  // `crm_resource` sees `CIB_file`, but neither `-c` nor a shadow. It would take the parameters from the wrong CIB.
+  const file = context.file;
+  if (file !== undefined && file !== terminal.environment['CIB_file'])
+    return refuseWithoutCluster(call, { name: file });
+  return runProgram('crm_resource', [action === 'monitor' ? '--force-check' : `--force-${action}`, '-r', id]);
 }

@@ -1,192 +1,186 @@
 /**
- * `move`, `ban`, `clear`. A move needs a constraint while it goes on, and a constraint that is forgotten keeps the resource from ever
- * coming back. So it goes again when the resource has arrived, unless that would send it back at once: then it stays, and that is message.
+ * `crm resource move`, `ban` and `clear`. `src/admin/placement.ts` builds their location constraints.
+ *
+ * A forgotten move constraint keeps a resource from ever returning. So, unlike in crmsh, a plain `move` on a running cluster
+ * removes its constraint once the resource has arrived. It keeps the constraint, and says so, if the resource would otherwise
+ * move straight back.
  */
-
-import { pairNodesOf } from '../../../admin/nodes.ts';
+import type { CibSnapshot } from '../../../admin/cib-session.ts';
+import { findNode, pairNodesOf, requireNode } from '../../../admin/nodes.ts';
+import {
+  banResource,
+  clearResource,
+  defaultBanNode,
+  expiryOfLifetime,
+  moveConstraintId,
+  moveResource,
+  type PlacementRequest,
+} from '../../../admin/placement.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
-import { activeNodesOf, movableRoleOf } from '../../../admin/resource-locations.ts';
+import { locationsIn, movableRoleOf } from '../../../admin/resource-locations.ts';
+import { noSuchObject, resourcesNamed } from '../../../admin/resources.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { findById, removeById } from '../../../core/cib/edit.ts';
-import type { Cib, LocationConstraint } from '../../../core/cib/model.ts';
-import { parseDurationMs } from '../../../core/cib/values.ts';
+import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call } from '../context/command.ts';
+import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
-import { type CibSnapshot, noSuchObject } from '../context/shell-context.ts';
-import { commitChange } from './commit-change.ts';
+import { forceOption, type OptionSyntax } from '../context/syntax.ts';
+import { commitChange, withSnapshot } from './commit-change.ts';
 import { waitUntilSettled } from './wait.ts';
 
-export async function move(call: Call): Promise<number> {
-  const asked = wordsOf(call);
-  if (!asked.ok) return call.refuse(asked.problem);
-  const { id, node, forMs, isSticky } = asked.value;
-  const snapshot = await call.context.read();
-  if (!snapshot.ok) return call.refuse(snapshot.problem);
-  const { cib } = snapshot.value;
-  const target = targetOf(cib, id, node);
-  if (!target.ok) return call.refuse(target.problem);
-  const source = await call.context.source();
-  if (!source.ok) return call.refuse(source.problem);
-  const { role } = movableRoleOf(cib, id);
-  const preferring = withConstraint(cib, { ...preference(id, target.value, forMs), role });
-  const arrived = wouldRunOn(preferring, id, target.value);
-  if (source.value.isLive && !arrived)
-    return call.refuse({ code: 'crm-cannot-move', fields: { resource: id, node: target.value } });
-  const passes = source.value.isLive && forMs === undefined && !isSticky && !call.context.options.dryRun;
-  if (!passes) {
-    const until = forMs === undefined ? `until "crm resource clear ${id}"` : `for ${asked.value.forText}`;
-    const message = `${id} is kept on ${target.value} ${until} (constraint cli-prefer-${id}).\n`;
-    return commitChange(call, () => success({ cib: preferring, message, data: { resource: id, node: target.value } }));
-  }
-  return moveOnce(call, snapshot.value, preferring, { id, node: target.value });
+const forms = ['RESOURCE [NODE] [LIFETIME]'];
+const lifetimeOption: OptionSyntax = { names: ['--for'], takesValue: true };
+
+export const moveCommand: Command = {
+  keyword: 'move',
+  usage: 'RESOURCE [NODE] [--sticky|--for TIME]',
+  syntax: { forms, options: [lifetimeOption, { names: ['--sticky'] }, forceOption] },
+  summary: 'move a resource once, without leaving a constraint behind',
+  examples: ['move web', 'move web beta', 'move web beta --for 1h'],
+  run: move,
+};
+
+export const banCommand: Command = {
+  keyword: 'ban',
+  usage: 'RESOURCE [NODE] [--for TIME]',
+  syntax: { forms, options: [lifetimeOption, forceOption] },
+  summary: 'keep a resource off a node until "clear"',
+  examples: ['ban web alpha'],
+  run: ban,
+};
+
+export const clearCommand: Command = {
+  keyword: 'clear',
+  aliases: ['unmove', 'unmigrate', 'unban'],
+  usage: 'RESOURCE [NODE]',
+  summary: 'remove the constraints that "move" and "ban" have added',
+  examples: ['clear web'],
+  run: clear,
+};
+
+interface PlacementArguments {
+  readonly resource: string;
+  /** Spelled as in the CIB. */
+  readonly node: string | undefined;
+  readonly expiresAt: Date | undefined;
+  /** The end of a message that tells how long the constraint holds. */
+  readonly durationText: string;
 }
 
-async function moveOnce(
-  call: Call,
-  before: CibSnapshot,
-  preferring: Cib,
-  { id, node }: { readonly id: string; readonly node: string },
-): Promise<number> {
-  const { context, request } = call;
-  const done = await context.commit(before, preferring, request, { skipUndo: true });
-  if (!done.ok) return call.refuse(done.problem);
-  printWarning(context, done.value.notice);
-  // Whatever comes of it, and also when somebody presses Ctrl-C: nothing is left behind.
-  const settled = done.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
-  const now = await context.read();
-  if (!now.ok) return call.refuse(now.problem);
-  const without = withoutOurs(now.value.cib, id);
-  const { role, nodes } = movableRoleOf(now.value.cib, id);
-  const isThere = nodes.includes(node);
-  const what = role === 'Promoted' ? 'is promoted' : 'runs';
-  if (isThere && !wouldRunOn(without, id, node))
-    return call.answer(
-      { resource: id, node, constraint: `cli-prefer-${id}` },
-      `${id} ${what} on ${node}, and would go back at once: the constraint cli-prefer-${id} stays until "crm resource clear ${id}".\n`,
+/** Reads the arguments of `move` and `ban`. As in crmsh, a lifetime may also follow the node, or stand in its place. */
+function readArguments({ words, options }: Call, cib: Cib): Result<PlacementArguments> {
+  const [resource = '', second, third] = words;
+  const known = resourcesNamed(cib, resource);
+  if (!known.ok) return known;
+  const secondIsLifetime =
+    second !== undefined && third === undefined && findNode(cib, second) === undefined && /^(PT?\d|\d)/i.test(second);
+  const node = second === undefined || secondIsLifetime ? undefined : requireNode(cib, second);
+  if (node?.ok === false) return node;
+  const lifetimes = [...(options.get('--for') ?? []), secondIsLifetime ? second : third].filter(
+    (text) => text !== undefined,
+  );
+  if (lifetimes.length + Number(options.has('--sticky')) > 1)
+    return failure('usage', { reason: 'Give either one lifetime or --sticky.' });
+  const [lifetime] = lifetimes;
+  const expiry = lifetime === undefined ? undefined : expiryOfLifetime(lifetime, Date.now());
+  if (expiry?.ok === false) return expiry;
+  const durationText = lifetime === undefined ? `until "crm resource clear ${resource}"` : `for ${lifetime}`;
+  return success({ resource, node: node?.value.uname, expiresAt: expiry?.value, durationText });
+}
+
+function move(call: Call): Promise<number> {
+  const { context, options } = call;
+  return withSnapshot(call, (snapshot, source) => {
+    const given = readArguments(call, snapshot.cib);
+    if (!given.ok) return call.refuse(given.problem);
+    const request = moveRequestOf(snapshot.cib, given.value);
+    if (!request.ok) return call.refuse(request.problem);
+    const { resource, node, expiresAt } = request.value;
+    if (source.isLive && !wouldRunOn(moveResource(snapshot.cib, request.value), resource, node))
+      return call.refuse({ code: 'crm-cannot-move', fields: { resource, node } });
+    // Without a node, crmsh takes `force` as a confirmation. With a node, it also bans the current one.
+    if (options.has('--force') && given.value.node !== undefined)
+      printWarning(
+        context,
+        '"force" has no effect. To keep the resource off its current node, use "crm resource ban".',
+      );
+    const keepsConstraint = expiresAt !== undefined || options.has('--sticky');
+    if (source.isLive && !keepsConstraint && !context.options.dryRun) return moveOnce(call, snapshot, request.value);
+    const message = `${resource} is kept on ${node} ${given.value.durationText} (constraint ${moveConstraintId(resource)}).\n`;
+    return commitChange(call, (cib) =>
+      success({ cib: moveResource(cib, request.value), message, data: { resource, node } }),
     );
-  const cleared = await context.commit(now.value, without, request, { skipUndo: true });
-  if (!cleared.ok) return call.refuse(cleared.problem);
-  if (isThere) return call.answer({ resource: id, node }, `${id} ${what} on ${node} now. Nothing was left behind.\n`);
-  return settled === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource: id, node } }) : settled;
-}
-
-export async function ban(call: Call): Promise<number> {
-  const asked = wordsOf(call);
-  if (!asked.ok) return call.refuse(asked.problem);
-  const { id, node, forMs, forText } = asked.value;
-  return commitChange(call, (cib) => {
-    if (findById(cib, id) === undefined) return noSuchObject(id, 'resource');
-    const from = node ?? activeNodesOf(cib, id)[0];
-    if (from === undefined) return failure('crm-runs-nowhere', { resource: id });
-    if (!cib.configuration.nodes.some(({ uname }) => uname === from)) return noSuchObject(from, 'node');
-    const until = forMs === undefined ? `until "crm resource clear ${id}"` : `for ${forText}`;
-    const constraint = limited(
-      { ...bare, id: `cli-ban-${id}-on-${from}`, resource: id, node: from, score: '-INFINITY' },
-      `${id}-on-${from}`,
-      forMs,
-    );
-    return success({ cib: withConstraint(cib, constraint), message: `${id} is kept off ${from} ${until}.\n` });
   });
 }
 
-export function clear(call: Call): number | Promise<number> {
-  const [id, node] = call.words;
-  if (id === undefined) return call.misuse('A resource is missing');
-  return commitChange(call, (cib) => {
-    // What a move has left behind goes with or without its resource.
-    const isKnown = findById(cib, id) !== undefined || oursIn(cib, id).length > 0;
-    if (!isKnown) return noSuchObject(id, 'resource');
-    const ours = oursIn(cib, id).filter((each) => node === undefined || each.includes(node));
-    const cleared = ours.reduce(removeById, cib);
-    const message = ours.length === 0 ? `There was nothing to clear for ${id}.\n` : `Removed: ${ours.join(', ')}.\n`;
-    return success({ cib: cleared, message, data: { removed: ours } });
+/** Without a node, the target is the node on which the resource does not run. */
+function moveRequestOf(
+  cib: Cib,
+  { resource, node: namedNode, expiresAt }: PlacementArguments,
+): Result<PlacementRequest> {
+  const { role, nodes: activeNodes } = movableRoleOf(cib, resource);
+  if (namedNode === undefined && activeNodes.length === 0) return failure('crm-runs-nowhere', { resource });
+  const pair = pairNodesOf(cib);
+  const node = namedNode ?? pair.find((name) => !activeNodes.includes(name));
+  if (node === undefined || !pair.includes(node)) return noSuchObject(node ?? 'to move to', 'node');
+  if (activeNodes.includes(node)) return failure('crm-runs-there', { resource, node });
+  return success({ resource, node, role, expiresAt });
+}
+
+async function moveOnce(call: Call, before: CibSnapshot, request: PlacementRequest): Promise<number> {
+  const { context } = call;
+  const { resource, node, role } = request;
+  const committed = await context.commit(before, moveResource(before.cib, request), call.request, { skipUndo: true });
+  if (!committed.ok) return call.refuse(committed.problem);
+  printWarning(context, committed.value.notice);
+  // The constraint is also removed if the wait fails or is interrupted.
+  const waitCode = committed.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
+  return withSnapshot(call, async (current) => {
+    const withoutConstraint = clearResource(current.cib, { resource, node }).cib;
+    const hasArrived = movableRoleOf(current.cib, resource).nodes.includes(node);
+    const arrival = `${resource} ${role === 'Promoted' ? 'is promoted' : 'runs'} on ${node}`;
+    if (hasArrived && !wouldRunOn(withoutConstraint, resource, node)) {
+      const constraint = moveConstraintId(resource);
+      const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
+      return call.answer({ resource, node, constraint }, text);
+    }
+    const cleared = await context.commit(current, withoutConstraint, call.request, { skipUndo: true });
+    if (!cleared.ok) return call.refuse(cleared.problem);
+    if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);
+    return waitCode === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource, node } }) : waitCode;
   });
 }
 
-interface Asked {
-  readonly id: string;
-  readonly node?: string;
-  readonly forMs?: number;
-  readonly forText?: string;
-  readonly isSticky: boolean;
-}
-
-/** A lifetime may also stand as crmsh has it, `PT1H` or `1h` behind the node. */
-function wordsOf({ words }: Call): Result<Asked> {
-  const rest = words.filter((word) => !/^(--sticky|force|--force|--for)$/.test(word));
-  const [id, ...others] = rest;
-  if (id === undefined) return failure('usage', { reason: 'A resource is missing.' });
-  const forText = others.find((word) => parseDurationMs(word) !== undefined && /^(PT|P\d|\d)/.test(word));
-  const forMs = forText === undefined ? undefined : parseDurationMs(forText);
-  const node = others.find((word) => word !== forText);
-  return success({
-    id,
-    isSticky: words.includes('--sticky'),
-    ...(node === undefined ? {} : { node }),
-    ...(forMs === undefined || forText === undefined ? {} : { forMs, forText }),
-  });
-}
-
-function targetOf(cib: Cib, id: string, node: string | undefined): Result<string> {
-  if (findById(cib, id) === undefined) return noSuchObject(id, 'resource');
-  const names = pairNodesOf(cib);
-  const here = movableRoleOf(cib, id).nodes;
-  const target = node ?? names.find((name) => !here.includes(name));
-  if (target === undefined || !names.includes(target)) return noSuchObject(target ?? 'the other node', 'node');
-  return here.includes(target) ? failure('crm-runs-there', { resource: id, node: target }) : success(target);
-}
-
-function wouldRunOn(cib: Cib, id: string, node: string): boolean {
+function wouldRunOn(cib: Cib, resource: string, node: string): boolean {
   const preview = previewCluster(cib);
-  return preview.ok && movableRoleOf(preview.value.simulation.applied.cib, id).nodes.includes(node);
+  return preview.ok && movableRoleOf(preview.value.simulation.applied.cib, resource).nodes.includes(node);
 }
 
-const bare = { kind: 'location', role: 'Started', sets: [], rules: [] } as const;
-
-const preference = (id: string, node: string, forMs: number | undefined): LocationConstraint =>
-  limited({ ...bare, id: `cli-prefer-${id}`, resource: id, node, score: 'INFINITY' }, id, forMs);
-
-/** For a time: then the node stands in a rule that ends by itself. */
-function limited(constraint: LocationConstraint, name: string, forMs: number | undefined): LocationConstraint {
-  if (forMs === undefined) return constraint;
-  const kind = constraint.id.startsWith('cli-ban') ? 'ban' : 'prefer';
-  const { node = '', score = '', ...others } = constraint;
-  const end = new Date(Date.now() + forMs).toISOString().replace(/\.\d+Z$/, 'Z');
-  return {
-    ...others,
-    rules: [
-      {
-        kind: 'rule',
-        id: `cli-${kind}-rule-${name}`,
-        score,
-        booleanOp: 'and',
-        expressions: [
-          {
-            kind: 'attribute',
-            id: `cli-${kind}-expr-${name}`,
-            attribute: '#uname',
-            operation: 'eq',
-            value: node,
-            type: 'string',
-          },
-          { kind: 'date', id: `cli-${kind}-lifetime-end-${name}`, operation: 'lt', end },
-        ],
-      },
-    ],
-  };
+function ban(call: Call): Promise<number> {
+  return commitChange(call, (cib) => {
+    const given = readArguments(call, cib);
+    if (!given.ok) return given;
+    const { resource, expiresAt, durationText } = given.value;
+    const locations = locationsIn(cib, resource);
+    const node = given.value.node ?? defaultBanNode(locations);
+    if (node === undefined && locations.length === 0) return failure('crm-runs-nowhere', { resource });
+    if (node === undefined)
+      return failure('usage', { reason: `${resource} runs on both nodes. Name the node to ban.` });
+    const banned = banResource(cib, { resource, node, role: 'Started', expiresAt });
+    return success({ cib: banned, message: `${resource} is kept off ${node} ${durationText}.\n` });
+  });
 }
 
-function withConstraint(cib: Cib, constraint: LocationConstraint): Cib {
-  const { configuration } = removeById(withoutOurs(cib, constraint.resource ?? ''), constraint.id);
-  return { ...cib, configuration: { ...configuration, constraints: [...configuration.constraints, constraint] } };
+function clear(call: Call): Promise<number> {
+  const [resource = '', nodeName] = call.words;
+  return commitChange(call, (before) => {
+    const node = nodeName === undefined ? undefined : requireNode(before, nodeName);
+    const { cib, removed } = clearResource(before, { resource, node: node?.ok ? node.value.uname : nodeName });
+    // A constraint can be cleared even if its resource or node no longer exists.
+    if (removed.length > 0) return success({ cib, message: `Removed: ${removed.join(', ')}.\n`, data: { removed } });
+    const known = resourcesNamed(before, resource);
+    if (!known.ok) return known;
+    if (node?.ok === false) return node;
+    return success({ cib, message: `There was nothing to clear for ${resource}.\n`, data: { removed } });
+  });
 }
-
-const oursIn = ({ configuration }: Cib, id: string): string[] =>
-  configuration.constraints
-    .map((constraint) => constraint.id)
-    .filter(
-      (each) => each === `cli-prefer-${id}` || each === `cli-standby-${id}` || each.startsWith(`cli-ban-${id}-on-`),
-    );
-
-const withoutOurs = (cib: Cib, id: string): Cib => oursIn(cib, id).reduce(removeById, cib);

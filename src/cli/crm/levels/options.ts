@@ -1,5 +1,6 @@
 /** `options`: what you prefer. */
 
+import { parseBoolean } from '../../../core/cib/values.ts';
 import type { Call, Command, Level } from '../context/command.ts';
 import {
   defaultPreferences,
@@ -31,7 +32,7 @@ export const options: Level = {
       examples: ['show'],
       run: (call) => {
         const { preferences } = call.context.options;
-        const [name] = call.words;
+        const name = call.words[0] === 'all' ? undefined : call.words[0];
         if (name !== undefined && !isPreference(name)) return unknown(call, name);
         const entries = Object.entries(preferences).filter(([each]) => name === undefined || each === name);
         return call.answer(
@@ -45,11 +46,12 @@ export const options: Level = {
       usage: 'NAME VALUE',
       summary: 'sets one of them for this session; "save" keeps it',
       examples: ['set wait yes'],
-      run: (call) => set(call, call.words[0] ?? '', call.words[1]),
+      run: (call) => set(call, call.words[0] ?? '', call.words[1] ?? ''),
     },
     {
       keyword: 'save',
       usage: '',
+      hasNoDryRun: true,
       summary: 'keeps them for the next time',
       examples: ['save'],
       run: (call) => {
@@ -74,13 +76,13 @@ export const options: Level = {
         usage: 'VALUE',
         summary: preferenceTable[name].description,
         examples: [`${name} ${exampleOf(name)}`],
-        run: (call) => set(call, name, call.words[0]),
+        run: (call) => set(call, name, call.words[0] ?? ''),
       }),
     ),
     ...withoutEffect.map(
       (keyword): Command => ({
         keyword,
-        usage: 'VALUE',
+        usage: '[VALUE]',
         summary: 'accepted for scripts written for crmsh; without effect',
         examples: [],
         run: (call) => call.answer({ [keyword]: null }, `${keyword} has no effect here.\n`),
@@ -99,11 +101,13 @@ function exampleOf(name: PreferenceName): string {
   return values?.find((value) => value !== defaultValue) ?? (name === 'editor' ? 'nano' : 'less');
 }
 
-function set(call: Call, name: string, value: string | undefined): number {
+function set(call: Call, name: string, text: string): number {
   if (isWithoutEffect(name)) return call.answer({ [name]: null }, `${name} has no effect here.\n`);
   if (!isPreference(name)) return unknown(call, name);
-  if (value === undefined) return call.misuse('A value is missing');
   const { values } = preferenceTable[name] as { readonly values?: readonly string[] };
+  const boolean = values?.includes('yes') ? parseBoolean(text) : undefined;
+  const yesOrNo = boolean ? 'yes' : 'no';
+  const value = boolean === undefined ? text : yesOrNo;
   if (values !== undefined && !values.includes(value)) return call.misuse(`${name} takes ${values.join(' or ')}`);
   call.context.options.preferences[name] = value;
   return call.answer({ [name]: value }, '');

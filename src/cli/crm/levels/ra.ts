@@ -26,20 +26,23 @@ export const ra: Level = {
     {
       keyword: 'list',
       usage: 'CLASS [PROVIDER]',
+      syntax: { forms: ['ocf [PROVIDER]', classes.join('|')] },
       summary: 'the agents of a class',
       examples: ['list ocf heartbeat', 'list systemd'],
       run: (call) => {
         const [standard = '', provider] = call.words;
-        if (!classes.some((known) => known === standard)) return call.misuse(`It takes ${classes.join(', ')}`);
         const { agents } = call.context.system;
         const providers = standard !== 'ocf' ? [undefined] : provider === undefined ? agents.list('ocf') : [provider];
         const names = [...new Set(providers.flatMap((each) => agents.list(standard, each ?? '')))].sort();
+        if (provider !== undefined && names.length === 0)
+          return call.refuse({ code: 'crm-no-such-object', fields: { id: provider, kind: 'provider' } });
         return call.answer({ agents: names }, columns(names));
       },
     },
     {
       keyword: 'providers',
       usage: 'TYPE',
+      syntax: { forms: ['TYPE [ocf]'] },
       summary: 'who provides an agent of that name',
       examples: ['providers Dummy'],
       run: (call) => {
@@ -47,6 +50,8 @@ export const ra: Level = {
         const providers = agents
           .list('ocf')
           .filter((provider) => agents.list('ocf', provider).includes(call.words[0] ?? ''));
+        if (providers.length === 0)
+          return call.refuse({ code: 'crm-no-such-object', fields: { id: call.words[0] ?? '', kind: 'OCF agent' } });
         return call.answer({ providers }, `${providers.join(' ')}\n`);
       },
     },
@@ -54,6 +59,7 @@ export const ra: Level = {
       keyword: 'info',
       aliases: ['meta'],
       usage: '[CLASS:[PROVIDER:]]TYPE',
+      syntax: { forms: ['AGENT'] },
       summary: 'what an agent does, its parameters, and the times it advises',
       examples: ['info IPaddr2', 'info ocf:pacemaker:ping'],
       run: (call) => {
@@ -66,6 +72,7 @@ export const ra: Level = {
     {
       keyword: 'validate',
       usage: '[CLASS:[PROVIDER:]]TYPE NAME=VALUE ...',
+      syntax: { forms: ['AGENT [NAME=VALUE ...]'] },
       summary: 'whether an agent knows these parameters and misses none',
       examples: ['validate IPaddr2 ip=192.0.2.10'],
       run: (call) => {
@@ -90,8 +97,7 @@ export const ra: Level = {
 };
 
 function metadataOf(call: Call): string | number {
-  const [agent] = call.words;
-  if (agent === undefined) return call.misuse('An agent is missing');
+  const [agent = ''] = call.words;
   const { class: standard = '', provider = '', type = '' } = parseAgentName(agent);
   const text = call.context.system.agents.metadata(standard, provider, type);
   return text ?? call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });

@@ -1,31 +1,40 @@
 /** Questions about resources. The words of "locate" are those that scripts look for. */
 
+import { requireNode } from '../../../admin/nodes.ts';
 import { type Preview, previewCluster } from '../../../admin/preview/preview.ts';
-import { locationsOf } from '../../../admin/resource-locations.ts';
+import { instancesOf, locationsOf } from '../../../admin/resource-locations.ts';
+import { expandTags, findDefinition, primitivesWithin, withoutInstanceNumber } from '../../../admin/resources.ts';
 import { statusView } from '../../../admin/status-view.ts';
-import { findById } from '../../../core/cib/edit.ts';
-import type { Constraint } from '../../../core/cib/model.ts';
+import type { Cib, Constraint } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
-import type { ClusterState, Resource } from '../../../core/scheduler/model.ts';
+import type { Resource } from '../../../core/scheduler/model.ts';
 import { Outline } from '../../common/pacemaker/outline.ts';
 import { writeResources } from '../../common/pacemaker/status-text.ts';
 import type { Call } from '../context/command.ts';
 
-async function outlookFor(call: Call, ids: readonly string[]): Promise<Preview | number> {
+interface Query {
+  readonly cib: Cib;
+  readonly preview: Preview;
+  /** The named resources, with tags expanded. */
+  readonly ids: readonly string[];
+}
+
+/** Reads the CIB and resolves the names. If that fails, it reports the problem and returns the exit code. */
+async function prepareQuery(call: Call, names: readonly string[]): Promise<Query | number> {
   const snapshot = await call.context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
-  const missing = ids.find((id) => findById(snapshot.value.cib, id) === undefined);
-  if (missing !== undefined)
-    return call.refuse({ code: 'crm-no-such-object', fields: { id: missing, kind: 'resource' } });
-  const preview = previewCluster(snapshot.value.cib);
-  return preview.ok ? preview.value : call.refuse(preview.problem);
+  const { cib } = snapshot.value;
+  const ids = expandTags(cib, names);
+  if (!ids.ok) return call.refuse(ids.problem);
+  const preview = previewCluster(cib);
+  return preview.ok ? { cib, preview: preview.value, ids: ids.value } : call.refuse(preview.problem);
 }
 
 export async function list(call: Call): Promise<number> {
   if (call.words.length > 0) return locate(call);
-  const preview = await outlookFor(call, []);
-  if (typeof preview === 'number') return preview;
-  const { cluster } = preview.simulation.decision;
+  const query = await prepareQuery(call, []);
+  if (typeof query === 'number') return query;
+  const { cluster } = query.preview.simulation.decision;
   const view = statusView(cluster);
   const outline = new Outline();
   outline.list('Full List of Resources', () => writeResources(outline, view));
@@ -33,10 +42,10 @@ export async function list(call: Call): Promise<number> {
 }
 
 export async function locate(call: Call): Promise<number> {
-  const preview = await outlookFor(call, call.words);
-  if (typeof preview === 'number') return preview;
-  const { cluster } = preview.simulation.decision;
-  const ids = call.words.length > 0 ? call.words : cluster.resources.map(({ id }) => id);
+  const query = await prepareQuery(call, call.words);
+  if (typeof query === 'number') return query;
+  const { cluster } = query.preview.simulation.decision;
+  const ids = call.words.length > 0 ? query.ids : cluster.resources.map(({ id }) => id);
   const found = ids.map((resource) => ({ resource, nodes: locationsOf(cluster, resource) }));
   const lines = found.flatMap(({ resource, nodes }) =>
     nodes.length === 0
@@ -49,11 +58,10 @@ export async function locate(call: Call): Promise<number> {
 }
 
 export async function scores(call: Call): Promise<number> {
-  const preview = await outlookFor(call, call.words);
-  if (typeof preview === 'number') return preview;
-  const { cluster, placement } = preview.simulation.decision;
-  const wanted =
-    call.words.length === 0 ? cluster.resources : call.words.flatMap((id) => cluster.resourceById.get(id) ?? []);
+  const query = await prepareQuery(call, call.words);
+  if (typeof query === 'number') return query;
+  const { cluster, placement } = query.preview.simulation.decision;
+  const wanted = call.words.length === 0 ? cluster.resources : query.ids.flatMap((id) => instancesOf(cluster, id));
   const rows = wanted.flatMap((resource: Resource) =>
     cluster.nodes.map((node) => {
       const score = placement.scores.get(resource)?.get(node);
@@ -65,13 +73,18 @@ export async function scores(call: Call): Promise<number> {
 }
 
 export async function operations(call: Call): Promise<number> {
-  const [id, node] = call.words;
-  const preview = await outlookFor(call, id === undefined ? [] : [id]);
-  if (typeof preview === 'number') return preview;
-  const { cib }: ClusterState = preview.simulation.decision.cluster;
+  const [id, nodeName] = call.words;
+  const query = await prepareQuery(call, id === undefined ? [] : [id]);
+  if (typeof query === 'number') return query;
+  const { cib } = query;
+  const node = nodeName === undefined ? undefined : requireNode(cib, nodeName);
+  if (node?.ok === false) return call.refuse(node.problem);
+  const primitiveIds = query.ids
+    .flatMap((named) => primitivesWithin(findDefinition(cib, named)!))
+    .map((primitive) => primitive.id);
   const rows = cib.status.nodes.flatMap((state) =>
     state.history
-      .filter((each) => id === undefined || each.id.replace(/:\d+$/, '') === id)
+      .filter((each) => id === undefined || primitiveIds.includes(withoutInstanceNumber(each.id)))
       .flatMap((each) =>
         each.operations.map(({ attributes }) => ({
           resource: each.id,
@@ -83,7 +96,7 @@ export async function operations(call: Call): Promise<number> {
         })),
       ),
   );
-  const shown = rows.filter((row) => node === undefined || row.node === node);
+  const shown = rows.filter((row) => node === undefined || row.node === node.value.uname);
   const lines = shown.map((row) => {
     const every = row.intervalMs === 0 ? '' : ` every ${row.intervalMs / 1000} s`;
     return `${row.resource}: ${row.operation}${every} on ${row.node}: exit code ${row.exitCode} (call ${row.call})\n`;
@@ -93,11 +106,10 @@ export async function operations(call: Call): Promise<number> {
 
 /** Locations first, then what it goes with, before and behind it. */
 export async function constraints(call: Call): Promise<number> {
-  const [id] = call.words;
-  if (id === undefined) return call.misuse('A resource is missing');
-  const preview = await outlookFor(call, [id]);
-  if (typeof preview === 'number') return preview;
-  const about = preview.simulation.decision.cluster.cib.configuration.constraints.filter((each) =>
+  const [id = ''] = call.words;
+  const query = await prepareQuery(call, [id]);
+  if (typeof query === 'number') return query;
+  const about = query.preview.simulation.decision.cluster.cib.configuration.constraints.filter((each) =>
     names(each).includes(id),
   );
   const lines = about.map((each) => `  ${constraintText(each)}\n`);

@@ -1,5 +1,6 @@
 /** The first level: how the cluster is, why, and what if. */
 
+import { requireNode } from '../../../admin/nodes.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { ask } from '../../../client/connection.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
@@ -13,8 +14,8 @@ import { withClusterFindings } from '../doctor/running-cluster.ts';
 import { absentPeer } from '../preview/absent-peer.ts';
 import { explainPlacement, explanationText } from '../preview/explanation.ts';
 import { confirm, rollBackUnlessConfirmed, undoCommits } from './confirm.ts';
-import { move } from './move.ts';
-import { status } from './status.ts';
+import { moveCommand } from './move.ts';
+import { status, statusSyntax } from './status.ts';
 import { supportReport } from './support-report.ts';
 import { whatIf } from './what-if.ts';
 
@@ -27,6 +28,7 @@ export const root: Level = {
       aliases: ['st'],
       usage:
         '[full] [bynode] [inactive] [ops] [timing] [failcounts] [verbose] [quiet] [xml] [simple] [noheaders] [detail] [brief]',
+      syntax: statusSyntax,
       summary: 'nodes, resources, failures: what crm_mon shows',
       examples: ['status', 'status bynode inactive'],
       run: status,
@@ -35,18 +37,13 @@ export const root: Level = {
       keyword: 'explain',
       aliases: ['why'],
       usage: 'RESOURCE [--on NODE]',
+      syntax: { forms: ['RESOURCE'], options: [{ names: ['--on'], takesValue: true }] },
       summary: 'why a resource is where it is, or does not run, and what to do about it',
       examples: ['explain web', 'explain web --on beta'],
       run: explainResource,
     },
     whatIf,
-    {
-      keyword: 'move',
-      usage: 'RESOURCE [NODE] [--sticky|--for TIME]',
-      summary: 'moves a resource once, and leaves nothing behind',
-      examples: ['move web', 'move web beta'],
-      run: move,
-    },
+    moveCommand,
     {
       keyword: 'doctor',
       usage: '',
@@ -64,19 +61,21 @@ export const root: Level = {
     {
       keyword: 'undo',
       usage: '[COUNT]',
+      // The second form is for the process that `commit --confirm` leaves behind. Its number is a delay in milliseconds.
+      syntax: { forms: ['[COUNT]', '--unconfirmed TOKEN COUNT'] },
       summary: 'takes the last changes of the configuration back',
       examples: ['undo', 'undo 2'],
       run: (call) => {
         const [first, token = '', afterMs = '0'] = call.words;
         if (first === '--unconfirmed') return rollBackUnlessConfirmed(call, token, Number(afterMs));
         const count = Number(first ?? '1');
-        if (!Number.isInteger(count) || count < 1) return call.misuse('It takes a number of changes');
         return undoCommits(call, (_, fromEnd) => fromEnd === count);
       },
     },
     {
       keyword: 'confirm',
       usage: '',
+      hasNoDryRun: true,
       summary: 'a change that was committed with --confirm is to stay',
       examples: ['confirm'],
       run: confirm,
@@ -86,19 +85,15 @@ export const root: Level = {
 };
 
 async function explainResource(call: Call): Promise<number> {
-  const at = call.words.indexOf('--on');
-  const node = at < 0 ? undefined : call.words[at + 1];
-  const [name] = call.words.filter((_, index) => at < 0 || (index !== at && index !== at + 1));
-  if (name === undefined || (at >= 0 && node === undefined))
-    return call.misuse('It takes a resource, and a node behind --on');
+  const [name = ''] = call.words;
+  const [nodeName] = call.options.get('--on') ?? [];
   const snapshot = await call.context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   const preview = previewCluster(snapshot.value.cib);
   if (!preview.ok) return call.refuse(preview.problem);
-  const nodes = preview.value.simulation.decision.cluster.nodes.map((each) => each.name);
-  if (node !== undefined && !nodes.includes(node))
-    return call.refuse({ code: 'crm-no-such-object', fields: { id: node, kind: 'node' } });
-  const why = explainPlacement(preview.value, name, node);
+  const node = nodeName === undefined ? undefined : requireNode(snapshot.value.cib, nodeName);
+  if (node?.ok === false) return call.refuse(node.problem);
+  const why = explainPlacement(preview.value, name, node?.value.uname);
   if (why === undefined) return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
   const absent = await absentPeer(call.context);
   if (absent === undefined) return call.answer({ ...why }, fitToTerminal(call.context, explanationText(why)));

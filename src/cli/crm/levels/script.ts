@@ -37,6 +37,7 @@ export const script: Level = {
     {
       keyword: 'run',
       usage: 'SCRIPT NAME=VALUE ...',
+      syntax: { forms: ['SCRIPT [NAME=VALUE ...]'] },
       summary: 'writes the configuration and commits it; with --dry-run only shows it',
       examples: clusterScripts.map(({ example }) => `run ${example}`),
       run,
@@ -51,9 +52,7 @@ function recipeNamed(call: Call): ClusterScript | number {
   const names = clusterScripts.map((each) => each.name);
   const nearest = nearestWord(name, names);
   const fields = { id: name, kind: 'script', ...(nearest === undefined ? {} : { nearest }) };
-  return name === ''
-    ? call.misuse(`It takes one of ${names.join(', ')}`)
-    : call.refuse({ code: 'crm-no-such-object', fields });
+  return call.refuse({ code: 'crm-no-such-object', fields });
 }
 
 /** The names of the nodes: some want a value for each. */
@@ -86,6 +85,7 @@ async function run(call: Call): Promise<number> {
   const given = Object.fromEntries(
     call.words.slice(1).map((word) => [word.split('=')[0]!, word.replace(/^[^=]*=?/, '')]),
   );
+  if (Object.keys(given).length < call.words.length - 1) return call.misuse('A parameter is given more than once');
   const unknown = Object.keys(given).find((name) => !ingredients.some((each) => each.name === name));
   if (unknown !== undefined)
     return call.misuse(

@@ -2,7 +2,7 @@
 import { statusCommand } from '../../common/cluster-status/print-status.ts';
 import { runCrmCommand } from '../../common/pacemaker/command.ts';
 import type { Call } from '../context/command.ts';
-import { shadowPath } from '../context/shell-context.ts';
+import { flagsWithoutEffect, type Syntax } from '../context/syntax.ts';
 import { pendingText } from './confirm.ts';
 
 const options: Readonly<Record<string, readonly string[]>> = {
@@ -13,8 +13,6 @@ const options: Readonly<Record<string, readonly string[]>> = {
   timing: ['-t'],
   failcounts: ['-f'],
   attributes: ['-A'],
-  verbose: [],
-  quiet: [],
   tickets: ['-c'],
   noheaders: ['-D'],
   detail: ['-R'],
@@ -24,17 +22,20 @@ const options: Readonly<Record<string, readonly string[]>> = {
   xml: ['--output-as=xml'],
 };
 
-export const statusWords: readonly string[] = Object.keys(options);
+export const statusSyntax: Syntax = {
+  forms: [`[${Object.keys(options).join('|')} ...]`],
+  options: flagsWithoutEffect('verbose', 'quiet'),
+};
 
 /** Formats that programs read. */
 const isForPrograms = (word: string): boolean => /^(xml|html|simple)$/.test(word);
 
 export async function status(call: Call): Promise<number> {
   const { context, words } = call;
-  const unknown = words.find((word) => options[word] === undefined);
-  if (unknown !== undefined) return call.misuse(`"${unknown}" is none of ${statusWords.join(', ')}`);
+  const formats = new Set([...words.filter(isForPrograms), ...(context.options.json ? ['--json'] : [])]);
+  if (formats.size > 1) return call.misuse(`${[...formats].join(' and ')} cannot be combined`);
   const { terminal } = context.system;
-  const file = context.shadow === undefined ? context.options.file : shadowPath(context.system, context.shadow);
+  const { file } = context;
   const environment = file === undefined ? terminal.environment : { ...terminal.environment, CIB_file: file };
   const argv = [
     '-1',

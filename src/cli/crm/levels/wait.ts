@@ -1,6 +1,8 @@
-/** `-w`: waits until the cluster has done what follows from a change, and says meanwhile what it is waiting for. */
-
-import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
+/**
+ * Implements `crm --wait`: after a change, it polls the CIB until the scheduler has nothing left to do, and prints the
+ * remaining actions whenever they change. `restart`, `move` and `crash_test` wait in the same way between their steps.
+ */
+import { actionText, pendingWorkOf, previewCluster } from '../../../admin/preview/preview.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
@@ -8,67 +10,60 @@ import type { CommitOutcome } from '../context/shell-context.ts';
 import { absentPeer } from '../preview/absent-peer.ts';
 
 const pollMs = 250;
-/** Longer than the slowest stop and start that people allow, and short enough for a script. */
-const defaultTimeoutMs = 300_000;
+/** This is longer than the usual stop and start timeouts together, and short enough for a script. */
+const timeoutMs = 300_000;
 
-/** After a commit: an error at once where nothing can follow from it, as the notice has said. */
-export const waitAfterCommit = async (call: Call, { isHeldUp }: Pick<CommitOutcome, 'isHeldUp'>): Promise<number> =>
+type Commit = Pick<CommitOutcome, 'isHeldUp'>;
+
+/** Fails at once if the peer lacks the commit, because the cluster does not act on it until the peer has it. */
+export const waitAfterCommit = async (call: Call, { isHeldUp }: Commit): Promise<number> =>
   isHeldUp === true ? exitCodes.error : waitUntilSettled(call);
 
-/** The answer to a change, with `-w` after what follows from it. A program reads one document, whatever comes of it. */
-export async function answerAfterWaiting(
-  call: Call,
-  committed: CommitOutcome,
-  data: object,
-  text: string,
-): Promise<number> {
+/** Reports a change and, with `--wait`, waits for the cluster. With `--json` it prints exactly one document, at the end. */
+export async function answerAfterWaiting(call: Call, commit: Commit, data: object, text: string): Promise<number> {
   const { wait, json, dryRun } = call.context.options;
   if (!wait || dryRun) return call.answer(data, text);
   if (!json) {
     call.answer(data, text);
-    return waitAfterCommit(call, committed);
+    return waitAfterCommit(call, commit);
   }
-  let isRefused = false;
+  let hasPrintedProblem = false;
   const refuse: Call['refuse'] = (problem, code) => {
-    isRefused = true;
+    hasPrintedProblem = true;
     return call.refuse(problem, code);
   };
-  const code = await waitAfterCommit({ ...call, refuse }, committed);
-  return isRefused ? code : call.answer(data, text, code);
+  const code = await waitAfterCommit({ ...call, refuse }, commit);
+  return hasPrintedProblem ? code : call.answer(data, text, code);
 }
 
-export async function waitUntilSettled(call: Call, limitMs = defaultTimeoutMs): Promise<number> {
+/** Returns at once for a CIB in a file, which does not change by itself. */
+export async function waitUntilSettled(call: Call): Promise<number> {
   const { context } = call;
   const { terminal } = context.system;
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
   if (!source.value.isLive) return exitCodes.ok;
-  const endMs = Date.now() + limitMs;
-  let shown = '';
+  const deadlineMs = Date.now() + timeoutMs;
+  let lastPrinted = '';
   for (;;) {
     const snapshot = await context.read();
     const preview = snapshot.ok ? previewCluster(snapshot.value.cib) : snapshot;
     if (!preview.ok) return call.refuse(preview.problem);
-    const { report: answer, decision } = preview.value.simulation;
-    const open = [
-      ...decision.cluster.primitives.flatMap(({ name, pending }) =>
-        pending === undefined ? [] : `${name}: ${pending} under way`,
-      ),
-      ...answer.actions.filter(({ blocked }) => blocked !== true).map(actionText),
-    ];
-    if (open.length === 0) return exitCodes.ok;
-    const peer = answer.actions.find(({ action }) => action === 'fence')?.node;
+    const { inProgress, planned } = pendingWorkOf(preview.value);
+    const operations = inProgress.map(({ resource, operation }) => `${resource}: ${operation} in progress`);
+    const remaining = [...operations, ...planned.map(actionText)].join(', ');
+    if (remaining === '') return exitCodes.ok;
+    // A peer that has left cleanly is not fenced automatically, so that planned action would never happen.
+    const peer = preview.value.simulation.report.actions.find(({ action }) => action === 'fence')?.node;
     if (peer !== undefined && (await absentPeer(context))?.hasLeft === true)
       return call.refuse({ code: 'crm-waits-for-absent-peer', fields: { peer } }, exitCodes.error);
-    const text = `waiting: ${open.join(', ')}\n`;
-    if (text !== shown && !context.options.json) terminal.error(text);
-    shown = text;
+    if (remaining !== lastPrinted && !context.options.json) terminal.error(`waiting: ${remaining}\n`);
+    lastPrinted = remaining;
     if (terminal.interrupted.aborted) return exitCodes.error;
-    if (Date.now() >= endMs)
-      return call.refuse(
-        { code: 'crm-not-settled', fields: { seconds: limitMs / 1000, open: open.join(', ') } },
-        exitCodes.timeout,
-      );
+    if (Date.now() >= deadlineMs) {
+      const fields = { seconds: timeoutMs / 1000, open: remaining };
+      return call.refuse({ code: 'crm-not-settled', fields }, exitCodes.timeout);
+    }
     await pause(pollMs, terminal.interrupted);
   }
 }

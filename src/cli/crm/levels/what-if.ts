@@ -1,7 +1,10 @@
 /** `what-if`: something happens, on paper, and the cluster answers. */
+
 import { readFileSync } from 'node:fs';
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
+import { isOperationName, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
+import { ask } from '../../../client/connection.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
@@ -21,8 +24,7 @@ export const whatIf: Command = {
   summary: 'what the cluster would do if that happened; nothing is touched',
   examples: ['what-if node-down alpha', 'what-if fail web', 'what-if apply new.crm'],
   run: async (call) => {
-    const [event = '', subject] = call.words;
-    if (subject === undefined) return call.misuse('It takes what happens, and to whom');
+    const [event = '', subject = ''] = call.words;
     const snapshot = await call.context.read();
     if (!snapshot.ok) return call.refuse(snapshot.problem);
     const now = previewCluster(snapshot.value.cib);
@@ -69,18 +71,22 @@ async function thenFor(
     case 'node-down':
       return previewCluster(cib, { injections: [{ kind: 'node', node: subject, state: 'failed' }] });
     case 'ping-lost':
-      return previewCluster(withoutPing(cib, subject));
+      return previewPingLoss(cib, subject);
     case 'fail':
       return failing(cib, subject);
-    case 'apply':
-      return applied(call, subject, cib, root);
     default:
-      return call.misuse(`"${event}" is none of the events that it knows`);
+      return applied(call, subject, cib, root);
   }
 }
 
 /** Heartbeat speaks over all links at once: as long as one is left, nothing is decided by it. */
-function linkDown(call: Call, link: string): number {
+async function linkDown(call: Call, link: string): Promise<number> {
+  // Only a running daemon knows the links, so the name cannot be checked for a CIB in a file.
+  const status =
+    call.context.file === undefined ? await ask(call.context.system.directories.runDir, 'status', {}) : undefined;
+  const links = status?.ok ? status.value.nodes.flatMap((node) => node.links) : [];
+  if (links.length > 0 && !links.some((known) => known.device === link || known.link === link))
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: link, kind: 'link' } });
   const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.
 If ${link} is the last one, both nodes take each other for dead: see "crm what-if node-down NODE".\n`;
   return call.answer({ event: 'link-down', subject: link, actions: [] }, text);
@@ -89,6 +95,7 @@ If ${link} is the last one, both nodes take each other for dead: see "crm what-i
 /** `web`, `web:monitor`: where it runs, its agent says that it does not any more. */
 function failing(cib: Cib, subject: string): Result<Preview> {
   const [resource = '', task = 'monitor'] = subject.split(':');
+  if (!isOperationName(task)) return noSuchObject(task, 'operation');
   const now = previewCluster(cib);
   if (!now.ok) return now;
   const { decision } = now.value.simulation;
@@ -106,17 +113,17 @@ function failing(cib: Cib, subject: string): Result<Preview> {
 }
 
 /** The attributes in which ping helpers count what a node reaches, one target less on the nodes that have them. */
-function withoutPing(cib: Cib, target: string): Cib {
+function previewPingLoss(cib: Cib, target: string): Result<Preview> {
   const multipliers = new Map<string, number>();
-  for (const resource of cib.configuration.resources) {
-    const leaf = resource.kind === 'clone' ? resource.child : resource;
-    if (leaf.kind !== 'primitive' || !/^(ping|pingd)$/.test(leaf.type ?? '')) continue;
+  for (const leaf of cib.configuration.resources.flatMap(primitivesWithin)) {
+    if (!/^(ping|pingd)$/.test(leaf.type ?? '')) continue;
     const values = Object.fromEntries(
       leaf.params.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
     );
     const targets = (values['host_list'] ?? '').split(/\s+/);
     if (targets.includes(target)) multipliers.set(values['name'] ?? 'pingd', Number(values['multiplier'] ?? 1));
   }
+  if (multipliers.size === 0) return noSuchObject(target, 'ping resource with the target');
   const nodes = cib.status.nodes.map((state) => ({
     ...state,
     transientAttributes: state.transientAttributes.map((set) => ({
@@ -127,7 +134,7 @@ function withoutPing(cib: Cib, target: string): Cib {
       }),
     })),
   }));
-  return { ...cib, status: { ...cib.status, nodes } };
+  return previewCluster({ ...cib, status: { ...cib.status, nodes } });
 }
 
 function applied(call: Call, file: string, { status }: Cib, root: RawElement): Result<Preview> | number {

@@ -1,24 +1,27 @@
-/** Somebody wants a resource to run, or not to: what stands against it, so that the answer does not promise what will not happen. */
-
+/**
+ * Checks whether the scheduler would give a resource the role that `crm resource start`, `stop`, `promote` or `demote` has just
+ * requested. If not, the command adds the reason to its answer, so that it does not promise something that will not happen.
+ */
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import type { Role } from '../../../core/cib/values.ts';
 import { explainPlacement } from './explanation.ts';
 
-export type TargetState = 'running' | 'stopped' | 'promoted' | 'not promoted';
-
-/** Empty where it comes as it is wanted. */
-export function obstacleText(cib: Cib, id: string, wanted: TargetState): string {
+/** Returns an empty text if the resource would reach the role. */
+export function obstacleText(cib: Cib, id: string, role: Role): string {
   const preview = previewCluster(cib);
   if (!preview.ok) return '';
-  const places = locationsOf(preview.value.simulation.after, id);
-  const isSo: Readonly<Record<TargetState, boolean>> = {
-    running: places.length > 0,
-    stopped: places.length === 0,
-    promoted: places.some(({ isPromoted }) => isPromoted),
-    'not promoted': places.every(({ isPromoted }) => !isPromoted),
+  const locations = locationsOf(preview.value.simulation.after, id);
+  const isPromoted = locations.some((location) => location.isPromoted);
+  const isReached: Readonly<Record<Role, boolean>> = {
+    Started: locations.length > 0,
+    Stopped: locations.length === 0,
+    Promoted: isPromoted,
+    Unpromoted: !isPromoted,
   };
-  const why = isSo[wanted] ? undefined : explainPlacement(preview.value, id);
-  if (why === undefined) return '';
-  return `But for now ${why.sentence.replace(/^With /, 'with ')}\n${why.advice === undefined ? '' : `-> ${why.advice}\n`}`;
+  const explanation = isReached[role] ? undefined : explainPlacement(preview.value, id);
+  if (explanation === undefined) return '';
+  const advice = explanation.advice === undefined ? '' : `-> ${explanation.advice}\n`;
+  return `But for now ${explanation.sentence.replace(/^With /, 'with ')}\n${advice}`;
 }

@@ -1,0 +1,180 @@
+/**
+ * `crm node standby`, `online`, `maintenance` and `ready`. They set or delete the node attributes `standby` and `maintenance`
+ * of the named nodes, or of the local node if none is named.
+ *
+ * Standby can also be a transient attribute, which `hb_standby` and `standby NODE reboot` set. `online` deletes both kinds.
+ */
+import {
+  type AttributeChange,
+  hasTransientStandby,
+  setTransientAttribute,
+  withAttributeChanges,
+} from '../../../admin/attributes.ts';
+import { type CibNode, findNode, pairNodesOf, requireNode } from '../../../admin/nodes.ts';
+import { previewCluster } from '../../../admin/preview/preview.ts';
+import { type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { parseBoolean } from '../../../core/cib/values.ts';
+import type { Call, Command } from '../context/command.ts';
+import { commitChange, refuseWithoutCluster, requestFromDaemon, withSnapshot } from './commit-change.ts';
+
+export const nodeStateCommands: readonly Command[] = [
+  {
+    keyword: 'standby',
+    usage: '[NODE ...] [reboot|forever]',
+    syntax: { forms: ['--all [reboot|forever]', '[NODE ...]'] },
+    summary: 'move all resources off a node, and keep them off',
+    examples: ['standby alpha', 'standby --all'],
+    run: standby,
+  },
+  {
+    keyword: 'online',
+    usage: '[NODE ...]',
+    syntax: { forms: ['--all', '[NODE ...]'] },
+    summary: 'end standby, so that the node may run resources again',
+    examples: ['online alpha'],
+    run: online,
+  },
+  {
+    keyword: 'maintenance',
+    usage: '[NODE ...] [on|off]',
+    syntax: { forms: ['--all [on|off]', '[NODE ...]'] },
+    summary: 'keep the cluster from starting, stopping or monitoring anything on a node',
+    examples: ['maintenance alpha', 'maintenance alpha off'],
+    run: maintenance,
+  },
+  {
+    keyword: 'ready',
+    usage: '[NODE ...]',
+    syntax: { forms: ['--all', '[NODE ...]'] },
+    summary: 'end the maintenance of a node',
+    examples: ['ready alpha'],
+    run: (call) => setNodeMaintenance(call, call.words, false),
+  },
+];
+
+function selectNodes({ context }: Call, cib: Cib, words: readonly string[]): Result<readonly CibNode[]> {
+  if (words.length === 0) return selectNodesByName(cib, [context.system.localNode]);
+  return selectNodesByName(cib, words[0] === '--all' ? pairNodesOf(cib) : words);
+}
+
+function selectNodesByName(cib: Cib, names: readonly string[]): Result<readonly CibNode[]> {
+  const nodes = new Set<CibNode>();
+  for (const name of names) {
+    const node = requireNode(cib, name);
+    if (!node.ok) return node;
+    nodes.add(node.value);
+  }
+  return success([...nodes]);
+}
+
+export const attributeChanges = (
+  nodes: readonly CibNode[],
+  scope: 'nodes' | 'status',
+  name: string,
+  value: string | undefined,
+): AttributeChange[] => nodes.map(({ id }) => ({ location: { scope, nodeId: id }, name, value }));
+
+/** Returns one line of text for each node, and the JSON fields. `node` is the first of `nodes`. */
+function outcomeFor(nodes: readonly CibNode[], line: (name: string) => string) {
+  const names = nodes.map(({ uname }) => uname);
+  return { message: names.map((name) => `${line(name)}\n`).join(''), data: { node: names[0], nodes: names } };
+}
+
+async function setTransientStandby(
+  runDir: string,
+  nodes: readonly CibNode[],
+  value: string | undefined,
+): Promise<Result<unknown>> {
+  for (const { uname } of nodes) {
+    const done = await setTransientAttribute(runDir, uname, 'standby', value);
+    if (!done.ok) return done;
+  }
+  return success(undefined);
+}
+
+function standby(call: Call): number | Promise<number> {
+  const isLifetime = (word: string): boolean => /^(reboot|forever)$/i.test(word);
+  const lifetimes = call.words.filter(isLifetime).map((word) => word.toLowerCase());
+  if (lifetimes.length > 1) return call.misuse('Give only one lifetime');
+  const isTransient = lifetimes[0] === 'reboot';
+  return withSnapshot(call, ({ cib }, source) => {
+    const selected = selectNodes(
+      call,
+      cib,
+      call.words.filter((word) => !isLifetime(word)),
+    );
+    if (!selected.ok) return call.refuse(selected.problem);
+    const nodes = selected.value;
+    const until = isTransient ? 'until it restarts, or until' : 'until';
+    const { message: lines, data } = outcomeFor(
+      nodes,
+      (name) => `${name} goes to standby: it runs nothing ${until} "crm node online ${name}".`,
+    );
+    const message = lines + lastNodeWarning(cib, data.nodes);
+    if (!isTransient) {
+      const changes = attributeChanges(nodes, 'nodes', 'standby', 'on');
+      return commitChange(call, (current) => success({ cib: withAttributeChanges(current, changes), message, data }));
+    }
+    if (!source.isLive) return refuseWithoutCluster(call, source);
+    const intent = `put ${data.nodes.join(' and ')} in standby until the next restart`;
+    return requestFromDaemon(call, {
+      intent,
+      send: (runDir) => setTransientStandby(runDir, nodes, 'on'),
+      message,
+      data,
+    });
+  });
+}
+
+/** Returns a warning if no node remains online. */
+function lastNodeWarning(cib: Cib, leaving: readonly string[]): string {
+  const preview = previewCluster(cib);
+  if (!preview.ok || preview.value.assumesNodesUp) return '';
+  const others = Object.entries(preview.value.simulation.report.nodesBefore).filter(
+    ([name]) => !leaving.includes(name),
+  );
+  if (others.some(([, state]) => state === 'online')) return '';
+  const states = others.map(([name, state]) => `${name} is ${state.replaceAll('+', ', ')}`).join(', ');
+  return states === '' ? 'Nothing runs anywhere now.\n' : `Nothing runs anywhere now: ${states}.\n`;
+}
+
+function online(call: Call): Promise<number> {
+  const { options, system } = call.context;
+  return withSnapshot(call, async ({ cib }, source) => {
+    const nodes = selectNodes(call, cib, call.words);
+    if (!nodes.ok) return call.refuse(nodes.problem);
+    const inTransientStandby = nodes.value.filter(({ id }) => hasTransientStandby(cib, id));
+    const changes = attributeChanges(nodes.value, 'nodes', 'standby', undefined);
+    if (!source.isLive) changes.push(...attributeChanges(inTransientStandby, 'status', 'standby', undefined));
+    else if (!options.dryRun) {
+      const done = await setTransientStandby(system.directories.runDir, inTransientStandby, undefined);
+      if (!done.ok) return call.refuse(done.problem);
+    }
+    const outcome = outcomeFor(nodes.value, (name) => `${name} may run resources again.`);
+    return commitChange(call, (current) => success({ cib: withAttributeChanges(current, changes), ...outcome }));
+  });
+}
+
+/** The last argument is the state if it is a boolean, unless it names a node. Alone, `1` and `0` may also be node IDs. */
+function maintenance(call: Call): Promise<number> {
+  const { words } = call;
+  const last = words.at(-1) ?? '';
+  return withSnapshot(call, ({ cib }) => {
+    const namesNode = words.length === 1 ? requireNode(cib, last).ok : findNode(cib, last) !== undefined;
+    const isOn = namesNode ? undefined : parseBoolean(last);
+    return setNodeMaintenance(call, isOn === undefined ? words : words.slice(0, -1), isOn ?? true);
+  });
+}
+
+function setNodeMaintenance(call: Call, words: readonly string[], isOn: boolean): Promise<number> {
+  return commitChange(call, (cib) => {
+    const nodes = selectNodes(call, cib, words);
+    if (!nodes.ok) return nodes;
+    const changes = attributeChanges(nodes.value, 'nodes', 'maintenance', isOn ? 'true' : undefined);
+    const outcome = outcomeFor(nodes.value, (name) =>
+      isOn ? `${name} is in maintenance until "crm node ready ${name}".` : `${name} is managed again.`,
+    );
+    return success({ cib: withAttributeChanges(cib, changes), ...outcome });
+  });
+}

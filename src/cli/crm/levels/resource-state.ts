@@ -1,0 +1,74 @@
+/**
+ * The crm commands that set the intended state of whole resources through a meta attribute: `start`, `stop`, `promote` and
+ * `demote` (`target-role`), `manage` and `unmanage` (`is-managed`), and `maintenance`. They only change the configuration.
+ * If the scheduler would not reach the requested state, the answer says what is in the way.
+ */
+import { isPromotable } from '../../../admin/resource-locations.ts';
+import { setMaintenance, setManaged, setMetaOnResources, stillUnmanaged } from '../../../admin/resource-options.ts';
+import { expandTags } from '../../../admin/resources.ts';
+import { failure, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import type { Role } from '../../../core/cib/values.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import type { Call } from '../context/command.ts';
+import { obstacleText } from '../preview/obstacle.ts';
+import { partlyUnmanagedWarnings } from '../preview/partly-unmanaged.ts';
+import { type CibChange, commitChange } from './commit-change.ts';
+
+const roleMessages: Readonly<Record<Role, string>> = {
+  Started: 'may run',
+  Stopped: 'is to be stopped',
+  Promoted: 'may be promoted',
+  Unpromoted: 'is not to be promoted',
+};
+
+export function setTargetRole(call: Call, role: Role): Promise<number> {
+  const { words } = call;
+  return commitChange(call, (cib) => {
+    const ids = expandTags(cib, words);
+    if (!ids.ok) return ids;
+    const needsPromotable = role === 'Promoted' || role === 'Unpromoted';
+    const unsuitable = needsPromotable ? ids.value.find((id) => !isPromotable(cib, id)) : undefined;
+    if (unsuitable !== undefined) return failure('crm-not-promotable', { resource: unsuitable });
+    const changed = setMetaOnResources(cib, ids.value, 'target-role', role);
+    if (!changed.ok) return changed;
+    const obstacles = ids.value.map((id) => obstacleText(changed.value, id, role));
+    const message = `${words.join(', ')} ${roleMessages[role]}.\n${obstacles.join('')}`;
+    return success({ cib: changed.value, message, data: { resources: words } });
+  });
+}
+
+export function changeManaged(call: Call, isManaged: boolean): Promise<number> {
+  const ids = call.words;
+  const data = { resources: ids };
+  return commitChange(call, (cib) => {
+    const changed = setManaged(cib, ids, isManaged);
+    if (!changed.ok) return changed;
+    if (isManaged) return success({ ...managedAgain(changed.value, ids), data });
+    const warnings = partlyUnmanagedWarnings(cib, ids, (group) => `crm resource unmanage ${group}`);
+    return success({ cib: changed.value, message: `${ids.join(', ')} is unmanaged.\n`, data, warnings });
+  });
+}
+
+/** @param commandFor - returns the same command for a whole group, for the warning about a single member. */
+export function changeMaintenance(
+  call: Call,
+  ids: readonly string[],
+  isOn: boolean,
+  commandFor: (group: string) => string,
+): Promise<number> {
+  return commitChange(call, (cib) => {
+    const changed = setMaintenance(cib, ids, isOn);
+    if (!changed.ok) return changed;
+    if (!isOn) return success(managedAgain(changed.value, ids));
+    const message = `${ids.join(', ')} is in maintenance: it is not started, stopped, monitored or taken over.\n`;
+    return success({ cib: changed.value, message, warnings: partlyUnmanagedWarnings(cib, ids, commandFor) });
+  });
+}
+
+function managedAgain(cib: Cib, ids: readonly string[]): CibChange {
+  const unmanaged = stillUnmanaged(cib, ids);
+  if (unmanaged.length === 0) return { cib, message: `${ids.join(', ')} is managed again.\n` };
+  const { what, advice } = describe({ code: 'crm-still-unmanaged', fields: { resources: unmanaged.join(', ') } });
+  return { cib, message: '', warnings: [`${what} ${advice}`] };
+}

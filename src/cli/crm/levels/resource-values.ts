@@ -1,0 +1,122 @@
+/**
+ * `crm resource param`, `meta` and `utilization`, which set, delete or show one value of a resource or template. A change
+ * takes effect at once, and a changed parameter restarts the resource. So names and values are checked first, as
+ * `crm configure` checks them. `crm -F` skips the checks.
+ */
+import {
+  checkOptionValue,
+  deleteOption,
+  type OptionAddress,
+  type OptionKind,
+  readOption,
+  setOption,
+} from '../../../admin/resource-options.ts';
+import { findDefinition, noSuchObject, outermostParentOf, primitivesWithin } from '../../../admin/resources.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { optionNamed } from '../../../core/cib/options.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
+import type { Call, Command } from '../context/command.ts';
+import { commitChange, withSnapshot } from './commit-change.ts';
+
+export function resourceValueCommand(keyword: string, kind: OptionKind, summary: string): Command {
+  return {
+    keyword,
+    usage: 'RESOURCE set|delete|show NAME [VALUE]',
+    syntax: { forms: ['RESOURCE set NAME VALUE', 'RESOURCE delete|show NAME'] },
+    summary,
+    examples: [`${keyword} web show NAME`],
+    run: (call) => {
+      const [owner = '', verb, name = '', value] = call.words;
+      const address = { owner, kind, name };
+      if (verb === 'show') return show(call, address);
+      return commitChange(call, (cib) => {
+        const changed = changeResourceValue(call, cib, address, value);
+        if (!changed.ok) return changed;
+        const isUnknownMeta = kind === 'meta' && value !== undefined && optionNamed('clone', name) === undefined;
+        const warnings = isUnknownMeta ? [`${owner}: unknown attribute '${name}'. The cluster does not use it.`] : [];
+        return success({ cib: changed.value, message: '', warnings });
+      });
+    },
+  };
+}
+
+/** Prints only the value, because scripts read it. */
+function show(call: Call, address: OptionAddress): Promise<number> {
+  return withSnapshot(call, ({ cib }) => {
+    const value = readResourceValue(cib, address);
+    return value.ok ? call.answer({ value: value.value }, `${value.value}\n`) : call.refuse(value.problem);
+  });
+}
+
+export function readResourceValue(cib: Cib, address: OptionAddress): Result<string> {
+  const { owner, name } = address;
+  if (agentsOf(cib, owner) === undefined) return noSuchObject(owner, 'resource');
+  const value = readOption(cib, address);
+  return value === undefined ? failure('crm-no-such-value', { owner, name }) : success(value);
+}
+
+/** Checks and sets a value, or deletes it if `value` is `undefined`. */
+export function changeResourceValue(
+  call: Call,
+  cib: Cib,
+  address: OptionAddress,
+  value: string | undefined,
+): Result<Cib> {
+  if (agentsOf(cib, address.owner) === undefined) return noSuchObject(address.owner, 'resource');
+  const changed = value === undefined ? deleteOption(cib, address) : setOption(cib, address, value);
+  if (call.context.options.force || changed === cib) return success(changed);
+  const checked = checkChange(call, changed, address, value);
+  return checked.ok ? success(changed) : checked;
+}
+
+function checkChange(call: Call, changed: Cib, address: OptionAddress, value: string | undefined): Result<void> {
+  if (address.kind !== 'params') return value === undefined ? success(undefined) : checkOptionValue(address, value);
+  const { owner: resource, name } = address;
+  const agents = agentsOf(changed, resource) ?? [];
+  const declared = agents.map(
+    ({ class: agentClass = '', provider = '', type = '' }) =>
+      call.context.system.askAgent(agentClass, provider, type)?.parameters,
+  );
+  // An agent that is not installed here, or that has no metadata, cannot be asked.
+  if (agents.length === 0 || declared.includes(undefined)) return success(undefined);
+  const parameters = declared.flatMap((list) => list ?? []);
+  const parameter = parameters.find((candidate) => candidate.name === name);
+  if (value === undefined) {
+    const isMissed = parameter?.required === true && !inheritsParameter(changed, address);
+    return isMissed ? failure('crm-parameter-required', { resource, name }) : success(undefined);
+  }
+  // `trace_ra` is read by the shell functions that all OCF agents include.
+  if (parameter !== undefined || name === 'trace_ra') return success(undefined);
+  const nearest = nearestWord(
+    name,
+    parameters.map((candidate) => candidate.name),
+  );
+  const agent = [agents[0]?.class, agents[0]?.provider, agents[0]?.type].filter(Boolean).join(':');
+  return failure('crm-parameter-unknown', { resource, name, agent, ...(nearest === undefined ? {} : { nearest }) });
+}
+
+/** Returns whether a parameter may still come from elsewhere: a set with a rule, a template, a parent or a member. */
+function inheritsParameter(cib: Cib, address: OptionAddress): boolean {
+  const resource = findDefinition(cib, address.owner);
+  if (resource?.kind !== 'primitive') return true;
+  const owners = [resource.id, resource.template, outermostParentOf(cib, resource.id)?.id];
+  return owners.some((owner) => owner !== undefined && readOption(cib, { ...address, owner }) !== undefined);
+}
+
+interface AgentName {
+  readonly class?: string;
+  readonly provider?: string;
+  readonly type?: string;
+}
+
+/** Returns the agents that receive the parameters of a resource or template, or `undefined` if the ID is neither. */
+function agentsOf(cib: Cib, id: string): readonly AgentName[] | undefined {
+  const templateNamed = (name: string | undefined) =>
+    cib.configuration.templates.find((template) => template.id === name);
+  const template = templateNamed(id);
+  if (template !== undefined) return [template];
+  const resource = findDefinition(cib, id);
+  if (resource === undefined || resource.kind === 'bundle') return undefined;
+  return primitivesWithin(resource).map((primitive) => templateNamed(primitive.template) ?? primitive);
+}
