@@ -78,10 +78,15 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const numbering = { wallSeconds: () => clock.wallSeconds(), fromClock: configuration.generationFromClock };
   const firstStart = !(await readIdentity(directories.stateDir)).ok;
   const identity = await retryWhileDiskFull(directories.stateDir, log, () =>
-    nextGeneration(directories.stateDir, { ...numbering, onDamage: (problem) => log.write('error', problem) }),
+    nextGeneration(directories.stateDir, {
+      ...numbering,
+      onDamage: (problem) => log.child('disk').write('error', problem),
+    }),
   );
   if (!identity.ok) return refuse(log, identity.problem);
-  const disk = createDurableFiles(directories.stateDir, { onDamage: (problem) => log.write('error', problem) });
+  const disk = createDurableFiles(directories.stateDir, {
+    onDamage: (problem) => log.child('disk').write('error', problem),
+  });
   const records = await openRecords(disk, async (atLeast = 0) => {
     const next = await nextGeneration(directories.stateDir, { ...numbering, atLeast });
     return next.ok ? success(next.value.generation) : next;
@@ -107,7 +112,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     haDir: directories.haDir,
     stateDir: directories.stateDir,
     environment: agentEnvironment(configuration, directories),
-    log,
+    log: log.child('agent-host'),
     ...tuningFor('agentHost', configuration.tuning),
     fenceDevices: configuration.fencing?.devices ?? [],
     ...(crm === undefined ? {} : { calls: crm.calls }),
@@ -121,14 +126,14 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     nowUs: () => clock.nowUs(),
     wallSeconds: () => clock.wallSeconds(),
     version: productVersion,
-    onProblem: (problem) => log.write('warning', problem),
+    onProblem: (problem) => log.child('journal').write('warning', problem),
   });
   const recorder = createFlightRecorder({
     self: configuration.localNode,
     engine: engine.value,
     sink: journal,
     describeLine,
-    onFault: (problem) => log.write('error', problem),
+    onFault: (problem) => log.child('journal').write('error', problem),
   });
   journal.checkpoint(() => recorder.checkpoint());
   journal.beforeFlush(() => recorder.flush());
@@ -183,7 +188,7 @@ async function openCrmMode(
   );
   const crm = new CrmMode({
     planner,
-    log,
+    log: log.child('planner'),
     nowUs,
     last: lastConfigured(runDir),
     pendingAttributes,

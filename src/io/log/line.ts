@@ -1,14 +1,7 @@
-/**
- * The text formats of a log line: Heartbeat's two log file formats, the format for journald, and the syslog datagram.
- * `logger.ts` picks one for each destination. Scripts and administrators grep for these formats, so they must stay as
- * they are.
- */
-import type { Problem } from '../../core/base/result.ts';
 import type { LogLevel } from '../../ports/log.ts';
 
 export interface LogLine {
   readonly level: LogLevel;
-  readonly message: Problem;
   readonly text: string;
   readonly at: Date;
 }

@@ -1,131 +1,123 @@
 /**
- * The log port. Lines go to `logfile` (info and above), `debugfile` (everything), syslog (`logfacility`), and to stderr
- * when nothing else would reach the administrator. Writing never waits for a disk or for another process; every queue
- * is bounded and floods are held back per problem code. The words come from the catalogue that the caller passes in.
+ * Implements the `Log` port for the daemon and for `ha_logger`. It looks up the text of each message, limits the rate per problem
+ * code, and passes the line to pino (`pino-logger.ts`), which writes it to the configured destinations (`destinations.ts`).
+ * Writing never waits for a disk or for another process, and every queue is bounded.
  */
 import { hostname } from 'node:os';
 import type { Problem } from '../../core/base/result.ts';
 import type { LoggingConfiguration } from '../../core/config/configuration.ts';
 import type { Log, LogLevel } from '../../ports/log.ts';
-import { createDescriptorSink, isJournalStream, type Sink } from './descriptor-sink.ts';
-import { createJsonForm } from './json-line.ts';
-import { fileLine, journalLine, type LineOrigin, type LogLine, oldFileLine, singleLine } from './line.ts';
+import type { Sink } from './descriptor-sink.ts';
+import { chooseDestinations, type DestinationOptions } from './destinations.ts';
+import { singleLine } from './line.ts';
+import { createPinoLogger, type LevelLogger, withoutSecrets } from './pino-logger.ts';
 import { createRateLimit } from './rate-limit.ts';
-import { createSyslogSink } from './syslog-sink.ts';
 
-export interface LoggerOptions {
+export interface LoggerOptions extends DestinationOptions {
   readonly configuration: LoggingConfiguration;
+  /** Returns the text of a message, normally from the message catalogue. */
   readonly messageText: (problem: Problem) => string;
-  /** `heartbeat`: the name before the process id. */
+  /** The program name in each line, such as `heartbeat`. */
   readonly identifier: string;
-  readonly environment?: { readonly JOURNAL_STREAM?: string | undefined };
-  /** Where stderr goes; 2 unless a test has another. */
-  readonly standardError?: number;
-  readonly syslogSocket?: string;
   readonly now?: () => Date;
 }
 
+export type LogComponent = 'agent-host' | 'planner' | 'journal' | 'disk';
+
 export interface Logger extends Log {
-  /** Opens files anew (SIGHUP after logrotate); they are noticed without it too, within a second. */
+  /** Returns the log of one component. Its JSON lines have the field `component`; everything else is shared with this logger. */
+  child(component: LogComponent): Log;
+  /** Reopens files that were rotated, on SIGHUP. Without this call a rotation is noticed within a second. */
   reopen(): void;
-  /** Everything that waits is written now. Only for the end of the process. */
+  /** Writes all queued lines synchronously. It is meant for the exit of the process. */
   flushSync(): void;
-  /** Before the machine is reset. See `Sink.save`. */
+  /** Resolves when the lines so far are on disk. It is called before the machine is reset. */
   save(): Promise<void>;
-  /** A reload: other files, another facility, another level. */
+  /** Applies the logging directives after a reload. */
   configure(configuration: LoggingConfiguration): void;
-  /** `debug` of ha.cf, raised and lowered at run time. */
+  /** Returns the level of `debug` in ha.cf, as changed at run time. */
   debugLevel(): number;
-  /** Kept within 0 and 255; returns what it is now. */
+  /** Sets the debug level, limited to the range from 0 to 255, and returns the result. */
   setDebugLevel(level: number): number;
 }
 
-/** Heartbeat's own bounds. */
+/** Heartbeat has the same limit. */
 const debugLevelMax = 255;
-/** The line that `log_badpack off` keeps away. */
+/** The message that `log_badpack off` suppresses. */
 const badPacketCode = 'packet-refused';
 
-type Output = Pick<Sink, 'flushSync' | 'reopen' | 'save'> & { readonly put: (line: LogLine) => void };
+/** The loggers and queues for one logging configuration. */
+interface Pipeline {
+  readonly configuration: LoggingConfiguration;
+  readonly root: LevelLogger;
+  /** Created on first use, with the level that `root` has then. */
+  readonly children: Map<LogComponent, LevelLogger>;
+  readonly sinks: readonly Sink[];
+}
 
 export function createLogger(options: LoggerOptions): Logger {
-  let outputs = chooseOutputs(options);
-  const limit = createRateLimit();
-  const now = options.now ?? (() => new Date());
-  let debugLevel = options.configuration.debug;
-  let { badPackets } = options.configuration;
-  let chosen = JSON.stringify(options.configuration);
+  const rateLimit = createRateLimit();
+  let pipeline = openPipeline(options.configuration, options);
+  let debugLevel = 0;
+
+  const setDebugLevel = (level: number): number => {
+    debugLevel = Math.min(debugLevelMax, Math.max(0, level));
+    pipeline.root.level = debugLevel > 0 ? 'debug' : 'info';
+    pipeline.children.clear();
+    return debugLevel;
+  };
+  const childLogger = (component: LogComponent): LevelLogger => {
+    const child = pipeline.children.get(component) ?? pipeline.root.child({ component });
+    pipeline.children.set(component, child);
+    return child;
+  };
+  const write = (logger: LevelLogger, level: LogLevel, message: Problem): void => {
+    if (!logger.isLevelEnabled(level)) return;
+    if (message.code === badPacketCode && !pipeline.configuration.badPackets) return;
+    const admitted = rateLimit.admit(message.code, performance.now());
+    if (admitted === undefined) return;
+    const suppressed = admitted.heldBack > 0 ? ` (and ${admitted.heldBack} more like this, held back)` : '';
+    const text = singleLine(textOf(options.messageText, withoutSecrets(message)));
+    logger[level]({ code: message.code, fields: message.fields }, text + suppressed);
+  };
+  const flushSync = (): void => {
+    for (const sink of pipeline.sinks) sink.flushSync();
+  };
+
+  setDebugLevel(options.configuration.debug);
   return {
-    write(level, message) {
-      if (level === 'debug' && debugLevel === 0) return;
-      if (message.code === badPacketCode && !badPackets) return;
-      const admitted = limit.admit(message.code, performance.now());
-      if (admitted === undefined) return;
-      const more = admitted.heldBack > 0 ? ` (and ${admitted.heldBack} more like this, held back)` : '';
-      const line = { level, message, text: singleLine(textOf(options.messageText, message)) + more, at: now() };
-      for (const output of outputs) output.put(line);
+    write: (level, message) => write(pipeline.root, level, message),
+    child: (component) => ({ write: (level, message) => write(childLogger(component), level, message) }),
+    reopen() {
+      for (const sink of pipeline.sinks) sink.reopen();
     },
-    reopen: () => outputs.forEach((output) => void output.reopen()),
-    flushSync: () => outputs.forEach((output) => void output.flushSync()),
-    save: async () => void (await Promise.all(outputs.map((output) => output.save()))),
+    flushSync,
+    async save() {
+      await Promise.all(pipeline.sinks.map((sink) => sink.save()));
+    },
     configure(configuration) {
-      const wanted = JSON.stringify(configuration);
-      if (wanted === chosen) return;
-      chosen = wanted;
-      for (const output of outputs) output.flushSync();
-      outputs = chooseOutputs({ ...options, configuration });
-      debugLevel = configuration.debug;
-      badPackets = configuration.badPackets;
+      if (JSON.stringify(configuration) === JSON.stringify(pipeline.configuration)) return;
+      flushSync();
+      pipeline = openPipeline(configuration, options);
+      setDebugLevel(configuration.debug);
     },
     debugLevel: () => debugLevel,
-    setDebugLevel(level) {
-      debugLevel = Math.min(debugLevelMax, Math.max(0, level));
-      return debugLevel;
-    },
+    setDebugLevel,
   };
 }
 
-function chooseOutputs(options: LoggerOptions): Output[] {
-  const { configuration, identifier } = options;
-  const origin = { host: hostname().split('.')[0]!, identifier, pid: process.pid };
-  const outputs: Output[] = [];
-  const { logfile, debugfile, facility } = configuration;
-  const form = configuration.json ? createJsonForm(origin) : configuration.syslogFormat ? fileLine : oldFileLine;
-  if (logfile !== undefined) outputs.push(fileOutput(logfile, origin, form, (level) => level !== 'debug'));
-  if (debugfile !== undefined && debugfile !== logfile) outputs.push(fileOutput(debugfile, origin, form, () => true));
-  const syslog = facility === undefined ? undefined : createSyslogSink(facility, origin, options.syslogSocket);
-  if (syslog !== undefined)
-    outputs.push({ put: syslog.put, reopen: () => {}, flushSync: () => {}, save: async () => {} });
-  const standardError = options.standardError ?? 2;
-  const { JOURNAL_STREAM: journalStream } = options.environment ?? process.env;
-  const toJournal = isJournalStream(standardError, journalStream);
-  // journald listens on /dev/log as well: with a facility every line would be there twice.
-  if (!(toJournal && syslog !== undefined))
-    outputs.push(
-      standardErrorOutput(standardError, origin, toJournal ? journalLine : configuration.json ? form : fileLine),
-    );
-  return outputs;
-}
-
-function fileOutput(
-  path: string,
-  origin: LineOrigin,
-  form: typeof fileLine,
-  wants: (level: LogLevel) => boolean,
-): Output {
-  const sink = createDescriptorSink(path);
-  const put = (line: LogLine): void => {
-    if (wants(line.level)) sink.write(form(line, origin));
+function openPipeline(configuration: LoggingConfiguration, options: LoggerOptions): Pipeline {
+  const origin = { host: hostname().split('.')[0]!, identifier: options.identifier, pid: process.pid };
+  const destinations = chooseDestinations(configuration, origin, options);
+  return {
+    configuration,
+    root: createPinoLogger(origin, destinations, options.now ?? (() => new Date())),
+    children: new Map(),
+    sinks: destinations.flatMap(({ sink }) => sink ?? []),
   };
-  return { put, reopen: sink.reopen, flushSync: sink.flushSync, save: sink.save };
 }
 
-function standardErrorOutput(fd: number, origin: LineOrigin, form: typeof fileLine): Output {
-  const sink = createDescriptorSink(fd);
-  const put = (line: LogLine): void => sink.write(form(line, origin));
-  return { put, reopen: sink.reopen, flushSync: sink.flushSync, save: sink.save };
-}
-
-/** A gap in the catalogue must not cost the line. */
+/** Falls back to the code and the fields, so that a missing catalogue entry does not lose the line. */
 function textOf(messageText: LoggerOptions['messageText'], message: Problem): string {
   try {
     return messageText(message);

@@ -60,6 +60,37 @@ describe('logger', () => {
     expect(await content('stderr')).toBe(await content('ha-log'));
   });
 
+  it('adds the component of a child to JSON lines, and applies later changes of level and file to the child', async () => {
+    const log = logger({ debugfile: path('first'), json: true });
+    const child = log.child('agent-host');
+    child.write('debug', { code: 'below-level', fields: {} });
+    log.setDebugLevel(1);
+    child.write('debug', { code: 'of-child', fields: {} });
+    log.write('info', { code: 'of-root', fields: {} });
+    log.configure({ debug: 0, syslogFormat: true, badPackets: true, logfile: path('second') });
+    child.write('info', { code: 'after-reload', fields: {} });
+    log.flushSync();
+    const written = (await lines('first')).map((line) => JSON.parse(line));
+    expect(written.map(({ code, component }) => [code, component])).toEqual([
+      ['of-child', 'agent-host'],
+      ['of-root', undefined],
+    ]);
+    expect(await content('second')).toMatch(/^Nov {2}5 .* info: after-reload of undefined\n$/);
+  });
+
+  it.each([true, false])('masks a secret field in the text and in the fields (JSON: %s)', async (json) => {
+    const log = logger(
+      { logfile: path('ha-log'), ...(json ? { json } : {}) },
+      { messageText: ({ fields }) => `100%s ${fields['password']}` },
+    );
+    const fields = { password: 'hunter2' };
+    log.write('error', { code: 'login-failed', fields });
+    log.flushSync();
+    expect(await content('ha-log')).toContain('100%s ***');
+    expect(await content('ha-log')).not.toContain('hunter2');
+    expect(fields.password).toBe('hunter2');
+  });
+
   it('reaches the file by itself, in order', async () => {
     const log = logger({ logfile: path('ha-log') });
     for (let number = 0; number < 50; number += 1) log.write('info', { code: `line-${number}`, fields: {} });

@@ -1,0 +1,97 @@
+/**
+ * Sets up pino for `logger.ts`. pino filters by level, masks secret fields, adds the component of a child logger, serializes each
+ * line as JSON, and hands it to every destination whose level it reaches. A destination gets both that JSON and the parts of
+ * the line, so that it can write a text format instead.
+ *
+ * pino's own file output and worker threads are not used. The destinations queue their lines and never block.
+ */
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type { DestinationStream, Logger as PinoLogger } from 'pino';
+import type { Problem } from '../../core/base/result.ts';
+import type { LogLevel } from '../../ports/log.ts';
+import { productFile } from '../system/product-files.ts';
+import type { LineOrigin, LogLine } from './line.ts';
+
+export type LevelLogger = PinoLogger<LogLevel>;
+
+export interface Destination {
+  /** The least severe level that this destination takes. */
+  readonly level: LogLevel;
+  write(line: LogLine, json: string): void;
+}
+
+/** The numbers are pino's own, where it has an equivalent level. */
+const levels: Readonly<Record<LogLevel, number>> = {
+  critical: 60,
+  error: 50,
+  warning: 40,
+  notice: 35,
+  info: 30,
+  debug: 20,
+};
+
+/** No message is meant to have these fields. If one does, its value must not reach a log. */
+const secretFields: readonly string[] = ['password', 'passwd', 'secret', 'community'];
+const mask = '***';
+
+export function createPinoLogger(
+  origin: LineOrigin,
+  destinations: readonly Destination[],
+  now: () => Date,
+): LevelLogger {
+  const pino = loadPino();
+  const streams = destinations.map((destination) => ({
+    level: destination.level,
+    stream: asPinoStream(destination, pino.symbols.needsMetadataGsym),
+  }));
+  return pino<LogLevel>(
+    {
+      base: { host: origin.host, program: origin.identifier, pid: origin.pid },
+      customLevels: levels,
+      useOnlyCustomLevels: true,
+      level: 'info',
+      messageKey: 'text',
+      timestamp: () => `,"time":"${now().toISOString()}"`,
+      formatters: { level: (label) => ({ level: label }) },
+      redact: { paths: secretFields.map((name) => `fields.${name}`), censor: mask },
+    },
+    pino.multistream(streams, { levels }),
+  );
+}
+
+/** Masks the same fields that pino masks in the JSON. A message's text is built from the result, because pino cannot redact a text. */
+export function withoutSecrets(message: Problem): Problem {
+  const present = secretFields.filter((name) => name in message.fields);
+  if (present.length === 0) return message;
+  return { ...message, fields: { ...message.fields, ...Object.fromEntries(present.map((name) => [name, mask])) } };
+}
+
+/** What pino sets on a stream before each write, if the stream asks for metadata. */
+interface LineMetadata {
+  lastLevel: number;
+  lastMsg: string;
+  /** The timestamp as a JSON string, with its quotes. */
+  lastTime: string;
+}
+
+const levelNames = new Map(Object.entries(levels).map(([name, number]) => [number, name as LogLevel]));
+
+function asPinoStream(destination: Destination, needsMetadata: symbol): DestinationStream {
+  return {
+    [needsMetadata]: true,
+    write(this: LineMetadata, json: string) {
+      const level = levelNames.get(this.lastLevel)!;
+      destination.write({ level, text: this.lastMsg, at: new Date(this.lastTime.slice(1, -1)) }, json);
+    },
+  };
+}
+
+let loadedPino: typeof import('pino') | undefined;
+
+/** Loads pino once, when the first logger is created. An installed Pairbeat has its own copy in `dist/native`. */
+function loadPino(): typeof import('pino') {
+  const packed = productFile('dist/native/pino.cjs');
+  loadedPino ??= createRequire(import.meta.url)(existsSync(packed) ? packed : 'pino') as typeof import('pino');
+  return loadedPino;
+}
