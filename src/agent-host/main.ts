@@ -10,7 +10,6 @@
 
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../core/base/result.ts';
 import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
@@ -22,7 +21,7 @@ import { createKeepaliveTimestamp, type KeepaliveTimestamp } from '../io/agent-h
 import { agentEnvironment } from '../io/agents/agent-environment.ts';
 import { createBuiltInRunner } from '../io/agents/built-in/runner.ts';
 import { type HostSettings, initialHostSettings } from '../io/agents/host-settings.ts';
-import { createFencer, daemonMarker, reapFencing } from '../io/fencing/fencer.ts';
+import { inventoryKey } from '../io/agents/inventory-key.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
 import { listenToNetwork } from '../io/netlink/listen.ts';
 import { createNetworkTools, nativeNetwork } from '../io/netlink/network-tools.ts';
@@ -37,6 +36,7 @@ import { openWatchdogDevice } from '../io/system/watchdog-device.ts';
 import type { FenceProbe, GuardianSettings, InventoryEntry, Operation, OutdateCall } from '../ports/agents.ts';
 import type { LogLevel } from '../ports/log.ts';
 import { handleUncaughtErrors } from './fault-handler.ts';
+import { createHostFencer, killFenceProgramsOfPredecessor } from './fencing/host-fencer.ts';
 import { createGuardian } from './guardian/guardian.ts';
 import { createGuardianSender } from './guardian/guardian-sender.ts';
 import { openGuardianSockets } from './guardian/guardian-sockets.ts';
@@ -78,11 +78,12 @@ export async function runAgentHost(runDir: string): Promise<void> {
   process.chdir('/');
   const log = createHostLog(files.log);
   const predecessor = await takeOverFromPredecessor(files, log);
-  reportReaped(log, reapFencing(files.identity));
+  killFenceProgramsOfPredecessor(files, log);
   replacePlainFile(files.identity, JSON.stringify({ pid: process.pid, startTime: startTime() }), 0o600);
   serve(files, predecessor, log);
 }
 
+/** Creates the host's components, and serves daemons on the socket until the process exits. */
 function serve(
   files: HostFiles,
   predecessor: InheritedInventory,
@@ -95,6 +96,7 @@ function serve(
     sessions.current()?.send({ type: 'log', level, message });
   };
   let settings: HostSettings | undefined;
+  /** The stop order from before the current daemon connected. It tells which resources the guardian has left running. */
   let formerOrder: StopOrderTable | undefined;
   let isInventoryFileBroken = false;
   const inventoryFile = openInventoryFile(files.inventory, predecessor.entries.map(asRecord), (reason) => {
@@ -138,20 +140,7 @@ function serve(
     log,
     changed: (view) => sessions.current()?.send(watchdogMessage(view)),
   });
-  const fencer = createFencer({
-    nowMs: () => clock.nowUs() / 1000,
-    devices: () => settings?.fenceDevices ?? [],
-    haDir: () => settings?.haDir ?? '',
-    toolsDir: () => settings?.fenceToolsDir ?? '',
-    secretsDir: dirname(files.identity),
-    marker: files.identity,
-    log,
-  });
-  /** Ends all fencing attempts when their daemon disconnects, including those that it ran in its own process. */
-  const endFencing = (): void => {
-    fencer.endAll();
-    if ((settings?.fenceDevices ?? []).length > 0) reportReaped(log, reapFencing(daemonMarker(files.identity)));
-  };
+  const fencer = createHostFencer(files, () => settings ?? initialHostSettings, clock, log);
   const failfast = createFailfast({
     requestLogSync() {
       sessions.current()?.send({ type: 'saveLog' });
@@ -336,8 +325,12 @@ function serve(
         break;
       case 'dismiss':
         fencer.endAll();
-        if (message.keep) watchdog.extendForRestart(plannedRestartSeconds);
-        if (message.keep || !inventory.entries().every((entry) => isLeftRunning(entry, settings?.lettingGo))) break;
+        if (message.keep) {
+          watchdog.extendForRestart(plannedRestartSeconds);
+          break;
+        }
+        // While a managed resource is held, the guardian and the watchdog must stay.
+        if (!inventory.entries().every((entry) => isLeftRunning(entry, settings?.lettingGo))) break;
         watchdog.release();
         // The daemon has given up before it began to send. The guardian still reports the end of the previous daemon,
         // and then ends this process.
@@ -365,6 +358,7 @@ function serve(
     const adopted = hasHadDaemon;
     hasHadDaemon = true;
     const held = inventory.entries();
+    // If a held resource is missing from the daemon's stop order, the daemon gets the host's, which still includes it.
     const lettingGo = held.some(({ group }) => order[group] === undefined) ? settings?.lettingGo : undefined;
     return {
       hostPid: process.pid,
@@ -391,7 +385,7 @@ function serve(
     if (sessions.current() === undefined) guardian.act();
   });
   sessions.listen(handle, () => {
-    endFencing();
+    fencer.daemonDisconnected();
     guardian.disconnected();
   });
   // Collects garbage after the warm-up, so that the first full collection does not delay an early operation. It is
@@ -417,11 +411,7 @@ const watchdogMessage = (view: WatchdogView | undefined): MessageFromHost => ({
 });
 
 function asRecord(entry: InventoryEntry): InventoryRecord {
-  return { key: `${entry.group} ${entry.resource.written}`, entry };
-}
-
-function reportReaped(log: (level: LogLevel, message: Problem) => void, processes: readonly number[]): void {
-  if (processes.length > 0) log('warning', { code: 'fencing-reaped', fields: { processes: processes.join(' ') } });
+  return { key: inventoryKey(entry), entry };
 }
 
 function startTime(): number {

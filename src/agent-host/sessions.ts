@@ -7,6 +7,7 @@
  * wakes up. On a closed socket it would never read the `superseded` message, would take the host for dead, and would
  * kill it under the new daemon.
  */
+
 import { chmodSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import {
@@ -16,6 +17,7 @@ import {
   type MessageFromHost,
   type MessageToHost,
 } from '../io/agent-host/host-messages.ts';
+import { parseMessageToHost } from '../io/agent-host/host-schemas.ts';
 import { afterIterations } from '../io/process/after-iterations.ts';
 import { credentialsOf } from '../io/system/peer-credentials.ts';
 import type { Operation } from '../ports/agents.ts';
@@ -59,7 +61,7 @@ export function createSessions(path: string): Sessions {
     let hasGreeted = false;
     // After a stall of this process the timer fires before a pending hello is read, so the socket is read first.
     const helloTimer = setTimeout(() => afterIterations(2, () => hasGreeted || socket.destroy()), helloTimeoutMs);
-    const read = lineReader<MessageToHost>((message) => {
+    const read = lineReader(parseMessageToHost, (message) => {
       if (message.type === 'hello' && message.version === hostProtocolVersion && current?.session !== session) {
         clearTimeout(helloTimer);
         hasGreeted = true;

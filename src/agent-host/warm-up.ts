@@ -4,12 +4,14 @@
  * fake network. It then makes the real system calls with a device index that does not exist, which the kernel refuses
  * without changing anything.
  */
+
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { AddressFamily, NetworkAddress, NetworkLink, NetworkTools } from '../../resource-agents/context.ts';
 import { bytesOfAddress } from '../../resource-agents/ipaddr/address-text.ts';
 import { success } from '../core/base/result.ts';
 import { groupKey } from '../core/base/types.ts';
-import { encodeLine, lineReader, type MessageToHost } from '../io/agent-host/host-messages.ts';
+import { encodeLine, lineReader } from '../io/agent-host/host-messages.ts';
+import { parseMessageFromHost, parseMessageToHost } from '../io/agent-host/host-schemas.ts';
 import { createBuiltInRunner } from '../io/agents/built-in/runner.ts';
 import type { HostSettings } from '../io/agents/host-settings.ts';
 import type { AgentAction, Operation } from '../ports/agents.ts';
@@ -47,8 +49,8 @@ function createWarmUpRunner(clock: Clock, settings: HostSettings): (action: Agen
     conflict: () => undefined,
   });
   const executor = createExecutor({ clock, inventory, builtIn, settings: () => settings, tokenPrefix: 'warm-up' });
-  const readResult = lineReader(() => undefined);
-  const readRequest = lineReader<MessageToHost>((message) => {
+  const readResult = lineReader(parseMessageFromHost, () => undefined);
+  const readRequest = lineReader(parseMessageToHost, (message) => {
     if (message.type !== 'run') return;
     executor.submit(message.operation, (result) => void readResult(encodeLine({ type: 'result', result })));
   });

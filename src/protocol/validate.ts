@@ -1,9 +1,11 @@
 /**
  * Validates a request that the daemon receives on a control socket. It checks the shape, the protocol version, the verb
- * and the arguments, in this order, and each failure has its own problem code. Commands do not import this file,
- * because loading ajv would slow their start.
+ * and the arguments, in this order, and each failure has its own problem code.
  */
-import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
+
+import type { ErrorObject } from 'ajv';
+import type { JSONSchema } from 'json-schema-to-ts';
+import { type JsonValidator, jsonValidator } from '../core/base/json.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { noRequest, type Request, recordOf } from './messages.ts';
 import { argumentSchemas } from './schemas.ts';
@@ -23,9 +25,9 @@ export function readRequest(frame: unknown): Result<Request> {
     return failure('unknown-verb', { verb: String(verb).slice(0, 64), known: Object.keys(verbs).join(' ') });
   }
   const args = recordOf(request['args'] ?? {});
-  const check = validators[verb as Verb];
-  if (args === undefined || !check(args))
-    return failure('invalid-arguments', { verb, reason: firstReason(check.errors) });
+  if (args === undefined) return failure('invalid-arguments', { verb, reason: 'args must be an object' });
+  const checked = validators[verb as Verb](args);
+  if (!checked.ok) return failure('invalid-arguments', { verb, reason: describeViolation(checked.problem.violation) });
   const client = request['client'];
   const named = typeof client === 'string' && /^[A-Za-z0-9_.-]{1,64}$/.test(client) ? { client } : {};
   return success({ v: version, id: id as number, verb: verb as Verb, args, ...named });
@@ -37,21 +39,18 @@ export function requestIdOf(frame: unknown): number {
   return Number.isSafeInteger(id) ? (id as number) : noRequest;
 }
 
-function firstReason(errors: readonly ErrorObject[] | null | undefined): string {
-  const first = errors?.[0];
-  if (first === undefined) return 'args must be an object';
-  const allowed = first.params['allowedValues'];
-  const extra = first.params['additionalProperty'];
+function describeViolation(violation: ErrorObject | undefined): string {
+  if (violation === undefined) return 'args is not valid';
+  const allowed = violation.params['allowedValues'];
+  const extra = violation.params['additionalProperty'];
   const detail = Array.isArray(allowed)
     ? ` (${allowed.join(', ')})`
     : typeof extra === 'string'
       ? ` (${extra.slice(0, 64)})`
       : '';
-  return `${first.instancePath.replace(/^\//, '') || 'args'} ${first.message ?? 'is not valid'}${detail}`;
+  return `${violation.instancePath.replace(/^\//, '') || 'args'} ${violation.message ?? 'is not valid'}${detail}`;
 }
 
-// Tests check the schemas themselves. Checking them here would take a fifth of the daemon's start-up time.
-const ajv = new Ajv({ strict: true, allErrors: false, meta: false, validateSchema: false });
 const validators = Object.fromEntries(
-  Object.entries(argumentSchemas).map(([verb, schema]) => [verb, ajv.compile(schema)]),
-) as Readonly<Record<Verb, ValidateFunction>>;
+  Object.entries(argumentSchemas).map(([verb, schema]) => [verb, jsonValidator<JSONSchema, unknown>(schema)]),
+) as Readonly<Record<Verb, JsonValidator<unknown>>>;

@@ -6,6 +6,7 @@
  * configuration has changed since and both the daemon and the agent host were restarted. So the file holds the calls
  * and the stop order of the latest settings, plus earlier ones that a running resource still needs.
  */
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { type StopOrderTable, withRemovedResources } from '../../core/config/resources/stop-order.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
@@ -18,6 +19,28 @@ interface StoredCalls {
 }
 
 const nothingStored: StoredCalls = { calls: {}, lettingGo: {} };
+
+const parseStoredCalls: JsonParser<Partial<StoredCalls>> = jsonParser({
+  type: 'object',
+  properties: {
+    calls: {
+      type: 'object',
+      additionalProperties: {
+        type: 'object',
+        properties: { class: { type: 'string' }, type: { type: 'string' }, parameters: { type: 'object' } },
+        required: ['class', 'type', 'parameters'],
+      },
+    },
+    lettingGo: {
+      type: 'object',
+      additionalProperties: {
+        type: 'object',
+        properties: { after: { type: 'array', items: { type: 'string' } } },
+        required: ['after'],
+      },
+    },
+  },
+});
 
 const bytesMax = 64 << 20;
 
@@ -62,8 +85,8 @@ export const storedStopPlan = (file: string): StopOrderTable => readStoredCalls(
 
 function readStoredCalls(file: string): StoredCalls {
   try {
-    const stored = JSON.parse(readPlainFile(file, bytesMax)?.toString() ?? '{}') as Partial<StoredCalls> | null;
-    return { ...nothingStored, ...stored };
+    const stored = parseStoredCalls(readPlainFile(file, bytesMax)?.toString() ?? '{}');
+    return stored.ok ? { ...nothingStored, ...stored.value } : nothingStored;
   } catch {
     return nothingStored;
   }

@@ -2,7 +2,9 @@
  * Records the processes of `respawn` and `failfast` programs in `<run-dir>/host-services.json`. A new agent host
  * terminates the processes that a crashed one left running, before it starts the same programs again.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
+import { jsonParser } from '../../core/base/json.ts';
 import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
 import { isStillRunning, type ProcessIdentity, processRecord, signal } from '../../io/process/process-identity.ts';
 import { bootId } from '../../io/system/boot-id.ts';
@@ -18,6 +20,22 @@ interface Content {
   readonly boot: string;
   readonly processes: readonly ProcessIdentity[];
 }
+
+const parseContent = jsonParser({
+  type: 'object',
+  properties: {
+    boot: { type: 'string' },
+    processes: {
+      type: 'array',
+      items: {
+        type: 'object',
+        properties: { pid: { type: 'integer' }, startTime: { type: 'integer' } },
+        required: ['pid', 'startTime'],
+      },
+    },
+  },
+  required: ['boot', 'processes'],
+});
 
 const contentMaxBytes = 64 * 1024;
 const killAfterMs = 3000;
@@ -46,10 +64,10 @@ export function createRespawnRecord(path: string): RespawnRecord {
 
 function read(path: string): readonly ProcessIdentity[] {
   try {
-    const content = JSON.parse(readPlainFile(path, contentMaxBytes)?.toString() ?? '') as Partial<Content>;
-    const { processes } = content;
-    if (content.boot !== bootId() || !Array.isArray(processes)) return [];
-    return processes.filter(({ pid, startTime }) => Number.isInteger(pid) && pid > 1 && Number.isInteger(startTime));
+    const content = parseContent(readPlainFile(path, contentMaxBytes)?.toString() ?? '');
+    if (!content.ok || content.value.boot !== bootId()) return [];
+    // Signalling the process group -1 or 0 would hit unrelated processes.
+    return content.value.processes.filter(({ pid }) => pid > 1);
   } catch {
     return [];
   }

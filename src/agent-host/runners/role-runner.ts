@@ -1,3 +1,8 @@
+/**
+ * Performs an operation on the Promoted role of an installed OCF agent, for `script-runner.ts`. Pairbeat treats the role
+ * like a resource of its own: its start is `promote`, its stop is `demote`, and it counts as running if `monitor` reports
+ * the instance as promoted. A failed `demote` still counts as done if the instance is unpromoted or stopped afterwards.
+ */
 import type { ProcessResult } from '../../io/process/agent-process.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
 import type { Operation } from '../../ports/agents.ts';

@@ -1,3 +1,8 @@
+/**
+ * Performs a start, stop or status operation on a systemd unit, for `script-runner.ts`. A start has succeeded if the unit
+ * is active after its job, and a stop if no process of it is left. A unit in transition counts as neither running nor
+ * stopped (docs/configure/systemd-units.md).
+ */
 import type { Operation } from '../../ports/agents.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
 import type { ScriptResult } from './script-runner.ts';

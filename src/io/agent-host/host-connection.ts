@@ -3,6 +3,7 @@
  * pings the host. A host that does not answer is waited for while it is only slow. If it hangs (`hang-watch.ts`), the
  * connection is closed, and `host-client.ts` replaces the host.
  */
+
 import type { Socket } from 'node:net';
 import type { Problem } from '../../core/base/result.ts';
 import type { Microseconds } from '../../core/base/types.ts';
@@ -22,13 +23,8 @@ import type { LogLevel } from '../../ports/log.ts';
 import type { HostSettings } from '../agents/host-settings.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
-import {
-  encodeLine,
-  hostProtocolVersion,
-  lineReader,
-  type MessageFromHost,
-  type MessageToHost,
-} from './host-messages.ts';
+import { encodeLine, hostProtocolVersion, lineReader, type MessageToHost } from './host-messages.ts';
+import { parseMessageFromHost } from './host-schemas.ts';
 import { KeepaliveReporter } from './keepalive-reporter.ts';
 
 export interface HostConnectionHandlers {
@@ -127,7 +123,7 @@ export function openHostConnection(
   };
 
   let batchPosition = 0;
-  const read = lineReader<MessageFromHost>((message, isFollowed) => {
+  const read = lineReader(parseMessageFromHost, (message, isFollowed) => {
     switch (message.type) {
       case 'hello':
         if (message.version !== hostProtocolVersion) return close('the agent host uses another protocol version');

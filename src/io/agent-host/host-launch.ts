@@ -3,9 +3,11 @@
  * the client). The host must outlive the daemon, so it is started with `node:child_process` in its own session, without
  * a terminal and without a pipe to the daemon.
  */
+
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
+import { jsonParser } from '../../core/base/json.ts';
 import { appendingFlags, readPlainFile } from '../files/plain-file.ts';
 import { isStillRunning, type ProcessIdentity, signal } from '../process/process-identity.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
@@ -96,11 +98,17 @@ function isTrustedPeer(socket: Socket): boolean {
   return peer === undefined || peer.uid === 0 || peer.uid === process.geteuid?.();
 }
 
+const parseIdentity = jsonParser({
+  type: 'object',
+  properties: { pid: { type: 'integer' }, startTime: { type: 'number' } },
+  required: ['pid', 'startTime'],
+});
+
+/** Returns the process that the identity file names, or undefined if the file is missing or invalid. */
 export function recordedHost(files: HostFiles): ProcessIdentity | undefined {
   try {
-    const value = JSON.parse(readPlainFile(files.identity, 4096)?.toString() ?? '') as Partial<ProcessIdentity>;
-    if (!Number.isInteger(value.pid) || !Number.isFinite(value.startTime)) return undefined;
-    return { pid: value.pid as number, startTime: value.startTime as number };
+    const identity = parseIdentity(readPlainFile(files.identity, 4096)?.toString() ?? '');
+    return identity.ok ? { pid: identity.value.pid, startTime: identity.value.startTime } : undefined;
   } catch {
     return undefined;
   }

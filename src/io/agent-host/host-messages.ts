@@ -7,6 +7,7 @@
  * keepalive, and `services` are respawn programs.
  */
 
+import type { JsonParser } from '../../core/base/json.ts';
 import type { Problem } from '../../core/base/result.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
@@ -117,6 +118,7 @@ export function encodeLine(message: MessageToHost | MessageFromHost): string {
  * closes the connection.
  */
 export function lineReader<Message>(
+  parse: JsonParser<Message>,
   handle: (message: Message, isFollowed: boolean) => void,
 ): (chunk: string) => boolean {
   let buffered = '';
@@ -126,18 +128,9 @@ export function lineReader<Message>(
       const line = buffered.slice(0, end);
       buffered = buffered.slice(end + 1);
       const message = parse(line);
-      if (message === undefined) return false;
-      handle(message as Message, buffered !== '');
+      if (!message.ok) return false;
+      handle(message.value, buffered !== '');
     }
     return buffered.length <= maximumLineBytes;
   };
-}
-
-function parse(line: string): object | undefined {
-  try {
-    const value: unknown = JSON.parse(line);
-    return typeof value === 'object' && value !== null && 'type' in value ? value : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -10,11 +10,14 @@
  */
 
 import { closeSync, constants, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
+import type { JSONSchema } from 'json-schema-to-ts';
+import { jsonParser } from '../../core/base/json.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 import { readPlainFile } from '../files/plain-file.ts';
 import { type ProcessIdentity, processRecord } from '../process/process-identity.ts';
 import { bootId } from '../system/boot-id.ts';
+import { inventoryEntrySchema } from './host-schemas.ts';
 
 /** One line of the file. Without `entry`, the resource is not held. */
 export interface InventoryRecord {
@@ -47,6 +50,27 @@ const maximumBytes = 256 * 1024;
 const readableBytes = 16 * 1024 * 1024;
 const incompleteByte = '!';
 
+const parseHeader = jsonParser({
+  type: 'object',
+  properties: { boot: { type: 'string' }, hostPid: { type: 'integer' }, atFirst: { type: 'integer' } },
+  required: ['boot', 'hostPid'],
+});
+
+const parseRecord = jsonParser<JSONSchema, InventoryRecord>({
+  type: 'object',
+  properties: {
+    key: { type: 'string' },
+    entry: inventoryEntrySchema,
+    token: { type: 'string' },
+    process: {
+      type: 'object',
+      properties: { pid: { type: 'integer' }, startTime: { type: 'number' } },
+      required: ['pid', 'startTime'],
+    },
+  },
+  required: ['key'],
+});
+
 /**
  * Returns undefined if there is no file from this boot. A torn last line is dropped, because its change had not begun.
  */
@@ -58,9 +82,8 @@ export function readInventoryFile(path: string, boot: string = bootId()): Invent
   if (header === undefined) return { records: [], complete: false };
   if (header.boot !== boot) return undefined;
   // Hosts of earlier releases wrote no checksums.
-  const read = header.checked ? (line: string) => parse(verifiedJson(line)) : parse;
-  const records = lines.slice(1).map((line) => read(line) as InventoryRecord | undefined);
-  const valid = records.filter((record) => typeof record?.key === 'string') as InventoryRecord[];
+  const records = lines.slice(1).map((line) => parseRecord(header.checked ? (verifiedJson(line) ?? '') : line));
+  const valid = records.flatMap((record) => (record.ok ? [record.value] : []));
   return { records: valid, complete: valid.length === records.length && valid.length >= header.atFirst };
 }
 
@@ -170,21 +193,12 @@ function textOf(path: string): string | undefined {
  */
 function readHeader(
   line: string | undefined,
-): (InventoryHeader & { readonly checked: boolean; readonly atFirst: number }) | undefined {
+): { readonly boot: string; readonly checked: boolean; readonly atFirst: number } | undefined {
   const verified = line === undefined ? undefined : verifiedJson(line);
-  const header = parse(verified ?? line) as Partial<InventoryHeader & { readonly atFirst: number }> | undefined;
-  if (typeof header?.boot !== 'string' || !Number.isInteger(header.hostPid)) return undefined;
+  const parsed = parseHeader(verified ?? line ?? '');
+  if (!parsed.ok) return undefined;
+  const header = parsed.value;
   // A header with a checksum that does not verify is damaged.
   if (verified === undefined && 'crc' in header) return undefined;
-  return { ...(header as InventoryHeader), checked: verified !== undefined, atFirst: header.atFirst ?? 0 };
-}
-
-function parse(line: string | undefined): object | undefined {
-  if (line === undefined || line === '') return undefined;
-  try {
-    const value: unknown = JSON.parse(line);
-    return typeof value === 'object' && value !== null ? value : undefined;
-  } catch {
-    return undefined;
-  }
+  return { boot: header.boot, checked: verified !== undefined, atFirst: header.atFirst ?? 0 };
 }

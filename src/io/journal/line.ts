@@ -3,6 +3,7 @@
  * stored as `{"$bytes": ...}`, `{"$map": ...}` and `{"$set": ...}`. The reader (`read.ts`) stops reading a segment at
  * the first line that fails to decode.
  */
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { JournalRecord } from '../../core/journal/records.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 
@@ -15,16 +16,18 @@ export function encodeLine(record: JournalRecord): Buffer | undefined {
   return line.length > lineLimitBytes ? undefined : line;
 }
 
+/** Only the properties that all kinds of record share are validated. The checksum vouches for the rest. */
+const parseRecord: JsonParser<JournalRecord> = jsonParser(
+  { type: 'object', properties: { kind: { type: 'string' }, us: { type: 'number' } }, required: ['kind', 'us'] },
+  revive,
+);
+
 /** Decodes a line without its newline. Returns undefined if it is damaged. */
 export function decodeLine(line: string): JournalRecord | undefined {
   const json = verifiedJson(line);
   if (json === undefined) return undefined;
-  try {
-    const record: unknown = JSON.parse(json, revive);
-    return isRecord(record) ? record : undefined;
-  } catch {
-    return undefined;
-  }
+  const record = parseRecord(json);
+  return record.ok ? record.value : undefined;
 }
 
 /**
@@ -48,15 +51,4 @@ function revive(_: string, value: unknown): unknown {
   if ('$map' in value && Array.isArray(value.$map)) return new Map(value.$map as [unknown, unknown][]);
   if ('$set' in value && Array.isArray(value.$set)) return new Set(value.$set as unknown[]);
   return value;
-}
-
-function isRecord(value: unknown): value is JournalRecord {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    'kind' in value &&
-    typeof value.kind === 'string' &&
-    'us' in value &&
-    typeof value.us === 'number'
-  );
 }

@@ -4,6 +4,7 @@
  * and address conflicts are not detected. Commands get an argument array and a fixed environment, and execa is loaded
  * only when the first one runs.
  */
+
 import type {
   AddressFamily,
   NetworkAddress,
@@ -12,6 +13,7 @@ import type {
   NetworkTools,
 } from '../../../resource-agents/context.ts';
 import { bytesOfAddress, textOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
+import { jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, linux, littleEndian } from '../system/libc.ts';
 import { isSourceRoute, isSpared, markedRoute, sourceRouteMark } from './messages.ts';
@@ -131,6 +133,9 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
 
 type Json = Readonly<Record<string, unknown>>;
 
+/** The properties of the items vary between versions of iproute2, so each is checked where it is used. */
+const parseIpOutput = jsonParser({ type: 'array', items: { type: 'object' } });
+
 async function runIpJson<Item>(
   run: RunCommand,
   args: readonly string[],
@@ -138,12 +143,9 @@ async function runIpJson<Item>(
 ): Promise<Result<readonly Item[]>> {
   const answer = await run('ip', args);
   if (!answer.ok) return answer;
-  try {
-    const items: unknown = JSON.parse(answer.value.trim() === '' ? '[]' : answer.value);
-    return success(Array.isArray(items) ? convert(items as Json[]) : []);
-  } catch {
-    return failure('command-output-unclear', { command: `ip ${args.join(' ')}` });
-  }
+  const items = parseIpOutput(answer.value.trim() === '' ? '[]' : answer.value);
+  if (!items.ok) return failure('command-output-unclear', { command: `ip ${args.join(' ')}` });
+  return success(convert(items.value));
 }
 
 function listLinks(run: RunCommand): Promise<Result<readonly NetworkLink[]>> {
