@@ -18,7 +18,7 @@ export interface Heartbeat3Peer {
   firstAskedUs: Microseconds | undefined;
   nodesAskedUs: Microseconds | undefined;
   /** When we said `starting` last, and whether either of us has: before that nothing is claimed over the wire. */
-  startingSaidUs: Microseconds | undefined;
+  startingSentUs: Microseconds | undefined;
   introduced: boolean;
   /** Since when this node, a member, ought to know what the peer holds and does not. */
   doubtSinceUs: Microseconds | undefined;
@@ -31,7 +31,7 @@ export interface Heartbeat3Peer {
   stable: boolean;
   claimSequence: number;
   /** Held before, and withdrawn in a statement that was not stable: it may still be stopping. */
-  lettingGo: ClassFlags;
+  releasing: ClassFlags;
   /** Given to it with our `done`, until it has claimed what it took: from then on only it may start it. */
   handed: ClassFlags;
   /** It has agreed to take something, and our `done` has not come: until then it ignores every handover. */
@@ -63,7 +63,7 @@ export function createHeartbeat3Peer(): Heartbeat3Peer {
     knowsUsSince: undefined,
     firstAskedUs: undefined,
     nodesAskedUs: undefined,
-    startingSaidUs: undefined,
+    startingSentUs: undefined,
     introduced: false,
     doubtSinceUs: undefined,
     orphanedSinceUs: undefined,
@@ -71,7 +71,7 @@ export function createHeartbeat3Peer(): Heartbeat3Peer {
     held: noClass,
     stable: false,
     claimSequence: 0,
-    lettingGo: noClass,
+    releasing: noClass,
     handed: noClass,
     waitsForDone: false,
     metUs: undefined,

@@ -26,7 +26,7 @@ export interface RespawnProgram {
   /** Of its present or last life. */
   startedUs: Microseconds;
   /** Lives in a row that were over within `shortRunUs`. */
-  shortLives: number;
+  shortRuns: number;
   /** While pausing: when it is started again. While stopping: when patience ends. */
   dueUs: Microseconds;
   /** How far a stop has come; `waits`: programs started after it are stopped first. */

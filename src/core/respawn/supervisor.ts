@@ -107,7 +107,7 @@ function configure(
       configuration,
       phase: 'pausing',
       startedUs: 0,
-      shortLives: 0,
+      shortRuns: 0,
       dueUs: nowUs,
       stop: undefined,
       removed: false,
@@ -183,14 +183,14 @@ function died(service: RespawnProgram, end: RespawnExit, nowUs: Microseconds, ef
     effects.push({ type: 'reboot', id: service.id });
     return;
   }
-  service.shortLives = ranUs < shortRunUs ? service.shortLives + 1 : 0;
-  if (service.shortLives > shortRunsMax) {
+  service.shortRuns = ranUs < shortRunUs ? service.shortRuns + 1 : 0;
+  if (service.shortRuns > shortRunsMax) {
     service.phase = 'given-up';
-    return log(service, effects, 'error', 'service-too-fast', { ...fields, count: service.shortLives });
+    return log(service, effects, 'error', 'service-too-fast', { ...fields, count: service.shortRuns });
   }
   if (end.kind === 'not-started') log(service, effects, 'error', 'service-not-started', { reason: end.reason });
   else log(service, effects, 'warning', 'service-ended', fields);
-  if (service.shortLives === 0) return spawn(service, nowUs, effects);
+  if (service.shortRuns === 0) return spawn(service, nowUs, effects);
   service.phase = 'pausing';
   service.dueUs = nowUs + pauseUs;
 }
@@ -198,7 +198,7 @@ function died(service: RespawnProgram, end: RespawnExit, nowUs: Microseconds, ef
 function retry(state: RespawnState, nowUs: Microseconds, effects: RespawnEffect[]): void {
   for (const service of state.list) {
     if (service.phase !== 'given-up' && service.phase !== 'reboot-failed') continue;
-    service.shortLives = 0;
+    service.shortRuns = 0;
     spawn(service, nowUs, effects);
   }
 }

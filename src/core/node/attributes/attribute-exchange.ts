@@ -34,25 +34,25 @@ const quorumAttribute = '#quorum';
 /** Called after every event. */
 export function publishAttributes(state: NodeState): void {
   const { peer, timers, attributes } = state;
-  const { outgoing: telling, incoming: heard } = attributes;
+  const { outgoing, incoming } = attributes;
   const isMember = peer.presence === 'up';
-  if (telling.isThere !== isMember)
+  if (outgoing.isPeerMember !== isMember)
     emitAttribute(state, state.options.peer, memberAttribute, isMember ? '1' : undefined);
-  const hasReturned = isMember && !telling.isThere && peer.returnedUs !== undefined;
-  telling.isThere = isMember;
+  const hasReturned = isMember && !outgoing.isPeerMember && peer.returnedUs !== undefined;
+  outgoing.isPeerMember = isMember;
   const isQuorate = isMember || quorumOf(state).isQuorate;
-  if (telling.isQuorate !== isQuorate)
+  if (outgoing.isQuorate !== isQuorate)
     emitAttribute(state, state.options.self, quorumAttribute, isQuorate ? '1' : undefined);
-  telling.isQuorate = isQuorate;
+  outgoing.isQuorate = isQuorate;
   const isThere = isMember && !isHeartbeat3Peer(state);
-  if (!isThere || telling.generation !== peer.generation)
-    Object.assign(telling, { generation: peer.generation, confirmed: 0, said: 0, attempts: 0 });
-  if (!isThere || heard.generation !== peer.generation) forgetPeer(state, peer.generation);
+  if (!isThere || outgoing.generation !== peer.generation)
+    Object.assign(outgoing, { generation: peer.generation, confirmed: 0, said: 0, attempts: 0 });
+  if (!isThere || incoming.generation !== peer.generation) forgetPeer(state, peer.generation);
   // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
   if (isThere && hasReturned) acknowledge(state);
-  if (!isThere || telling.confirmed >= telling.lastChange) return disarm(timers, timerName);
-  const isWaiting = timers.armed.has(timerName) || telling.attempts >= attemptsMax;
-  if (telling.said <= telling.confirmed || !isWaiting) sendUpdates(state);
+  if (!isThere || outgoing.confirmed >= outgoing.lastChange) return disarm(timers, timerName);
+  const isWaiting = timers.armed.has(timerName) || outgoing.attempts >= attemptsMax;
+  if (outgoing.sent <= outgoing.confirmed || !isWaiting) sendUpdates(state);
 }
 
 /** Handles a `pbattrsheard` message, in which the peer acknowledges changes. */
@@ -82,11 +82,11 @@ export function receiveChangeRequest(state: NodeState, message: Message): void {
 
 function sendUpdates(state: NodeState): void {
   const { attributes, timers, nowUs, options } = state;
-  const { outgoing: telling } = attributes;
+  const { outgoing } = attributes;
   const updates: AttributeUpdate[] = [];
   let characters = 0;
-  let upTo = telling.confirmed;
-  const open = [...telling.changes].filter(([, number]) => number > telling.confirmed);
+  let upTo = outgoing.confirmed;
+  const open = [...outgoing.changes].filter(([, number]) => number > outgoing.confirmed);
   for (const [name, number] of open.sort(([, one], [, other]) => one - other)) {
     const one = updateOf(attributes, name);
     characters += JSON.stringify(one).length;
@@ -96,13 +96,13 @@ function sendUpdates(state: NodeState): void {
   }
   // Confirmed deletions are no longer listed. If the last change was one, the peer must still confirm its number: otherwise
   // every acknowledgement would cause another update.
-  if (updates.length === open.length) upTo = telling.lastChange;
-  const numbers = { after: String(telling.confirmed), upto: String(upTo) };
+  if (updates.length === open.length) upTo = outgoing.lastChange;
+  const numbers = { after: String(outgoing.confirmed), upto: String(upTo) };
   const message = messageOf('pbattrs', { ...numbers, told: JSON.stringify(updates) });
   state.effects.push({ type: 'send', message, dest: options.peer });
-  telling.attempts = telling.said === upTo ? telling.attempts + 1 : 1;
-  telling.said = upTo;
-  arm(timers, timerName, nowUs + pauseAfter(telling.attempts, resendBackOff));
+  outgoing.attempts = outgoing.sent === upTo ? outgoing.attempts + 1 : 1;
+  outgoing.sent = upTo;
+  arm(timers, timerName, nowUs + pauseAfter(outgoing.attempts, resendBackOff));
 }
 
 function updateOf({ own, pending, hidden }: AttributeStore, name: string): AttributeUpdate {
@@ -118,15 +118,15 @@ function updateOf({ own, pending, hidden }: AttributeStore, name: string): Attri
 }
 
 function receiveAcknowledgement(state: NodeState, upTo: number): void {
-  const { outgoing: telling, own, pending, hidden } = state.attributes;
+  const { outgoing, own, pending, hidden } = state.attributes;
   // It has forgotten what it knew: everything from the beginning, when the timer says so.
-  telling.confirmed = upTo === 0 ? 0 : Math.max(telling.confirmed, Math.min(upTo, telling.lastChange));
-  if (telling.said > telling.confirmed) return;
-  telling.attempts = 0;
+  outgoing.confirmed = upTo === 0 ? 0 : Math.max(outgoing.confirmed, Math.min(upTo, outgoing.lastChange));
+  if (outgoing.sent > outgoing.confirmed) return;
+  outgoing.attempts = 0;
   disarm(state.timers, timerName);
-  for (const [name, number] of telling.changes)
-    if (number <= telling.confirmed && !own.has(name) && !pending.has(name) && !hidden.has(name))
-      telling.changes.delete(name);
+  for (const [name, number] of outgoing.changes)
+    if (number <= outgoing.confirmed && !own.has(name) && !pending.has(name) && !hidden.has(name))
+      outgoing.changes.delete(name);
 }
 
 /** Handles a `pbattrs` message, which carries changes of the peer's attributes. */

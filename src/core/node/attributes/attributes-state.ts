@@ -44,7 +44,7 @@ export interface PendingValue {
 /** What the peer has been told. Changes are numbered from 1; it says up to which it has them. */
 export interface OutgoingChanges {
   /** Whether the peer is a member, as tools were last told. */
-  isThere: boolean;
+  isPeerMember: boolean;
   isQuorate: boolean;
   lastChange: number;
   /** The number of the last change of each name; of one that is gone until the peer knows that. */
@@ -53,7 +53,7 @@ export interface OutgoingChanges {
   generation: number;
   confirmed: number;
   /** Up to here it was said, and not yet confirmed. */
-  said: number;
+  sent: number;
   attempts: number;
 }
 
@@ -63,13 +63,13 @@ export const createAttributes = (): AttributeStore => ({
   hidden: new Map(),
   delaysUs: new Map(),
   outgoing: {
-    isThere: false,
+    isPeerMember: false,
     isQuorate: false,
     lastChange: 0,
     changes: new Map(),
     generation: 0,
     confirmed: 0,
-    said: 0,
+    sent: 0,
     attempts: 0,
   },
   peer: new Map(),

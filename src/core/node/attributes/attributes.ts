@@ -78,8 +78,8 @@ const keepaliveMax = 64;
 const keepaliveValueMax = 256;
 
 /** For the keepalive; nothing while there are none, or once the peer has confirmed changes. */
-export function attributeFields({ attributes: { own, outgoing: telling } }: NodeState): Field[] {
-  if (own.size === 0 || telling.confirmed > 0) return [];
+export function attributeFields({ attributes: { own, outgoing } }: NodeState): Field[] {
+  if (own.size === 0 || outgoing.confirmed > 0) return [];
   const entries = [...own]
     .filter(([name, value]) => keepaliveNames.test(name) && /^[ -~]*$/.test(value) && value.length <= keepaliveValueMax)
     .sort(([left], [right]) => compareText(left, right))
@@ -153,9 +153,9 @@ function cancelPending(state: NodeState, name: string): void {
 }
 
 function noteChange(state: NodeState, name: string): void {
-  const { outgoing: telling } = state.attributes;
-  telling.lastChange += 1;
-  telling.changes.set(name, telling.lastChange);
+  const { outgoing } = state.attributes;
+  outgoing.lastChange += 1;
+  outgoing.changes.set(name, outgoing.lastChange);
   const value = latestOwn(state, name);
   const node = state.options.self;
   const isHidden = state.attributes.hidden.has(name);

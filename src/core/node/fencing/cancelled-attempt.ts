@@ -18,20 +18,20 @@ export function cancelAttempt(state: NodeState): void {
 }
 
 export function settleCancelledAttempt(state: NodeState): void {
-  const { cancelled: calledBack } = state.fencing;
-  if (calledBack === undefined) return;
-  const fields = { peer: state.options.peer, device: calledBack.device };
+  const { cancelled } = state.fencing;
+  if (cancelled === undefined) return;
+  const fields = { peer: state.options.peer, device: cancelled.device };
   const isHeard = state.peer.presence === 'up';
-  if (isHeard && !calledBack.isReported) {
+  if (isHeard && !cancelled.isReported) {
     const problem = { code: 'fencing-called-back', fields };
     raiseAlarm(state, problem);
     state.effects.push({ type: 'log', level: 'warning', message: problem });
-    arm(state.timers, 'fencing called back', calledBack.untilUs);
-    state.fencing.cancelled = { ...calledBack, isReported: true };
+    arm(state.timers, 'fencing called back', cancelled.untilUs);
+    state.fencing.cancelled = { ...cancelled, isReported: true };
   }
-  if (isHeard && state.nowUs < calledBack.untilUs) return;
+  if (isHeard && state.nowUs < cancelled.untilUs) return;
   state.fencing.cancelled = undefined;
   endAlarm(state, 'fencing-called-back');
-  if (state.peer.presence !== 'silent' || !calledBack.isReported) return;
+  if (state.peer.presence !== 'silent' || !cancelled.isReported) return;
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'fencing-struck-late', fields } });
 }

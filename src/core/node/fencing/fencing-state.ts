@@ -165,7 +165,7 @@ export interface ManualConfirmation {
   answers: Map<string, FencePower> | undefined;
   limitUs: Microseconds;
   /** He has insisted: the attempts of the present request before this one. */
-  strikesAfter: number | undefined;
+  attemptsBeforeInsisting: number | undefined;
 }
 
 export interface SeenPower {

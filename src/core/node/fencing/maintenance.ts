@@ -21,7 +21,7 @@ export function hasLeftResourcesRunning(state: NodeState): boolean {
  */
 export function isFencingSuspended(state: NodeState): boolean {
   const { fencing, options, peer } = state;
-  if (fencing.ordered !== undefined || fencing.confirmation?.strikesAfter !== undefined) return false;
+  if (fencing.ordered !== undefined || fencing.confirmation?.attemptsBeforeInsisting !== undefined) return false;
   if (options.crm?.maintenance?.isClusterWide === true) return true;
   if (!hasLeftResourcesRunning(state)) return false;
   return peer.presence === 'left' || managedAgainAtPeer(state).length === 0;

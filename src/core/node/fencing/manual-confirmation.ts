@@ -29,11 +29,11 @@ export interface ConfirmOff {
 /** What the workflow does with it. */
 export interface ConfirmationActions {
   /** It is a proof from here on. */
-  readonly believe: (state: NodeState, who: string, device: string | undefined, reason: string | undefined) => void;
+  readonly accept: (state: NodeState, who: string, device: string | undefined, reason: string | undefined) => void;
   /** Silent, and not known to live by other signs: its guardian, packets that are refused. */
   readonly isGone: (state: NodeState) => boolean;
   /** The device is to switch the peer off now. */
-  readonly strike: (state: NodeState) => void;
+  readonly fenceNow: (state: NodeState) => void;
 }
 
 export function confirmOff(
@@ -41,7 +41,7 @@ export function confirmOff(
   { node, force }: ConfirmOff,
   requestId: number,
   who: string,
-  { believe: acceptConfirmation, isGone }: ConfirmationActions,
+  { accept: acceptConfirmation, isGone }: ConfirmationActions,
 ): void {
   const { fencing } = state;
   const refused = checkConfirmation(state, node, isGone);
@@ -52,7 +52,7 @@ export function confirmOff(
     acceptConfirmation(state, who, undefined, force);
     return reply(state, requestId, undefined);
   }
-  fencing.confirmation = { requestId, who, answers: undefined, limitUs: 0, strikesAfter: undefined };
+  fencing.confirmation = { requestId, who, answers: undefined, limitUs: 0, attemptsBeforeInsisting: undefined };
 }
 
 function checkConfirmation(state: NodeState, node: string, isGone: ConfirmationActions['isGone']): Problem | undefined {
@@ -75,7 +75,8 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   if (fencing.proof !== undefined || fencing.unrecorded !== undefined) return answer(state, undefined);
   const refused = checkConfirmation(state, options.peer, effects.isGone);
   if (refused !== undefined) return answer(state, refused);
-  if (confirmation.strikesAfter !== undefined) return settleInsistedFencing(state, confirmation.strikesAfter);
+  if (confirmation.attemptsBeforeInsisting !== undefined)
+    return settleInsistedFencing(state, confirmation.attemptsBeforeInsisting);
   // One thing at a time: what is under way may be the end of the peer.
   if (fencing.attempt !== undefined && nowUs < fencing.attempt.limitUs) return;
   if (confirmation.answers === undefined) {
@@ -90,7 +91,7 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   if (off === undefined && nowUs < confirmation.limitUs && !devices.every((name) => answers.has(name))) return;
   const on = devices.find((name) => answers.get(name) === 'on');
   if (off !== undefined || on === undefined) {
-    effects.believe(state, confirmation.who, off, undefined);
+    effects.accept(state, confirmation.who, off, undefined);
     return answer(state, undefined);
   }
   const { contradictedUs } = fencing;
@@ -100,10 +101,10 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
     state.effects.push({ type: 'log', level: 'warning', message: { code: 'confirm-off-device-says-on', fields } });
     return answer(state, { code: 'confirm-off-device-says-on', fields });
   }
-  confirmation.strikesAfter = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
+  confirmation.attemptsBeforeInsisting = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
   const fields = { node: options.peer, device: on, who: confirmation.who };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'confirm-off-insisted', fields } });
-  effects.strike(state);
+  effects.fenceNow(state);
 }
 
 /** One round over the devices; after that he must know that it has failed. */

@@ -34,8 +34,8 @@ export function ownFencingReport(state: NodeState): FencingReport {
 }
 
 export function fencingFields(state: NodeState): Field[] {
-  const { survivedGeneration: livedThrough } = state.fencing;
-  const survived = livedThrough === 0 ? [] : [{ name: 'pbalive', value: livedThrough.toString(16) }];
+  const { survivedGeneration } = state.fencing;
+  const survived = survivedGeneration === 0 ? [] : [{ name: 'pbalive', value: survivedGeneration.toString(16) }];
   return [{ name: 'pbprot', value: ruleText(state) }, ...survived];
 }
 
@@ -70,11 +70,11 @@ export function readFencingReport(state: NodeState, status: Message): void {
 
 /** The incarnation that a device of ours confirmed to be off has lived to read it: that device is not believed any more. */
 function readSurvivedGeneration(state: NodeState, status: Message): void {
-  const { lastFenced: struck } = state.fencing;
+  const { lastFenced } = state.fencing;
   const lived = textOf(status, 'pbalive');
-  if (struck === undefined || lived === undefined || Number.parseInt(lived, 16) !== struck.generation) return;
+  if (lastFenced === undefined || lived === undefined || Number.parseInt(lived, 16) !== lastFenced.generation) return;
   state.fencing.lastFenced = undefined;
-  distrustDevice(state, struck.device);
+  distrustDevice(state, lastFenced.device);
 }
 
 const isFenceLine = (line: string): boolean => /^stonith(_host)? /.test(line);

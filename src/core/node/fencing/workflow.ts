@@ -214,13 +214,13 @@ function begin(state: NodeState, delayMs: number): void {
 function settleWaiting(state: NodeState): void {
   const { fencing, options } = state;
   // Struck once because an operator insisted; by itself this node still waits for its peer.
-  if (!mayFence(state) && fencing.confirmation?.strikesAfter === undefined) return resetFencing(state);
+  if (!mayFence(state) && fencing.confirmation?.attemptsBeforeInsisting === undefined) return resetFencing(state);
   if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
   // Devices are being asked because of an operator's word: what they say of the peer comes first.
   if (
     state.nowUs < fencing.dueUs ||
-    (fencing.confirmation !== undefined && fencing.confirmation.strikesAfter === undefined)
+    (fencing.confirmation !== undefined && fencing.confirmation.attemptsBeforeInsisting === undefined)
   )
     return;
   // An attempt for an earlier silence may still be under way: a device does one thing at a time.

@@ -28,14 +28,13 @@ export function readPeerVisibility(state: NodeState, sees: string | undefined): 
  * interval) is accepted once it has received nothing for longer than a stall can last.
  */
 export function isLinkOneWay(state: NodeState): boolean {
-  const {
-    notReceivingSinceUs: deafSinceUs,
-    notReceivingReportedUs: deafReportedUs,
-    notReceivingForUs: deafSteadilyUs,
-  } = state.peer;
-  if (deafSinceUs === undefined) return false;
+  const { notReceivingSinceUs, notReceivingReportedUs, notReceivingForUs } = state.peer;
+  if (notReceivingSinceUs === undefined) return false;
   const longestStallUs = state.options.deadtimeMs * usPerMs;
-  return deafSteadilyUs >= graceUs(state) || deafReportedUs - deafSinceUs >= longestStallUs + graceUs(state);
+  return (
+    notReceivingForUs >= graceUs(state) ||
+    notReceivingReportedUs - notReceivingSinceUs >= longestStallUs + graceUs(state)
+  );
 }
 
 const graceUs = ({ options }: NodeState): Microseconds => Math.max(3 * options.keepaliveMs, 300) * usPerMs;

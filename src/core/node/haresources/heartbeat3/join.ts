@@ -60,14 +60,14 @@ function introduce(state: NodeState): void {
   if (isKnown || heartbeat3.leaving) return;
   const pauseUs = isJoining ? askAgainUs : doubtUs;
   heartbeat3.doubtSinceUs ??= state.nowUs;
-  const sentUs = heartbeat3.startingSaidUs ?? Number.NEGATIVE_INFINITY;
+  const sentUs = heartbeat3.startingSentUs ?? Number.NEGATIVE_INFINITY;
   // Said at once after a split, it would make a Heartbeat that is about to restart wait for a failback first.
   const dueUs = (isJoining ? sentUs : Math.max(sentUs, heartbeat3.doubtSinceUs)) + pauseUs;
   if (state.nowUs < dueUs) {
     arm(state.timers, 'classic starting', dueUs);
     return;
   }
-  heartbeat3.startingSaidUs = state.nowUs;
+  heartbeat3.startingSentUs = state.nowUs;
   heartbeat3.introduced = true;
   // It takes us for unstable until it has heard what we hold.
   if (!isJoining) state.published.heldClasses = '';

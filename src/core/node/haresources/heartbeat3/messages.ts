@@ -40,7 +40,7 @@ export function noteGiven(state: NodeState, classes: ClassFlags, event: MessageE
   const { heartbeat3 } = state.peer;
   heartbeat3.offered = eitherOf(heartbeat3.offered, classes);
   heartbeat3.held = without(heartbeat3.held, classes);
-  heartbeat3.lettingGo = without(heartbeat3.lettingGo, classes);
+  heartbeat3.releasing = without(heartbeat3.releasing, classes);
   heartbeat3.claimSequence = Math.max(heartbeat3.claimSequence, sequenceOf(event));
 }
 
@@ -97,8 +97,8 @@ function readClaim(state: NodeState, event: MessageEvent): void {
   const stability = textOf(message, 'isstable');
   if (stability !== undefined) heartbeat3.stable = stability === '1';
   heartbeat3.leaving = textOf(message, 'info') === 'shutdown';
-  const gone = without(eitherOf(heartbeat3.held, heartbeat3.lettingGo), held);
-  heartbeat3.lettingGo = heartbeat3.stable ? noClass : gone;
+  const gone = without(eitherOf(heartbeat3.held, heartbeat3.releasing), held);
+  heartbeat3.releasing = heartbeat3.stable ? noClass : gone;
   heartbeat3.held = held;
   settleHanded(state);
 }

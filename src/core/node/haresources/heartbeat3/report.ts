@@ -55,7 +55,7 @@ function stageOfPeer({ peer, options }: NodeState): ReportStage {
 }
 
 function classicOwnership(state: NodeState, group: GroupState): OwnershipState {
-  const { held, handed, offered, lettingGo, stable } = state.peer.heartbeat3;
+  const { held, handed, offered, releasing: lettingGo, stable } = state.peer.heartbeat3;
   const own = classOf(state, group);
   if (handed[own]) return 'starting';
   if (offered[own]) return 'offered';
