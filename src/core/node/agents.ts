@@ -1,6 +1,7 @@
 /**
- * Operations on resources and their answers, as data: what the core asks of the agent host and what it hears back.
- * The host itself is a port (src/ports/agents.ts).
+ * The operations that the node machine requests from the agent host, and the results and inventory that the host
+ * returns. The agent host is the separate process that runs resource agents; its interface is src/ports/agents.ts.
+ * These types cross that process boundary and are recorded in the journal, so their property names must stay.
  */
 
 import type { GroupKey, Microseconds } from '../base/types.ts';
@@ -15,55 +16,65 @@ export type AgentAction =
   | 'notify'
   | 'migrate_to'
   | 'migrate_from'
-  /** The resource of the operation has the new parameters. `failed`: the agent cannot take them in, and all is as before. */
+  /**
+   * Applies the changed parameters that the operation's resource carries. On `failed`, the agent could not apply them
+   * and nothing has changed.
+   */
   | 'reload-agent';
 
 export interface Operation {
-  /** Unique within a daemon's life. */
+  /** Unique within one run of the daemon. */
   readonly id: number;
   readonly group: GroupKey;
-  /** Position of the resource in its group: stops run in reverse order of this. */
+  /** The position of the resource in its group. Resources stop in the reverse order. */
   readonly index: number;
   readonly resource: ResourceConfiguration;
   readonly action: AgentAction;
   readonly timeoutMs: number;
   /**
-   * `start` when nobody waits for it (cold start): an own address agent first asks the network for up to 0.1 s whether
-   * somebody has the address, and fails the start if so. On a takeover it configures at once and asks meanwhile.
+   * Set on a `start` that is not urgent (a cold start). The built-in address agent then first checks for up to 0.1 s
+   * whether another host has the address, and fails if one does. In a takeover it configures the address at once and
+   * checks in parallel.
    */
   readonly careful?: boolean;
-  /** Of an instance of a clone: what its agent is told besides, as `OCF_RESKEY_CRM_meta_*`. */
+  /** Additional `OCF_RESKEY_CRM_meta_*` variables for the agent of a clone instance. */
   readonly told?: Readonly<Record<string, string>>;
-  /** `status` after a failed stop: what does not run is off the host's record then, without another stop. */
+  /**
+   * Set on a `status` after a failed stop. If the resource is not running, the host removes it from its inventory
+   * without another stop.
+   */
   readonly endsHold?: true;
-  /** With `keep`: the gate has accepted a resource that was found running, and no start follows. */
+  /** Set with the `keep` effect if the gate has accepted a resource that was found running. No start follows. */
   readonly isAdopted?: true;
-  /** `status` that comes again and again: how often. Absent: a single question whether it runs (a probe). */
+  /** The interval of a recurring `status` (a monitor). It is absent for a probe. */
   readonly intervalMs?: number;
 }
 
 /**
- * `start` and `stop` are idempotent: starting what runs and stopping what is stopped succeed. For R1 scripts the host
- * asks `status` first, as Heartbeat does; own agents need no such question.
+ * The outcome of an operation. `start` and `stop` are idempotent: starting a running resource or stopping a stopped one
+ * succeeds. For Heartbeat-style scripts the host calls `status` first, as Heartbeat does. Built-in agents do not need
+ * that.
  */
 export type OperationOutcome =
   | 'done'
-  /** `status` only. */
+  /** Only `status` returns `running` or `not-running`. */
   | 'running'
   | 'not-running'
-  /** The agent said no; for `stop`: the resource may still run. */
+  /** The agent reported a failure. After a failed `stop`, the resource may still be running. */
   | 'failed'
   | 'timeout'
-  /** The host died or lost track: never to be read as "not running". */
+  /** The agent host died or lost track of the operation. This must never be read as "not running". */
   | 'unknown';
 
-/** OCF (API 1.1): it runs, as it is or with the Promoted role, and something is wrong with it that may end that. */
+/**
+ * OCF_DEGRADED and OCF_DEGRADED_PROMOTED (OCF API 1.1): the resource is running, but has a problem that may stop it.
+ */
 const degradedCodes: readonly (number | undefined)[] = [190, 191];
 
 export const isDegraded = ({ outcome, exitCode }: Pick<OperationResult, 'outcome' | 'exitCode'>): boolean =>
   outcome === 'running' && degradedCodes.includes(exitCode);
 
-/** OCF: its software is not installed. */
+/** OCF_ERR_INSTALLED: the software of the resource is not installed. */
 export const notInstalled = 5;
 
 export function isNotRunningResult({ outcome, exitCode }: Pick<OperationResult, 'outcome' | 'exitCode'>): boolean {
@@ -74,17 +85,20 @@ export interface OperationResult {
   readonly id: number;
   readonly outcome: OperationOutcome;
   readonly exitCode?: number;
-  /** Last line of what the agent said (bounded), for the administrator. */
+  /** The last line of the agent's output, truncated, for the administrator. */
   readonly reason?: string;
-  /** When the host began, when the agent answered, and when the first announcement left, all boot-time clock. */
+  /**
+   * The times at which the host began the operation, the agent finished, and the first address announcement was sent
+   * (boot-time clock).
+   */
   readonly startedUs: Microseconds;
   readonly finishedUs: Microseconds;
   readonly announcedUs?: Microseconds;
-  /** `IPaddr start` found the address in use on the network by this hardware address. */
+  /** The hardware address of the host on which `IPaddr start` found the address in use. */
   readonly conflictWith?: string;
 }
 
-/** After a start that did not wait: somebody else on the network still answers for the address. */
+/** Reports that another host still answers for an address that was started without a prior check. */
 export interface AddressConflict {
   readonly operationId: number;
   readonly group: GroupKey;
@@ -92,44 +106,47 @@ export interface AddressConflict {
   readonly hardwareAddress: string;
 }
 
-/** What the host believes runs here, because it started it and has not stopped it. */
+/** A resource that the agent host has started and not stopped since. */
 export interface InventoryEntry {
   readonly group: GroupKey;
   readonly index: number;
   readonly resource: ResourceConfiguration;
-  /** `running`: last start succeeded. `unknown`: an operation was in flight when its host died. `stop-failed`: sticky. */
+  /**
+   * `running`: the last start succeeded. `unknown`: an operation was in progress when its host died. `stop-failed`:
+   * persists until a cleanup.
+   */
   readonly state: 'running' | 'unknown' | 'stop-failed';
-  /** Its status has said "running" since its host began to run it: what it says can be relied upon. */
+  /** Its `status` has returned "running" at least once under this host, so a later "not running" can be trusted. */
   readonly statusSeenRunning?: boolean;
-  /** With `unknown`: it ran, and nothing was being done to it, when its host died. */
+  /** Set with `unknown` if the resource was running, with no operation in progress, when its host died. */
   readonly wasRunning?: boolean;
-  /** Found running by a daemon that has not decided yet what becomes of it. */
+  /** A probe found the resource running, and the daemon has not yet decided whether to keep it. */
   readonly found?: boolean;
-  /** Set in what the host tells the daemon: the resource is unmanaged, and the guardian leaves it running. */
+  /** Set in the host's reports to the daemon if the resource is unmanaged, so that the guardian leaves it running. */
   readonly isLeftRunning?: true;
 }
 
-/** What was started as the group `from` belongs to another one from now on, and goes on. */
+/** The resources that were started as group `from` keep running as part of `group`. */
 export interface GroupRenamed {
   readonly from: GroupKey;
   readonly group: GroupKey;
-  /** In their order, as operations name them from now on. */
+  /** The resources in order, as future operations name them. */
   readonly resources: readonly ResourceConfiguration[];
 }
 
 export interface HostHello {
   readonly hostPid: number;
-  /** The host was already there: a daemon before us started these. */
+  /** The agent host was already running, so a previous daemon started the resources of the inventory. */
   readonly adopted: boolean;
   readonly inventory: readonly InventoryEntry[];
-  /** Crm mode: in which order things stop, where some of them are in no configuration that this daemon knows. */
+  /** Crm mode: the stop order, which may include resources that this daemon's configuration does not know. */
   readonly lettingGo?: StopOrderTable;
-  /** What an earlier host wrote down is damaged: more may run than the inventory says. */
+  /** The inventory file of a previous host is damaged, so more resources may be running than are listed. */
   readonly inventoryLost?: boolean;
-  /** The guardian has acted since the last daemon was heard: it released and stopped everything by itself. */
+  /** The guardian has released and stopped the resources by itself since it last heard from a daemon. */
   readonly guardianActed: boolean;
-  /** Boot-time clock of the last keepalive that the previous daemon reported as sent; 0 when none. */
+  /** The time of the last keepalive that the previous daemon reported as sent (boot-time clock), or 0. */
   readonly lastBeatUs: Microseconds;
-  /** The deadtime that the peer was told last, as far as the guardian knows; 0 or absent when none. */
+  /** The deadtime last advertised to the peer, as far as the guardian knows. It is 0 or absent if there was none. */
   readonly promisedDeadtimeMs?: number;
 }

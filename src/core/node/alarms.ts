@@ -1,15 +1,19 @@
-/** What `status` shows as ALARM until it is over or an operator's cleanup: a problem, and since when. */
+/**
+ * Raises and ends the node's alarms. An alarm is a problem with a start time, which `pairbeat status` shows until its
+ * cause ends or an administrator runs a cleanup. The rules of the node machine call these functions; logging is up to
+ * the caller.
+ */
 
 import type { Problem } from '../base/result.ts';
 import type { NodeState } from './state.ts';
 
-/** `subject` keeps alarms of one code about different groups apart. */
+/** Raises or replaces an alarm. `subject` distinguishes alarms with the same code, for example by group. */
 export function raiseAlarm(state: NodeState, problem: Problem, subject = ''): void {
   state.alarms.set(alarmName(problem.code, subject), { problem, sinceUs: state.nowUs });
 }
 
 export function endAlarm(state: NodeState, code: string, subject = ''): void {
-  // The usual case, asked for again and again.
+  // Usually there are no alarms, and this is called in every step.
   if (state.alarms.size === 0) return;
   state.alarms.delete(alarmName(code, subject));
 }
@@ -18,7 +22,7 @@ export function hasAlarm(state: NodeState, code: string, subject = ''): boolean 
   return state.alarms.size > 0 && state.alarms.has(alarmName(code, subject));
 }
 
-/** What they are about goes on under another name. */
+/** Moves the alarms of a renamed group to its new name. */
 export function renameAlarms({ alarms }: NodeState, former: string, present: string): void {
   for (const [name, { problem, sinceUs }] of [...alarms]) {
     const [code, subject, ...more] = name.split(' ');

@@ -1,7 +1,7 @@
 /**
- * What happens in the cluster, told in the words of messages to whoever wants to hear it outside the core: the
- * administrator's hooks in rc.d, the host cache. Heartbeat runs a hook for every message it sees, its own included, and
- * for every change of a node's status and of a link. Nothing in the core depends on whether anybody listens.
+ * Emits `clusterEvent` effects, in the form of Heartbeat messages, for listeners outside the core: the administrator's
+ * hooks in rc.d, and the host cache. Heartbeat runs a hook for every message, including its own, and for every change
+ * of a node's or a link's status. No decision depends on these events.
  */
 
 import type { LinkId, NodeName } from '../base/types.ts';
@@ -10,13 +10,13 @@ import type { ClusterEvent } from './effects.ts';
 import type { NodeState } from './state.ts';
 import { stageOf } from './state.ts';
 
-/** A message of the peer. Its status messages are told as changes of its status, not one by one. */
+/** Emits a message of the peer. Keepalives are left out; only changes of the peer's status are emitted. */
 export function emitPeerMessage(state: NodeState, message: Message, from: NodeName): void {
   if (textOf(message, 't') === 'status') return;
   emitClusterEvent(state, { ...textFields(message), src: from }, state.published.peerStatus);
 }
 
-/** This node's own messages: hooks run on the node that sends as well. */
+/** Emits the messages that this step sends, because hooks also run on the sending node. */
 export function emitOwnMessages(state: NodeState): void {
   if (state.effects.length === 0) return;
   const status = ownStatus(state);
@@ -26,19 +26,22 @@ export function emitOwnMessages(state: NodeState): void {
   }
 }
 
-/** What Pairbeat nodes compare their files with is nobody else's business. */
+/** Returns true for the messages by which Pairbeat nodes compare their configurations. Hooks do not receive them. */
 function isInternalMessage(message: Message): boolean {
   return ['pbask', 'pbmeaning'].includes(textOf(message, 't') ?? '');
 }
 
-/** As a level: told once for each change, whatever caused it. A node's own status is not told, as in Heartbeat. */
+/**
+ * Emits one event for each change of the peer's status, whatever caused it. As in Heartbeat, the node's own status is
+ * not emitted.
+ */
 export function emitStatusChanges(state: NodeState): void {
   const { peer, self } = state.options;
   const status = peerStatus(state);
   if (status === state.published.peerStatus) return;
   const former = state.published.peerStatus;
   state.published.peerStatus = status;
-  // The result of fencing: it was not needed, or there is no device.
+  // Heartbeat's fencing result: fencing was not needed, or there is no device.
   const result = state.peer.presence === 'left' ? 'unneeded' : 'n_stnth';
   if (status === 'dead') emitClusterEvent(state, { t: 'stonith', node: peer, result, src: self }, former);
   const { generation, deadtimeMs } = state.peer;
@@ -50,12 +53,12 @@ export function emitLinkChange(state: NodeState, node: NodeName, link: LinkId, u
   emitClusterEvent(state, { t: 'ifstat', node, ifname: link, st: up ? 'up' : 'dead' }, state.published.peerStatus);
 }
 
-/** A group is about to be given to the peer that asked for it, or agreed to take it: the hook `local_giveip`. */
+/** Emits the event for the `local_giveip` hook, just before a group is stopped for a handover. */
 export function emitGiveIp(state: NodeState, key: string): void {
   emitClusterEvent(state, { t: 'local_giveip', ipaddr: key, src: state.options.peer }, state.published.peerStatus);
 }
 
-/** Fields in the words of a message. */
+/** Emits an event whose fields are those of a Heartbeat message. */
 export function emitClusterEvent(state: NodeState, fields: ClusterEvent['fields'], formerStatus: string): void {
   state.effects.push({ type: 'clusterEvent', event: { fields, formerStatus } });
 }
@@ -71,7 +74,10 @@ export function ownStatus(state: NodeState): string {
   return stage === 'joining' || stage === 'paused' ? 'up' : stage === 'left' ? 'dead' : 'active';
 }
 
-/** The words of cl_status nodestatus: a node that is silent, gone, or not heard while it was waited for is dead. */
+/**
+ * Returns the peer's status as `cl_status nodestatus` prints it. A peer is `dead` if it is silent, has left, or was not
+ * heard during the initial wait.
+ */
 export function peerStatus(state: NodeState): string {
   if (state.peer.presence === 'up') return state.peer.status;
   const awaited = state.peer.presence === 'never' && ['joining', 'paused'].includes(stageOf(state));

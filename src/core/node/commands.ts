@@ -1,4 +1,8 @@
-/** What an operator asks for. Every request is answered: at once when refused, else accepted now and finished later. */
+/**
+ * Runs the commands that reach the node machine from the control sockets and the FIFO, such as standby, cleanup and
+ * fence. step.ts calls `runCommand` for each `command` event. Every request gets a `reply` effect: a final one at once,
+ * or an acceptance now and the final one when the work is done.
+ */
 
 import type { Problem } from '../base/result.ts';
 import type { Message } from '../transport/codec/message.ts';
@@ -65,7 +69,10 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
   }
 }
 
-/** Forgets failures here, and takes the operator's word that the peer does not run what it could not stop. */
+/**
+ * Clears the failures on this node. If the peer is down after a failed stop, the cleanup also confirms that the group
+ * no longer runs there.
+ */
 export function cleanup(
   state: NodeState,
   { group: key, looks }: Pick<Extract<NodeCommand, { verb: 'cleanup' }>, 'group' | 'looks'>,
@@ -76,7 +83,7 @@ export function cleanup(
   const groups = state.groups.filter(
     (group) => key === undefined || matchesResourceName(state, group.configuration.key, key),
   );
-  // A node without a configuration cannot tell which names exist, and may have failures from an earlier daemon.
+  // A node without a CIB cannot know which names exist, and may have failures from a previous daemon.
   if (groups.length === 0 && key !== undefined && state.options.awaitsCib !== true) {
     replyToCommand(state, requestId, noSuchGroup(state, key));
     return;
@@ -107,27 +114,30 @@ export function cleanup(
     level: 'notice',
     message: { code: 'cleanup-done', fields: { group: key ?? 'all', who } },
   });
-  // That node is there: only it can say whether the group has stopped.
+  // While the peer is up, only the peer can confirm that the group has stopped.
   const problem = { code: 'cleanup-at-peer', fields: { group: stopFailedAtPeerKey ?? '', peer: state.options.peer } };
   const isAsked = traitsOf(state).forwardsCleanup(state);
   replyToCommand(state, requestId, stopFailedAtPeerKey === undefined || isAsked ? undefined : problem);
 }
 
-/** In crm mode resources have agents whose monitor can be relied on; of a role, only its instance can tell. */
+/**
+ * Returns whether a probe can establish that the resource has stopped. That needs a crm-mode agent, and a role can be
+ * probed only through its instance.
+ */
 function hasReliableMonitor(state: NodeState, { configuration: { resources, roleOf } }: GroupState): boolean {
   return (
     traitsOf(state).probesOnCleanup(state) && roleOf === undefined && resources.every(({ kind }) => kind === 'call')
   );
 }
 
-/** What runs here is asked whether it does, and what does not, as at the start of a node: somebody may have been at it by hand. */
+/** Probes a group again, running or not, because an administrator may have started or stopped it manually. */
 function probeAfterCleanup(state: NodeState, group: GroupState): void {
   if (group.ownership === 'running') checkAllNow(state, group);
   else if (group.ownership === 'stopped' && !isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped'))
     startProbe(state, group, []);
 }
 
-/** Each node writes its own attributes. */
+/** Changes an attribute of this node, or forwards the change to the peer. Only a node itself writes its attributes. */
 function changeAttributeOn(
   state: NodeState,
   { verb: _, node, ...change }: Extract<NodeCommand, { verb: 'attribute' }>,

@@ -1,6 +1,8 @@
 /**
- * Everything the core can ask for, as data. The driver carries effects out in the order given. An effect that must
- * not happen before a record is durable waits inside the core for `recordPersisted`; stop and release never wait.
+ * The output of the node machine: every action that it can request, as data. The engine passes `send` and `advertise`
+ * to the transport, and the daemon's driver executes the rest in order. An action that needs a durable record is
+ * emitted only after the `recordPersisted` event; stops and releases never wait. Effects are recorded in the journal,
+ * so their names must stay.
  */
 
 import type { LogEffect } from '../base/log-level.ts';
@@ -16,7 +18,7 @@ import type { FenceAction } from './fencing/settings.ts';
 import type { FailoverRecord } from './milestones.ts';
 
 export type NodeEffect =
-  /** For the transport machine. */
+  /** `send` and `advertise` go to the transport: one message, and the content of future keepalives. */
   | { readonly type: 'send'; readonly message: Message; readonly dest?: NodeName }
   | {
       readonly type: 'advertise';
@@ -25,27 +27,33 @@ export type NodeEffect =
       readonly fields: readonly Field[];
       readonly immediately: boolean;
     }
-  /** Run an agent. `start` comes from the ownership gate alone and carries what made it permissible (S2). */
+  /**
+   * Runs an agent. Only the ownership gate emits a `start`, together with its evidence: S2 (every start has true
+   * evidence).
+   */
   | { readonly type: 'operation'; readonly operation: Operation; readonly evidence?: StartEvidence }
-  /** These run here already and are left alone for now: the guardian has to know of them. Not answered. */
+  /** Adds resources that already run to the guardian's inventory, without calling an agent. There is no result. */
   | { readonly type: 'keep'; readonly operations: readonly Operation[] }
-  /** All own addresses of this node, at once. */
+  /** Removes all of this node's service addresses at once. */
   | { readonly type: 'releaseAddresses'; readonly operations: readonly Operation[] }
-  /** A group consists of these now, in this order: the guardian stops by it. Whatever of it runs goes on running. */
+  /** Gives the guardian a group's new resource list, which sets the stop order. Running resources keep running. */
   | { readonly type: 'regroup'; readonly group: GroupKey; readonly resources: readonly ResourceConfiguration[] }
-  /** Nothing is called for it; the guardian goes by it. */
+  /** Renames a group in the guardian's inventory, without calling an agent. */
   | ({ readonly type: 'rename' } & GroupRenamed)
-  /** Make durable, then answer `recordPersisted`. Content is JSON text without secrets. */
+  /** Writes a state file durably, then sends `recordPersisted`. The content is JSON without secrets. */
   | { readonly type: 'persist'; readonly recordId: number; readonly name: string; readonly content: string }
-  /** Become a new incarnation: next generation on disk, then `rejoin` to the transport and `rejoined` to the node. */
+  /**
+   * Starts a new incarnation: the driver stores the next generation, then sends `rejoin` to the transport and
+   * `rejoined` to the node.
+   */
   | { readonly type: 'rejoin'; readonly atLeast?: number }
-  /** A milestone of a failover, for the journal and the waterfall. */
+  /** Writes a failover milestone to the journal. */
   | { readonly type: 'record'; readonly record: FailoverRecord }
-  /** Something was said or has happened in the cluster: for hooks and other listeners outside. Decides nothing. */
+  /** Reports a message or a status change to hooks and other listeners. No decision depends on it. */
   | { readonly type: 'clusterEvent'; readonly event: ClusterEvent }
-  /** The peer wants a DRBD resource outdated here: the agent host runs drbdadm, then `outdateDone`. */
+  /** Outdates a DRBD resource for the peer: the agent host runs drbdadm, and `outdateDone` follows. */
   | { readonly type: 'outdate'; readonly id: number; readonly resource: string }
-  /** Have the device put an end to the target; then `fenceResult` with the attempt's number, always. */
+  /** Fences the target with a device. A `fenceResult` with the attempt's number always follows. */
   | {
       readonly type: 'fence';
       readonly attempt: number;
@@ -54,11 +62,11 @@ export type NodeEffect =
       readonly target: NodeName;
       readonly timeoutMs: number;
     }
-  /** The target of an attempt is heard: call it back. It still ends with `fenceResult`, which counts for nothing. */
+  /** Cancels an attempt because its target is alive. Its `fenceResult` still follows, and is ignored. */
   | { readonly type: 'endFence'; readonly attempt: number }
   /**
-   * Ask a fence device whether it is there and knows the target, or (`power`) only whether the target has power; then
-   * `fenceDeviceProbed`.
+   * Checks that a fence device is reachable and knows the target. With `power`, queries only the target's power state.
+   * `fenceDeviceProbed` follows.
    */
   | {
       readonly type: 'probeFenceDevice';
@@ -67,13 +75,13 @@ export type NodeEffect =
       readonly timeoutMs: number;
       readonly power?: true;
     }
-  /** Crm mode: what is to run where? Then `planned`, unless the planner is lost. */
+  /** Crm mode: requests a plan from the planner. `planned` follows, unless the planner is lost. */
   | { readonly type: 'ask'; readonly question: CrmQuestion }
-  /** For tools: an attribute of a node as it was last said; without a value it is gone. */
+  /** Publishes an attribute's latest value for commands to read. Without a value, the attribute is deleted. */
   | ({ readonly type: 'attribute' } & AttributeValue)
-  /** Ask each address once for an echo; `pingAnswer` tells of those that answer. */
+  /** Sends one echo request to each address. Each reply causes a `pingAnswer`. */
   | { readonly type: 'ping'; readonly targets: readonly PingTarget[] }
-  /** Answer of a command. */
+  /** Replies to a command. A reply that is not `final` is followed by another. */
   | {
       readonly type: 'reply';
       readonly requestId: number;
@@ -81,7 +89,7 @@ export type NodeEffect =
       readonly problem?: Problem;
       readonly final: boolean;
     }
-  /** The daemon may end now. `keepHost`: something could not be stopped. */
+  /** Ends the daemon. `keepHost` leaves the agent host running, because a resource could not be stopped. */
   | { readonly type: 'exit'; readonly code: number; readonly keepHost: boolean }
   | LogEffect;
 
@@ -89,13 +97,13 @@ export interface AttributeValue {
   readonly node: NodeName;
   readonly name: string;
   readonly value?: string;
-  /** Only for those who ask for it by name. */
+  /** The attribute is private: it is returned only when queried by name. */
   readonly isHidden?: boolean;
 }
 
 export interface ClusterEvent {
-  /** The text fields of the message, `t` and `src` among them. */
+  /** The text fields of the message, including `t` and `src`. */
   readonly fields: Readonly<Record<string, string>>;
-  /** Status of the node in `src` before this event. */
+  /** The status of the `src` node before this event. */
   readonly formerStatus: string;
 }

@@ -1,6 +1,7 @@
 /**
- * Everything that can happen, as data. Two machines take these: the transport (keepalives, keys, windows, silence)
- * and the node (membership, managers, ownership). `nowUs` is boot-time clock; the core reads no clock itself.
+ * The input of the node machine (step.ts): every event that it can receive, and the commands inside `command` events.
+ * Events come from the transport, the agent host, the planner and the daemon. `nowUs` is the boot-time clock, since the
+ * core reads no clock itself. Events are recorded in the journal, so their names must stay.
  */
 
 import type { Microseconds } from '../base/types.ts';
@@ -20,54 +21,62 @@ import type { UnmanagedAtPeer } from './ownership/report-state.ts';
 import type { NodeSettings } from './settings.ts';
 
 export type NodeEvent =
-  /** The daemon is wired: what the host already runs (adoption) and what earlier lives left behind. */
+  /** The first event of a daemon. It carries the agent host's inventory and the state files of previous daemons. */
   | {
       readonly type: 'boot';
       readonly nowUs: Microseconds;
       readonly generation: number;
       readonly hello: HostHello;
       readonly stickyStopFailures: readonly string[];
-      /** Groups that an earlier daemon of this boot took on the peer's silence, not yet agreed about. */
+      /**
+       * The groups that a previous daemon of this boot took over without fencing, and that the peer has not
+       * acknowledged.
+       */
       readonly takenOnSilence?: readonly string[];
-      /** Groups of which the last that the peer said was that their stop had failed. */
+      /** The groups whose stop had failed on the peer, according to its last report. */
       readonly stuckAtPeer?: readonly string[];
-      /** Groups of a SPLIT record that no operator has acknowledged yet. */
+      /** The groups of a split brain that no administrator has acknowledged yet. */
       readonly splitGroups?: readonly string[];
-      /** Groups that an earlier daemon of this boot was told to keep its hands off. */
+      /** The groups that were unmanaged under a previous daemon of this boot. */
       readonly unmanaged?: readonly UnmanagedGroup[];
       /** The unmanaged resources that the peer last held, in this boot or an earlier one. */
       readonly unmanagedAtPeer?: UnmanagedAtPeer;
-      /** No daemon was ever started here. */
+      /** No daemon has ever run on this node. */
       readonly firstStart?: boolean;
-      /** No daemon here has ever heard the peer. */
+      /** No daemon on this node has ever heard the peer. */
       readonly peerNeverHeard?: boolean;
-      /** What an earlier daemon of this boot knew to be off, and no newer incarnation of it has been heard since. */
+      /**
+       * A previous daemon's confirmation, from this boot, that the peer is off. No newer incarnation has been heard
+       * since.
+       */
       readonly fencedPeer?: FenceProof;
-      /** By which rule the pair went when the peer was last heard, whenever that was. */
+      /** Whether the pair required fencing when the peer was last heard, even in an earlier boot. */
       readonly fencingRule?: FencingRule;
       /** The peer as the previous daemon of this boot knew it, and how that daemon ended. */
       readonly peerContact?: PeerContact;
       readonly predecessor?: Predecessor;
-      /** Attributes that an earlier daemon of this boot kept of this node. */
+      /** This node's attributes under a previous daemon of this boot. */
       readonly attributes?: readonly AttributeChange[];
-      /** What has failed here in crm mode under an earlier daemon of this boot. */
+      /** Crm mode: the resource failures under a previous daemon of this boot. */
       readonly crmFailures?: readonly OwnFailure[];
-      /** As a `network` event right after it: known before anything is decided or said. */
+      /** Has the effect of a `network` event, but is known before the first decision or report. */
       readonly network?: NetworkReachability;
     }
-  /** Next `nodeDeadline(state)` has passed. */
+  /** The time returned by `nodeDeadline` has passed. */
   | { readonly type: 'timer'; readonly nowUs: Microseconds }
   | PeerEvent
-  // --- from the machine ---
-  /** The machine's own addresses on all devices, service addresses among them; a peer may send to this port. */
+  // From the operating system:
+  /**
+   * The machine's addresses on all devices, including service addresses, and the port on which the peer can reach it.
+   */
   | {
       readonly type: 'ownAddresses';
       readonly nowUs: Microseconds;
       readonly port: number;
       readonly addresses: readonly string[];
     }
-  // --- from the agent host ---
-  /** `isFollowed`: another answer has come with it, and is the next event. */
+  // From the agent host:
+  /** An operation has ended. `isFollowed` is set if the next event is another result that arrived with it. */
   | {
       readonly type: 'operationResult';
       readonly nowUs: Microseconds;
@@ -77,43 +86,43 @@ export type NodeEvent =
   | { readonly type: 'hostLost'; readonly nowUs: Microseconds; readonly reason: string }
   | { readonly type: 'hostReady'; readonly nowUs: Microseconds; readonly hello: HostHello }
   | { readonly type: 'guardianActed'; readonly nowUs: Microseconds; readonly inventory: readonly InventoryEntry[] }
-  /** Somebody else on the network answers for an address that runs here. */
+  /** Another host on the network answers for an address that runs here. */
   | { readonly type: 'addressConflict'; readonly nowUs: Microseconds; readonly conflict: AddressConflict }
-  /** `drbdadm outdate` has ended with this code; undefined: it did not run to its end. */
+  /** `drbdadm outdate` has ended. The exit code is undefined if it did not finish. */
   | {
       readonly type: 'outdateDone';
       readonly nowUs: Microseconds;
       readonly id: number;
       readonly exitCode: number | undefined;
     }
-  /** What an attempt to fence ended with. `detail`: the device's last words, at most 200 bytes, no secrets. */
+  /** A fence attempt has ended. `detail` is the end of the agent's output: at most 200 bytes, without secrets. */
   | {
       readonly type: 'fenceResult';
       readonly nowUs: Microseconds;
       readonly attempt: number;
       readonly outcome: FenceOutcome;
-      /** The device's own status said OFF afterwards. */
+      /** The device's status query returned OFF afterwards. */
       readonly verified: boolean;
       readonly detail: string;
     }
-  /** A fence device was asked whether it is there and knows the peer. */
+  /** The result of a `probeFenceDevice` effect. */
   | {
       readonly type: 'fenceDeviceProbed';
       readonly nowUs: Microseconds;
       readonly device: string;
       readonly ok: boolean;
       readonly detail: string;
-      /** Only where that was the question. */
+      /** Present only if the power state was queried. */
       readonly power?: FencePower;
     }
-  /** A ping node has answered a question of this process (`ping`). */
+  /** A ping node has replied to a `ping` effect of this process. */
   | { readonly type: 'pingAnswer'; readonly nowUs: Microseconds; readonly address: string }
-  /** Carriers or addresses of this machine have changed in a way that counts for the groups. */
+  /** Carriers or addresses of this machine have changed in a way that affects the groups. */
   | { readonly type: 'network'; readonly nowUs: Microseconds; readonly outlook: NetworkReachability }
-  // --- from the planner of crm mode ---
+  // From the planner, in crm mode:
   | { readonly type: 'planned'; readonly nowUs: Microseconds; readonly plan: CrmPlan }
   | { readonly type: 'plannerLost'; readonly nowUs: Microseconds }
-  // --- from disk, tools and signals ---
+  // From the disk, commands and signals:
   | { readonly type: 'recordPersisted'; readonly nowUs: Microseconds; readonly recordId: number; readonly ok: boolean }
   | { readonly type: 'rejoined'; readonly nowUs: Microseconds; readonly generation: number }
   | {
@@ -123,48 +132,48 @@ export type NodeEvent =
       readonly command: NodeCommand;
       readonly who: string;
     }
-  /** A reload: go on with these. What runs and is wanted goes on running. */
+  /** The configuration was reloaded. Running resources that are still configured keep running. */
   | { readonly type: 'reconfigure'; readonly nowUs: Microseconds; readonly settings: NodeSettings }
-  /** SIGTERM: hand over, stop, say goodbye, exit. */
+  /** SIGTERM: hand over or stop the resources, announce the shutdown, and exit. */
   | { readonly type: 'stopRequested'; readonly nowUs: Microseconds };
 
 export type NodeCommand =
-  /** Give groups to the peer: those of the scope, or of these only the ones named. */
+  /** Hands the groups of the scope over to the peer. `groups` restricts that to the named ones. */
   | { readonly verb: 'standby'; readonly scope: StandbyScope; readonly groups?: readonly string[] }
-  /** Ask the peer to give groups to us. */
+  /** Asks the peer to hand groups over to this node. */
   | { readonly verb: 'takeover'; readonly scope: StandbyScope; readonly groups?: readonly string[] }
-  /** Send a message of an administrator's tool or script to the cluster; nothing here depends on it. */
+  /** Sends a script's message to the cluster, for hooks. No decision depends on it. */
   | { readonly verb: 'say'; readonly message: Message }
-  /** DRBD asks to have the peer's copy marked outdated. */
+  /** DRBD requests that the peer's copy be marked as outdated. */
   | { readonly verb: 'outdatePeer'; readonly resource: string; readonly timeoutMs: number }
-  /** Does a helper run on the peer? */
+  /** Queries whether a Heartbeat client, such as ipfail, runs on the peer. */
   | { readonly verb: 'askClient'; readonly client: string }
-  /** An attribute of this node, or of the one that is named. */
+  /** Changes an attribute of the named node, by default of this one. */
   | ({ readonly verb: 'attribute'; readonly node?: string } & AttributeChange)
   /**
-   * Forget failures (failed stop, failed start) of a group, or of all: the operator says that they are dealt with. On this node; in
-   * crm mode on both, or on the one that is named.
+   * Clears the failed starts and stops of one group, or of all. It applies to this node; in crm mode to both nodes, or
+   * to the named one.
    */
   | {
       readonly verb: 'cleanup';
       readonly group?: string;
       readonly node?: string;
-      /** And look whether it runs: somebody may have started or stopped it by hand. */
+      /** Also probes the group, which an administrator may have started or stopped manually. */
       readonly looks?: boolean;
     }
-  /** In crm mode: a resource counts as having failed so often on that node, or on this one. */
+  /** Crm mode: sets a resource's fail count on the named node, by default on this one. */
   | { readonly verb: 'failures'; readonly resource: string; readonly node?: string; readonly count: number }
-  /** Hands off a group that runs here, until `manage`. `at`: the wall clock in words, for the record. */
+  /** Makes a group that runs here unmanaged until `manage`. `at` is the formatted wall-clock time, for display. */
   | { readonly verb: 'unmanage'; readonly group: string; readonly at: string }
   | { readonly verb: 'manage'; readonly group: string }
-  /** The operator has made sure, by other means than ours, that the peer is off. */
+  /** An administrator confirms that the peer is off. */
   | {
       readonly verb: 'confirmOff';
       readonly node: string;
-      /** Why his word is to count against what a fence device says. */
+      /** The administrator's reason for overriding the fence devices. */
       readonly force?: string;
     }
-  /** Somebody wants a node fenced, whether it lives or not. */
+  /** Fences a node, even if it is alive. */
   | { readonly verb: 'fence'; readonly node: string; readonly action: FenceAction }
-  /** The operator has seen the SPLIT record. */
+  /** An administrator acknowledges the record of a split brain. */
   | { readonly verb: 'acknowledgeSplit' };

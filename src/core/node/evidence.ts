@@ -1,30 +1,32 @@
-/** What a start of a resource rests on: the vocabulary of the ownership gate (core/node/ownership/gate.ts), the journal and `status`. */
+/**
+ * The kinds of evidence that permit a resource to start on this node. Evidence is the reason why the resource cannot be
+ * running on the peer. The ownership gate (ownership/gate.ts) attaches it to every start; the log, `pairbeat status`
+ * and the journal show it, and the simulator checks that it is true.
+ */
 import type { Microseconds } from '../base/types.ts';
 import type { FenceAction } from './fencing/settings.ts';
 import type { StateLetter } from './ownership/state-letters.ts';
 
-/**
- * Why a start is permissible. Logged, shown by `status`, kept in the journal, checked by the simulator.
- * `unprotected` is a statement, not a proof: it is never counted as protection.
- */
+/** The reason why a start is permitted. `unprotected` is only an assumption, and never counts as protection. */
 export type StartEvidence =
-  /** The peer's present incarnation says, freshly, that it does not hold the group and will not start it. */
+  /** A fresh report of the peer's current incarnation shows that it does not hold the group and will not start it. */
   | {
       readonly kind: 'peerConfirmedStopped';
       readonly peerGeneration: number;
       readonly reportVersion: number;
       /** The peer's ownership state in that report, encoded as journals store it. Read it with `decodeOwnership`. */
       readonly letter: StateLetter;
-      /** It ran here already, and this incarnation has held it from its first report on: it need not own it. */
+      /**
+       * The group was found running here, and this incarnation has held it since its first report. So this node need
+       * not be its owner.
+       */
       readonly found?: true;
     }
-  /** The peer said goodbye and has not come back. */
+  /** The peer has shut down cleanly and has not returned. */
   | { readonly kind: 'peerShutDown'; readonly peerGeneration: number }
-  /**
-   * The peer's daemon is gone, and its guardian has stopped the group and refuses every further start of that incarnation.
-   */
+  /** The peer's daemon is gone. Its guardian has stopped the group and refuses further starts by that incarnation. */
   | { readonly kind: 'guardianStopped'; readonly peerGeneration: number; readonly incarnation: string }
-  /** A fence device has put an end to the peer's present incarnation, and nothing newer of it has been heard since. */
+  /** A fence device has fenced the peer's current incarnation, and no newer one has been heard since. */
   | {
       readonly kind: 'peerFenced';
       readonly device: string;
@@ -34,7 +36,7 @@ export type StartEvidence =
       readonly requestedUs: Microseconds;
       readonly confirmedUs: Microseconds;
     }
-  /** The peer fell silent, or was never seen during initdead. */
+  /** The peer has been silent for its deadtime, or was not heard during initdead, and there is no fencing. */
   | {
       readonly kind: 'unprotected';
       readonly peerSeen: boolean;
@@ -43,13 +45,13 @@ export type StartEvidence =
       readonly linkViewVersion: number;
     }
   | { readonly kind: 'operator'; readonly who: string }
-  /** It runs, and has come from the peer, which says so: it is taken in, not started. */
+  /** The peer reports that it has migrated the running resource here. It is taken over without a start. */
   | { readonly kind: 'migration'; readonly peerGeneration: number; readonly reportVersion: number }
-  /** It may run on both nodes at once, by the configuration that both go by. */
+  /** The configuration that both nodes use permits the resource to run on both at once. */
   | { readonly kind: 'shared'; readonly configuration: string }
   /**
-   * Part of a group that has been held here without a gap since it was started on `first`: a reload adds it, or starts it
-   * again. It proves what `first` proved, no more.
+   * A reload adds or restarts a resource of a group that this node has held continuously since a start with the
+   * evidence `first`. It is only as strong as that evidence.
    */
   | {
       readonly kind: 'heldHere';
@@ -57,7 +59,7 @@ export type StartEvidence =
       readonly first: FirstEvidence;
     };
 
-/** `adopted`: started by an earlier daemon of this boot, on evidence that only its journal has. */
+/** `adopted`: a previous daemon of this boot started the group, and only its journal has the evidence. */
 export type FirstEvidence =
   | 'peerConfirmedStopped'
   | 'peerShutDown'
@@ -69,15 +71,18 @@ export type FirstEvidence =
   | 'migration'
   | 'adopted';
 
-/** That the peer is off: what a start of its groups may rest on until any newer incarnation of it is heard. */
+/**
+ * A confirmation that the peer is off. It permits starting the peer's groups until a newer incarnation of the peer is
+ * heard.
+ */
 export interface FenceProof {
   readonly by: 'device' | 'operator';
-  /** The device, or who has said so. */
+  /** The name of the device or of the administrator. The action is `word` for a manual confirmation. */
   readonly name: string;
   readonly action: FenceAction | 'word';
-  /** The device's own status said OFF afterwards. */
+  /** The device's status query returned OFF afterwards. */
   readonly verified: boolean;
-  /** The incarnation that was put to an end; 0: none was ever heard, any. */
+  /** The generation of the fenced incarnation. It is 0 if the peer was never heard. */
   readonly peerGeneration: number;
   readonly requestedUs: Microseconds;
   readonly confirmedUs: Microseconds;

@@ -1,8 +1,10 @@
 /**
- * What a real Heartbeat 3 node has said of its resources. It sends no report and knows no letters; it claims classes:
- * its own groups (`local`), the other node's (`foreign`), both or none. Everything here is seen from this node: `ours`
- * are the groups that haresources gives to us, `theirs` those of the peer. docs/internals/heartbeat-interop.md
- * has the argument why that is enough; docs/internals/wire-protocol.md the messages.
+ * The node's knowledge of a peer that runs Heartbeat 3, as part of `NodeState`. The files in haresources/heartbeat3
+ * maintain it.
+ *
+ * Heartbeat sends no report per group. It claims whole classes: its own groups (`local`), the other node's (`foreign`),
+ * both or none. Here `ours` are the groups that haresources assigns to this node, and `theirs` those of the peer. See
+ * docs/internals/heartbeat-interop.md for the safety argument.
  */
 
 import type { Microseconds } from '../base/types.ts';
@@ -13,48 +15,56 @@ export type ClassFlags = Readonly<Record<ResourceClass, boolean>>;
 export const noClass: ClassFlags = { ours: false, theirs: false };
 
 export interface Heartbeat3Peer {
-  /** Number of its answer to a `reqnodes` of our present incarnation: what it numbers higher is said knowing us. */
+  /**
+   * The sequence number of its reply to our current incarnation's `reqnodes`. It sent every later message knowing this
+   * incarnation.
+   */
   knowsUsSince: number | undefined;
   firstAskedUs: Microseconds | undefined;
   nodesAskedUs: Microseconds | undefined;
-  /** When we said `starting` last, and whether either of us has: before that nothing is claimed over the wire. */
+  /** When this node last sent `starting`, and whether either node has sent it. No classes are claimed before that. */
   startingSentUs: Microseconds | undefined;
   introduced: boolean;
-  /** Since when this node, a member, ought to know what the peer holds and does not. */
+  /** Since when this node, as a member, has lacked a stable claim of the peer. */
   doubtSinceUs: Microseconds | undefined;
-  /** Since when nobody holds the peer's own class, and when we asked for it last. */
+  /** Since when neither node has held the peer's own class, or when this node last requested it. */
   orphanedSinceUs: Microseconds | undefined;
-  /** Number of its own `starting`: a node that knew us when it said so waits for our word before it takes anything. */
+  /**
+   * The sequence number of its `starting`. If it knew us when it sent that, it waits for our claim before it starts
+   * anything.
+   */
   startedSequence: number;
-  /** Its last full statement, and the number of the message; 0 when it has made none in this generation. */
+  /**
+   * Its last claim, and the sequence number of that message. The number is 0 if it has made none in this generation.
+   */
   held: ClassFlags;
   stable: boolean;
   claimSequence: number;
-  /** Held before, and withdrawn in a statement that was not stable: it may still be stopping. */
+  /** The classes that it has withdrawn in an unstable claim. It may still be stopping them. */
   releasing: ClassFlags;
-  /** Given to it with our `done`, until it has claimed what it took: from then on only it may start it. */
+  /** The classes that we have handed over with `done` and that it has not claimed yet. Only the peer may start them. */
   handed: ClassFlags;
-  /** It has agreed to take something, and our `done` has not come: until then it ignores every handover. */
+  /** It has agreed to a handover and awaits our `done`. Until then it ignores all other handovers. */
   waitsForDone: boolean;
-  /** When it first claimed our groups, and whether it is known to have started them. */
+  /** When it first claimed our groups, and whether it is known to have finished starting them. */
   metUs: Microseconds | undefined;
   takenOver: boolean;
-  /** When it said so itself. */
+  /** When it reported the end of its takeover (`mach_down`). */
   takenOverUs?: Microseconds | undefined;
-  /** Number of its own `done` at the end of taking. */
+  /** The sequence number of the `done` with which it finished taking a class. */
   takenSequence: number | undefined;
-  /** Given to us with its `done`, until we have taken it. */
+  /** The classes that it has handed to us with `done`, until we have taken them. */
   offered: ClassFlags;
-  /** It has begun to stop for good. */
+  /** It has begun to shut down. */
   leaving: boolean;
-  /** It told the cluster that we are dead, although we hear it. */
+  /** When it declared this node dead, although we receive its messages. */
   declaredUsDeadUs: Microseconds | undefined;
-  /** Legacy failback: groups of ours that it has said it does not run, in this generation of both. */
+  /** Legacy failback: our groups that it has confirmed not to run, in the current generations of both nodes. */
   released: ReadonlySet<string>;
   requestedUs: Microseconds | undefined;
-  /** Legacy failback: groups that the peer has asked for, and whether they were held here when it did. */
+  /** Legacy failback: the groups that it has requested, each with whether this node held it at the time. */
   wanted: ReadonlyMap<string, boolean>;
-  /** Groups whose failed start has already made us offer their class. */
+  /** The groups whose failed start has already made this node offer their class. */
   triedToGive: ReadonlySet<string>;
 }
 
@@ -87,5 +97,5 @@ export function createHeartbeat3Peer(): Heartbeat3Peer {
   };
 }
 
-/** After a silence that only this node noticed, a peer that had declared us dead says so within this time. */
+/** If the peer declared this node dead during a silence, it reports that within this time after contact resumes. */
 export const declarationGraceMs = 1000;

@@ -1,6 +1,9 @@
 /**
- * What the agent host and the machine itself report: what already runs at boot, lost operations, own pauses. The rule
- * behind all of it: what may run is treated as running until a stop has succeeded.
+ * Handles the events that come from this node's own side: the daemon's boot, operation results, the loss and return of
+ * the agent host, and stalls. step.ts calls these functions. A stall is a period in which the daemon sent no keepalive
+ * for longer than its deadtime; the node then releases its resources and rejoins as a new incarnation.
+ *
+ * One rule applies throughout: a resource that may be running counts as running until a stop has succeeded.
  */
 
 import type { Problem } from '../base/result.ts';
@@ -50,7 +53,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   addLeftoverResources(state, event.hello.inventory);
   adoptStopOrder(state, event.hello.lettingGo);
   state.firstStart = isFirstStart(state, event);
-  // Somebody works on it, and it is that which it was: nothing is asked or done.
+  // An administrator is working on these unmanaged groups, so they are neither probed nor stopped.
   const unmanagedKeys = new Set<string>((event.unmanaged ?? []).map(({ group }) => nameNow(group)));
   const isDoubtful = ({ key, ownership }: GroupState): boolean =>
     ownership === 'running' && renamed.has(key) && !unmanagedKeys.has(key);
@@ -97,27 +100,28 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
 }
 
 /**
- * A host that watched over what runs since the last keepalive would have let go in time. Where there was none, or none
- * that knows of a keepalive, this node may have been silent for longer than its deadtime, and the peer may own all of it.
- * A guardian that has acted is still stopping what its inventory shows.
+ * Returns whether the guardian has covered the time since the last keepalive. Otherwise this node may have been silent
+ * for longer than its deadtime, and the peer may have taken over. A guardian that has acted is still stopping the
+ * resources of its inventory.
  */
 function wasGuarded(state: NodeState, hello: HostHello): boolean {
   const { nowUs, options } = state;
   return !hello.guardianActed && hello.lastBeatUs > 0 && nowUs - hello.lastBeatUs <= options.deadtimeMs * usPerMs;
 }
 
-/** A daemon that was restarted before it had decided goes on with the same question. */
+/** A daemon that restarts before the first start's probes were decided continues as a first start. */
 function isFirstStart(state: NodeState, { firstStart, peerNeverHeard, hello }: EventOf<'boot'>): boolean {
   const continuesProbe = wasGuarded(state, hello) && hello.inventory.some(({ found }) => found === true);
   return peerNeverHeard === true && (firstStart === true || continuesProbe);
 }
 
 /**
- * Nobody has watched it: nothing of it may run, or all of it, or what the boot of the machine has started. What was being
- * started or stopped when its host died, and what the guardian is letting go of, is stopped whatever it says.
+ * Returns whether a group must be probed at boot, because the guardian has not supervised it and the init system may
+ * have started it. A group whose operation was interrupted, or that the guardian is releasing, is stopped without a
+ * probe.
  */
 function needsProbe(state: NodeState, group: NodeState['groups'][number], hello: HostHello): boolean {
-  // Without a configuration nobody knows what rests on it: what ran before an earlier host died is asked, and not simply stopped.
+  // Without a CIB its dependents are unknown. So a resource that ran before its agent host died is probed, not stopped.
   if (state.options.awaitsCib === true)
     return group.ownership === 'unknown' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
   if (!isListSettled(group)) return false;
@@ -128,7 +132,7 @@ function needsProbe(state: NodeState, group: NodeState['groups'][number], hello:
   return hasRun(entries);
 }
 
-/** An unmanaged resource outlives daemon and agent host, and is probed however short the gap was. */
+/** An unmanaged resource outlives the daemon and the agent host, and is probed however short the gap was. */
 function isLeftRunning(
   state: NodeState,
   group: GroupState,
@@ -141,7 +145,9 @@ function isLeftRunning(
   return !hello.guardianActed || !isStoppedByGuardian(group, entries);
 }
 
-/** The guardian of an older release, or one that did not know of the maintenance yet, stops unmanaged resources too. */
+/**
+ * The guardian of an older release, or one that did not know of the maintenance yet, also stops unmanaged resources.
+ */
 const isStoppedByGuardian = ({ key }: GroupState, inventory: readonly InventoryEntry[]): boolean =>
   inventory.some(({ group, isLeftRunning }) => group === key && isLeftRunning !== true);
 
@@ -188,7 +194,10 @@ export function operationResult(state: NodeState, result: OperationResult, manag
   if (operation !== undefined) manager.operationFinished(state, operation, result);
 }
 
-/** Operations in flight have already been answered `unknown`; what ran goes on running, the next host knows it. */
+/**
+ * Operations in progress have already ended as `unknown`. Running resources keep running, and the next host inherits
+ * them.
+ */
 export function hostLost(state: NodeState, reason: string): void {
   state.hostReady = false;
   raiseAlarm(state, { code: 'host-lost', fields: { reason } });
@@ -210,18 +219,24 @@ export function hostReady(state: NodeState, hello: HostHello): void {
   repeatProbes(state);
 }
 
-/** This node was silent for longer than its deadtime: the peer may own everything by now. */
+/** Handles a stall: this node was silent for longer than its deadtime, so the peer may have taken over everything. */
 export function handleStall(state: NodeState, event: EventOf<'ownPause'>): void {
   pause(state, event.gapUs / usPerMs);
 }
 
-/** The guardian found the daemon stalled and let everything go: the same as a pause, seen from the other side. */
+/**
+ * The guardian has detected a stall of the daemon and is releasing the resources. The consequences are those of any
+ * stall.
+ */
 export function guardianActed(state: NodeState, inventory: readonly InventoryEntry[]): void {
   raiseAlarm(state, { code: 'guardian-acted', fields: {} });
   pause(state, undefined, inventory);
 }
 
-/** Found after a start that could not wait: an alarm, not a reason to stop (the other may be the dead peer's ghost). */
+/**
+ * Raises an alarm for an address conflict after a takeover. The group keeps running, since the other host may be the
+ * failed peer.
+ */
 export function addressConflict(state: NodeState, conflict: AddressConflict): void {
   const fields = {
     group: conflict.group,
@@ -233,8 +248,8 @@ export function addressConflict(state: NodeState, conflict: AddressConflict): vo
 }
 
 /**
- * Once nothing is held any more: a new incarnation, which believes only what is said to it. Also of a node that is
- * leaving and cannot stop something: the peer must hear of that (S9).
+ * Requests a new incarnation once nothing is being stopped any more. This also applies to a leaving node with a failed
+ * stop, because the peer must learn of it: S9 (a failed stop blocks every start).
  */
 export function settlePaused(state: NodeState): void {
   if (!state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left') return;
@@ -257,16 +272,16 @@ export function rejoined(state: NodeState, generation: number): void {
 }
 
 /**
- * The peer has taken this node for dead although it hears the peer: it may have started everything, and only we can end
- * that. As a new incarnation we come back like any node that was dead.
+ * The peer has declared this node dead and may have started everything, although we receive its messages. Only this
+ * node can end that, so it releases its resources and rejoins.
  */
 export function declaredDead(state: NodeState): void {
   releaseAndRejoin(state, { code: 'declared-dead-by-peer', fields: { peer: state.options.peer } });
 }
 
 /**
- * The peer's device said that this node is off, and it is not: what it held may have been started there. False: this
- * node is on its way out anyway.
+ * The peer's fence device has wrongly confirmed that this node is off, so the peer may have started our groups.
+ * Releases them and rejoins. Returns false if this node is already paused or leaving.
  */
 export function fencedAlive(state: NodeState): boolean {
   const stage = stageOf(state);
@@ -287,7 +302,10 @@ function pause(state: NodeState, gapMs: number | undefined, inventory: readonly 
   );
 }
 
-/** Unmanaged resources are probed instead of stopped. The next incarnation keeps them only if the gate permits it. */
+/**
+ * Releases all groups and schedules a rejoin. Unmanaged resources are probed instead, and the next incarnation keeps
+ * them only if the gate permits it.
+ */
 function releaseAndRejoin(state: NodeState, message: Problem, inventory: readonly InventoryEntry[] = []): void {
   const again = state.rejoinDue;
   const stays = (group: GroupState): boolean => staysRunning(state, group) && !isStoppedByGuardian(group, inventory);
@@ -295,14 +313,14 @@ function releaseAndRejoin(state: NodeState, message: Problem, inventory: readonl
   for (const group of others) endProbe(state, group);
   for (const group of staying) reprobe(state, group);
   state.rejoinDue = true;
-  // Told twice (by the clock and by the guardian), what is being stopped already goes on being stopped.
+  // The clock and the guardian may both report one stall. Stops that are in progress are not repeated.
   const toStop = others.filter((group) => !again || group.ownership !== 'stopping');
   releaseAddresses(state, toStop);
   state.effects.push({ type: 'log', level: 'critical', message });
   sendToMembership(state, { type: 'paused' });
   forgetPeerReports(state);
   resetFencing(state);
-  // Also a peer that had left: it may have come back while this node stood still.
+  // This includes a peer that had left, since it may have returned during the stall.
   state.peer.presence = 'never';
   for (const group of toStop) {
     if (isHeld(group.ownership) && group.ownership !== 'stopFailed') sendToGroup(state, group, { type: 'suspect' });
@@ -310,8 +328,9 @@ function releaseAndRejoin(state: NodeState, message: Problem, inventory: readonl
 }
 
 /**
- * A new host's inventory against what this daemon believes; any difference makes the group suspect. The new host cannot
- * know of what its predecessor held whether it still runs, but nothing was in flight for a group that we know to run.
+ * Compares a new agent host's inventory with the daemon's state, and marks the group as suspect if they differ. The new
+ * host cannot know whether inherited resources still run, but a group that the daemon knows as running had no operation
+ * in progress.
  */
 function reconcile(state: NodeState, group: NodeState['groups'][number], inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);

@@ -1,11 +1,11 @@
 /**
- * An idle pair hears the same again and again, ten or a hundred times a second. When the last step drew all consequences
- * and there were none, an event that changes nothing but a time has none either; then only that time is noted. Such
- * events are the keepalive that says what the last one said, the answer of a ping node that answered before, that of a
- * resource that ran before, and the moment to ask one of them again.
+ * The fast path of `stepNode` for an idle pair, which receives the same keepalive up to a hundred times a second. If
+ * the last full step had no effects, an event that changes only a timestamp has none either, so only the timestamp is
+ * updated. Such events are a repeated keepalive, a reply from a ping node that was alive, a successful monitor of a
+ * healthy resource, and the timer for the next ping or monitor.
  *
- * It rests on one rule for everybody who writes rules: what a rule does because of the time alone, a timer wakes it for.
- * `test/sim/at-rest.test.ts` takes every such step of simulated runs in full as well, and both must agree.
+ * This requires that every rule which depends on time alone arms a timer. `test/sim/at-rest.test.ts` also runs each
+ * such step in full and compares the results.
  */
 
 import type { Field, Message } from '../transport/codec/message.ts';
@@ -20,10 +20,10 @@ import { type NodeState, stageOf } from './state.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
-/** Different in every message, and read by nobody who hears a Pairbeat peer. */
+/** Fields that differ in every message and that no rule reads from a Pairbeat peer. */
 const stampedNames: ReadonlySet<string> = new Set(['seq', 'ts', 'ld', 'auth']);
 
-/** True: the event is dealt with, and nothing follows from it. */
+/** Handles the event if the fast path applies. Returns false if a full step is needed. */
 export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
   const { idle: rest } = state;
   if (rest === undefined || rest.options !== state.options) return false;
@@ -58,7 +58,7 @@ export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
   return true;
 }
 
-/** After a step in full: is this a state in which the same keepalive once more would change nothing? */
+/** Called after a full step. Records the keepalive if receiving it again would change nothing. */
 export function updateIdleState(state: NodeState, event: NodeEvent): void {
   const { peer, exchange } = state;
   const isQuiet =
@@ -107,7 +107,7 @@ function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
   return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }
 
-/** Each ping node of that address counts as alive already. */
+/** Notes a ping reply. Returns false if a ping node with this address was not alive before. */
 function refreshLivePingNodes({ reach, nowUs }: NodeState, address: string): boolean {
   for (const node of reach.nodes) {
     if (!node.options.targets.some((target) => target.address === address)) continue;
@@ -117,7 +117,7 @@ function refreshLivePingNodes({ reach, nowUs }: NodeState, address: string): boo
   return true;
 }
 
-/** About to be counted as dead. */
+/** Returns whether a ping node is due to be declared dead. */
 function isPingNodeSilent({ reach, nowUs }: NodeState): boolean {
   for (const { status, heardUs, options, nextAskUs } of reach.nodes)
     if (nextAskUs !== undefined && status !== 'dead' && nowUs - heardUs >= options.deadUs) return true;

@@ -1,7 +1,10 @@
 /**
- * Graceful stop. The manager lets go of everything; then the node says goodbye. A group that cannot be stopped keeps it in
- * the cluster: leaving would let the peer start the group a second time (S9). Resources that the configuration leaves
- * unmanaged keep running, and the goodbye carries the report that names them (S21).
+ * Implements the graceful stop of the daemon (SIGTERM). The resource manager releases all groups, then the node sends
+ * `shutdone` and exits.
+ *
+ * A group whose stop fails keeps the node in the cluster, because the peer would otherwise start it a second time: S9
+ * (a failed stop blocks every start). Resources that the configuration leaves unmanaged keep running, and `shutdone`
+ * carries a report that lists them: S21 (unmanaged means untouched).
  */
 
 import { advance } from '../base/machine.ts';
@@ -17,9 +20,11 @@ import { membershipMachine } from './membership/membership-machine.ts';
 import { presentReport } from './publish.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
 
-/** `shutdone` is said more than once: it cannot be asked for again after this process is gone. */
+/**
+ * The delays after which `shutdone` is repeated. The peer cannot request a retransmission once this process has exited.
+ */
 const lingerMs: readonly number[] = [15, 40];
-/** A real Heartbeat hears it once, and asks for it when it has noticed that it missed it. */
+/** A Heartbeat 3 peer gets `shutdone` only once. The daemon waits this long for a retransmission request. */
 const lingerWithHeartbeat3Ms: readonly number[] = [1000];
 const lastLinger = 'linger last';
 
@@ -61,7 +66,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
   }
 }
 
-/** An open probe is waited for: the resource may turn out not to run here. */
+/** A pending probe is awaited, because the resource may turn out not to run here. */
 const isLeftRunning = (state: NodeState, group: GroupState): boolean =>
   staysRunning(state, group) && (group.probe === undefined || group.probe.isReported);
 

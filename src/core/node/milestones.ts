@@ -1,16 +1,20 @@
-/** The milestones of a failover, as the node machine tells them to the journal. */
+/**
+ * The milestones of a failover or handover, such as "peer silent", "fenced" and "started". The node machine and the
+ * flight recorder write them to the journal, and journal/waterfall.ts computes the duration of each phase from them.
+ */
 import type { Microseconds, NodeName } from '../base/types.ts';
 import type { OperationResult } from './agents.ts';
 import type { StartEvidence } from './evidence.ts';
 import type { FenceAction, FenceOutcome } from './fencing/settings.ts';
 
-/** What the failover waterfall is computed from (waterfall.ts). */
 export type FailoverRecord =
-  /** The daemon is up and may begin to decide. A cold start is measured from here. */
+  /** The daemon has started. A cold start is measured from here. */
   | { readonly kind: 'boot'; readonly us: Microseconds; readonly node: NodeName }
-  /** Another configuration holds: what starts next may be new. */
+  /** A new configuration is active, so the next starts may be of new resources. */
   | { readonly kind: 'configured'; readonly us: Microseconds }
-  /** Silence was established: `us` is when, `lastHeardUs` when the last keepalive came in. A crash is measured from there. */
+  /**
+   * The peer was declared silent at `us`. A crash is measured from `lastHeardUs`, the arrival of its last keepalive.
+   */
   | {
       readonly kind: 'peerSilent';
       readonly us: Microseconds;
@@ -27,15 +31,18 @@ export type FailoverRecord =
       readonly device?: string;
       readonly action?: FenceAction;
       readonly outcome?: FenceOutcome;
-      /** The device's own status said OFF afterwards. */
+      /** The device's status query returned OFF afterwards. */
       readonly verified?: boolean;
       readonly detail?: string;
-      /** Counted from 1 within one request. `startedUs` of a confirmed one is when the first of them began. */
+      /**
+       * The attempt's number within its request, from 1. For a confirmed attempt, `startedUs` is the start of the first
+       * one.
+       */
       readonly attempt?: number;
     }
   /**
-   * Groups are about to change sides: on the giver when it is told or decides to, on the taker when it hears of it.
-   * A handover is measured from here. `stop`: the giver leaves the cluster.
+   * A handover begins: on the giving node when it is requested, on the taking node when it learns of it. A handover is
+   * measured from here. The reason `stop` means that the giving node is shutting down.
    */
   | {
       readonly kind: 'handoverRequested';
@@ -44,16 +51,16 @@ export type FailoverRecord =
       readonly from: NodeName;
       readonly to: NodeName;
     }
-  /** The giver has let go of everything it was to give: its own last stop, or its message to that effect. */
+  /** The giving node has stopped all groups of the handover. */
   | { readonly kind: 'handoverReleased'; readonly us: Microseconds; readonly from: NodeName }
-  /** The ownership gate let a start operation through. */
+  /** The ownership gate has permitted a start. */
   | {
       readonly kind: 'start';
       readonly us: Microseconds;
       readonly group: string;
       readonly index: number;
       readonly evidence: StartEvidence;
-      /** The other node; absent in older journals. */
+      /** The peer's name. It is absent in older journals. */
       readonly peer?: NodeName;
     }
   | { readonly kind: 'stop'; readonly us: Microseconds; readonly group: string; readonly index: number }

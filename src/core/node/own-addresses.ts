@@ -1,7 +1,7 @@
 /**
- * What this node tells the peer of where it can be reached, for the time when no heartbeat link carries (`pbaddr`). Never an
- * address of a service: it may be on the other node by then, and whoever answers there would be somebody else. So no address
- * is told that any resource names, whatever its agent does with it.
+ * Builds the `pbaddr` field of keepalives: the addresses at which the peer can reach this node if all heartbeat links
+ * fail (the detour). publish.ts adds it to the keepalive. A service address may have moved to the peer by then, so
+ * every address that any resource mentions is left out, whatever its agent does with it.
  */
 
 import type { ResourceConfiguration } from '../config/configuration.ts';
@@ -15,17 +15,20 @@ export function noteOwnAddresses(state: NodeState, event: Extract<NodeEvent, { t
   state.ownAddresses = { port, addresses, served: state.ownAddresses?.served ?? [] };
 }
 
-/** Asked for with every message, so it is put together only when something behind it has changed. */
+/**
+ * Returns the value of `pbaddr`. It is needed in every step, so it is cached until the addresses or the resources
+ * change.
+ */
 export function addressesToAdvertise(state: NodeState): string {
   const { ownAddresses: own, groups, options } = state;
-  // Under another manager nobody here knows which addresses are those of services.
+  // Without a CIB, it is unknown which addresses belong to resources.
   if (own === undefined || options.awaitsCib === true) return '';
   if (own.cached !== undefined && isMadeFrom(own.cached.resources, groups)) return own.cached.text;
   const resources = groups.flatMap(listsOf);
   const named = resources
     .flat()
     .flatMap(({ written, args }) => [written, ...args, args.join('::')].flatMap(addressesIn));
-  // What was a service once may still be configured while its group is being taken away.
+  // The address of a removed resource may still be configured while its group stops.
   const served = new Set([...own.served, ...named]);
   const free = own.addresses
     .flatMap((address) => canonicalAddress(address) ?? [])
@@ -37,7 +40,10 @@ export function addressesToAdvertise(state: NodeState): string {
 
 const none: readonly never[] = [];
 
-/** `192.0.2.1/24/eth0`, `IPaddr2::192.0.2.1`, `ip=2001:db8::1`, `2001:db8::1,2001:db8::2`. */
+/**
+ * Finds the addresses in texts such as `192.0.2.1/24/eth0`, `IPaddr2::192.0.2.1`, `ip=2001:db8::1` and
+ * `2001:db8::1,2001:db8::2`.
+ */
 function addressesIn(text: string): string[] {
   const tokens = [...text.split(/[^0-9a-fA-F:.]+/), ...text.split(/::(?=\d+\.\d+\.\d+\.\d+)|[^0-9.]+/)];
   return tokens.flatMap((token) => canonicalAddress(token) ?? []);
@@ -51,7 +57,7 @@ const listsOf = ({ configuration, wanted, beingRemoved: going }: GroupState): Li
   going,
 ];
 
-/** Nothing is made anew for an answer that is nearly always yes. */
+/** Compares by identity and allocates nothing, because the lists are nearly always the same. */
 function isMadeFrom(lists: Lists, groups: readonly GroupState[]): boolean {
   let at = 0;
   for (const { configuration, wanted, beingRemoved: going } of groups) {

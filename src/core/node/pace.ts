@@ -1,10 +1,10 @@
 /**
- * No step takes long, however many groups there are: while it lasts the node neither hears nor speaks, and one that has said
- * nothing for a deadtime lets go of everything. So rules that would begin something for hundreds of groups at once stop when the
- * step is full. They go by levels, and go on in the next step, which a timer brings at once.
+ * Bounds the work in one step of the node machine. The daemon cannot send keepalives during a step, and a node that is
+ * silent for its deadtime must release everything. So a rule that would act on hundreds of groups stops when the step
+ * is full, and a timer starts the next step at once. Rules depend only on the state, so they continue where they
+ * stopped.
  *
- * Nor are there more steps than needed: the rules look at every group and the peer is told of all, so once is enough for the
- * answers of agents that come together.
+ * This file also batches successful agent results, because each full step examines all groups and publishes a report.
  */
 import { arm, disarm } from '../base/timers.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
@@ -12,20 +12,23 @@ import type { NodeEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
 const timerName = 'go on';
-/** A start is two of them. */
+/** A start takes two effects. */
 const effectsMax = 32;
-/** With so many to come the agent host has work for longer than `gatherUs`. */
+/** With more pending results than this, the agent host is busy for longer than `gatherUs`. */
 const manyResults = 16;
 const gatherUs = 25 * usPerMs;
 
-/** True: whatever can wait is left to the next step. */
+/** Returns true if remaining work should be left to the next step, and schedules that step. */
 export function isStepFull(state: NodeState): boolean {
   if (state.effects.length < effectsMax) return false;
   scheduleNextStep(state, 0);
   return true;
 }
 
-/** How long the consequences of this event may wait for those of others. `undefined`: not at all, like whatever has gone wrong. */
+/**
+ * Returns how long settling may be delayed to batch this event with others. Returns `undefined` if it must settle at
+ * once, as after any failure.
+ */
 export function settleDelayUs(state: NodeState, event: NodeEvent): Microseconds | undefined {
   if (event.type !== 'operationResult') return undefined;
   const { outcome } = event.result;
@@ -44,7 +47,7 @@ export function scheduleNextStep({ timers, nowUs }: NodeState, waitUs: Microseco
   arm(timers, timerName, Math.min(nowUs + waitUs, timers.armed.get(timerName) ?? Number.POSITIVE_INFINITY));
 }
 
-/** A step in full, whatever event has brought it. */
+/** Called by every full step, which makes a scheduled one unnecessary. */
 export function cancelNextStep({ timers }: NodeState): void {
   disarm(timers, timerName);
 }

@@ -1,3 +1,8 @@
+/**
+ * The node machine's knowledge of its peer, as part of `NodeState`: presence, incarnation, last ownership report, and
+ * its guardian's last report. membership/membership.ts updates it from the transport's events, and the ownership gate
+ * reads it. The transport keeps its own record of the peer (`TransportPeer`).
+ */
 import type { Microseconds } from '../base/types.ts';
 import type { GuardianHold } from '../transport/liveness/guardian-state.ts';
 import type { Heartbeat3Peer } from './heartbeat3-state.ts';
@@ -6,7 +11,7 @@ import type { Report } from './ownership/report-state.ts';
 export interface GuardianStatement {
   readonly generation: number;
   readonly incarnation: string;
-  /** Not a recording: what it has let go of may be started. */
+  /** The report cannot be a replay, so the groups that the guardian has stopped may be started. */
   readonly certain: boolean;
   readonly holds: readonly GuardianHold[];
   readonly heardUs: Microseconds;
@@ -20,31 +25,37 @@ export interface PeerState {
   generation: number;
   uuid: string;
   product: 'pairbeat' | 'heartbeat' | 'unknown';
-  /** What a real Heartbeat has said; without meaning beside a Pairbeat node. */
+  /** The claims of a Heartbeat 3 peer. Unused if the peer runs Pairbeat. */
   heartbeat3: Heartbeat3Peer;
   linkViewVersion: number;
   lastHeardUs: Microseconds;
-  /** When it said `returning` after silence; used to settle a split. */
+  /** When the peer returned after a silence. The resolution of a split brain uses it. */
   returnedUs: Microseconds | undefined;
   silentSinceUs: Microseconds;
   deadtimeMs: number;
   status: string;
   report: Report | undefined;
   reportUs: Microseconds;
-  /** Its last report, also one that was not written for us: good enough to give way to, never to start on. */
+  /**
+   * Its newest report, even if it was not written for our incarnation. That is enough to yield a group, but never to
+   * start one.
+   */
   latestReport: Report | undefined;
   fresh: boolean;
   configurationDigest: string | undefined;
-  /** The peer says it does not hear us, since. */
+  /** Since when the peer has reported that it does not receive our packets. */
   notReceivingSinceUs: Microseconds | undefined;
-  /** When it last reported that, and for how long it has done so without gaps (core/node/membership/one-way-link.ts). */
+  /** When it last reported that, and for how long it has done so without gaps (membership/one-way-link.ts). */
   notReceivingReportedUs: Microseconds;
   notReceivingForUs: Microseconds;
-  /** It has come back in a new generation and its groups may go home (auto_failback). */
+  /** The peer has (re)joined, so auto_failback may return its groups to it. */
   failbackDue: boolean;
-  /** It lives but is refused as old, or refuses us; until then nothing is started on its silence. */
+  /**
+   * Until this time the peer counts as alive although one node rejects the other's generation. Its silence then permits
+   * no start.
+   */
   refusedUntilUs?: Microseconds | undefined;
-  /** Its daemon is gone, and this is what its guardian said last. */
+  /** The last report of the peer's guardian, after the peer's daemon has gone. */
   guardian: GuardianStatement | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The last part of every step: if anything changed that the peer should know, it is said at once, and every keepalive
- * says it again. The classic `resource` message goes out beside it whenever the class of what is held changes.
+ * The last phase of a step (step.ts): builds this node's ownership report and, if it has changed, emits an `advertise`
+ * effect. The transport sends the new report at once and repeats it in every keepalive. Heartbeat's `resource` message
+ * is also sent whenever the held classes change.
  */
 
 import type { Unfinished } from '../base/types.ts';
@@ -52,30 +53,34 @@ export function publish(state: NodeState, manager: Manager): void {
   if ((changed && !isTransient) || isHeartbeat3Peer(state)) publishHeldClasses(state, fields);
 }
 
-/** The report as it is now, for a message that must not be read without it. */
+/** Returns the fields of the current report, for a message that must carry it. */
 export function presentReport(state: NodeState, manager: Manager): Field[] {
   updateReport(state, manager.crmReport(state));
   return encodeReport(state.published.report!, { version: state.reportVersion, ack: state.peer.report?.version ?? 0 });
 }
 
-/** The report is put together anew; true: it says something else than the last one. */
+/** Rebuilds the report. Returns true if it got a new version. */
 function updateReport(state: NodeState, crmReport: CrmReport | undefined): boolean {
   const report = buildReport(state, crmReport);
   const content = reportContent(report);
   state.published.report = report;
-  // What was changed and changed back is said once more: a start waits until the peer has read this very change.
+  // A state that changed and changed back still needs a new version, because a start waits for the peer to acknowledge
+  // that change.
   if (content === state.published.reportContent && !state.groups.some(hasUnpublishedChange)) return false;
   takeNewVersion(state, content, report.lists);
   return true;
 }
 
-/** An offer that came and went in one step was never said. To say that again and again would keep both nodes talking for ever. */
+/**
+ * An offer that was made and withdrawn within one step was never published. Publishing it would make the nodes exchange
+ * reports forever.
+ */
 const hasUnpublishedChange = ({ offeredAtVersion, heldAtVersion, withdrawnAtVersion }: GroupState): boolean =>
   offeredAtVersion !== unpublished && (heldAtVersion === unpublished || withdrawnAtVersion === unpublished);
 
 /**
- * Whether the report last said is what `buildReport` would give now: every part of it is looked at, so that nobody has
- * to tell when it has changed. Asked for in every step, and nearly always so.
+ * Returns whether the last published report equals what `buildReport` would return. It compares every part, so that no
+ * rule has to flag its changes. It runs in every step and nearly always returns true.
  */
 function isReportCurrent(state: NodeState, crmReport: CrmReport | undefined): boolean {
   const { groups } = state;
@@ -115,16 +120,16 @@ function isSameReach(published: Report['pings'], now: Report['pings']): boolean 
 }
 
 /**
- * Crm mode plans nothing before all is known that runs, and hundreds of agents may be asked at the start. As long as more of them are yet
- * to answer than one could wait for in vain, the next keepalive is soon enough for each answer.
+ * Crm mode makes no plan until all probes have finished, and there may be hundreds at startup. While many are pending,
+ * each result can wait for the next keepalive.
  */
 const isProbingMany = (state: NodeState): boolean =>
   traitsOf(state).batchesProbeReports && state.probes.size >= manyProbes;
 const manyProbes = 8;
 
 /**
- * No letter has changed but those of addresses that are being taken away. That is over within a millisecond, and is said then: both
- * nodes would still be busy with the word that it has begun, and its answer, while a client waits.
+ * Returns whether the only change is that address groups have begun to stop. Their stop is published within a
+ * millisecond. Publishing its start too would keep both nodes busy while clients wait.
  */
 function isReleasingAddresses(state: NodeState, before: Report | undefined): boolean {
   const { groups } = state;
@@ -172,7 +177,10 @@ function advertise(
   });
 }
 
-/** local, foreign, all, none, or transition while something moves: the words of `cl_status rscstatus`. */
+/**
+ * Returns the value that `cl_status rscstatus` prints. It is `transition` while a group is starting, stopping or in an
+ * unknown state.
+ */
 export function resourceClass(state: NodeState): 'local' | 'foreign' | 'all' | 'none' | 'transition' {
   const states = state.groups.map(({ ownership }) => ownership);
   if (states.some(isInTransition)) return 'transition';
@@ -229,7 +237,7 @@ function takeNewVersion(state: NodeState, content: string, lists: string | undef
   }
 }
 
-/** R1: what this node holds, by class; `isstable` once nothing moves. */
+/** Sends Heartbeat's `resource` message if the held classes or their stability have changed. */
 function publishHeldClasses(state: NodeState, fields: readonly Field[]): void {
   const claim = heldClassesOf(state);
   if (claim === undefined) return;
@@ -248,10 +256,10 @@ function publishHeldClasses(state: NodeState, fields: readonly Field[]): void {
 
 function wireStatus(state: NodeState): NodeStatus {
   const stage = stageOf(state);
-  // A real Heartbeat is active as soon as the other node has answered it, before anything is decided about resources.
+  // Heartbeat 3 becomes active as soon as its peer has replied, before any decision about resources.
   if (stage === 'joining' && isHeartbeat3Peer(state) && state.peer.heartbeat3.knowsUsSince !== undefined)
     return 'active';
-  // It takes `dead` for a death and every status after that for a return after a partition: it would restart itself.
+  // Heartbeat 3 treats `dead` as a death and any later status as the end of a partition, and would restart itself.
   if (stage === 'left' && isHeartbeat3Peer(state)) return 'active';
   return stage === 'joining' || stage === 'paused' ? 'up' : stage === 'left' ? 'dead' : 'active';
 }

@@ -1,14 +1,15 @@
 /**
- * Quorum of a pair: each node has one vote. With `two_node` (the default) one node alone goes on, and fencing, not votes, keeps both
- * from serving: so a node that starts alone, where fencing is configured, has no quorum before it has seen the other one or
- * knows it to be off (`wait_for_all`). Without `two_node` one vote of two is no majority. Derived anew for every question.
+ * Derives whether this node has quorum, for the scheduler, the `#quorum` attribute and `pairbeat quorum`. Each node has
+ * one vote. With `two_node` (the default), one node alone has quorum and fencing prevents a split brain. If fencing is
+ * configured, a node that starts alone has no quorum until it has seen the peer or knows it to be off (`wait_for_all`).
+ * Without `two_node`, both nodes are needed.
  */
 import { isHeld } from './ownership/ownership-state.ts';
 import { type NodeState, needsProof } from './state.ts';
 
 export interface QuorumView {
   readonly isQuorate: boolean;
-  /** Code of the reason; the catalogue has the words. */
+  /** The problem code of the reason. */
   readonly code: 'quorum-both' | 'quorum-alone' | 'quorum-waits' | 'quorum-minority';
   readonly isPeerHere: boolean;
   readonly isTwoNode: boolean;
@@ -29,7 +30,7 @@ export function quorumOf(state: NodeState): QuorumView {
   return { ...view, isQuorate: true, code: 'quorum-alone' };
 }
 
-/** Whoever serves has had its reasons, and goes on, also with a new daemon. */
+/** A node that already holds resources keeps its quorum, even after a restart of the daemon. */
 function isStillWaiting({ peer, fencing, groups }: NodeState): boolean {
   if (peer.presence !== 'never' || fencing.peerSeen || fencing.proof !== undefined) return false;
   if (fencing.inherited !== undefined) return false;

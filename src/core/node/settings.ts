@@ -1,4 +1,8 @@
-/** What the node machine is told to be, at the start and by a reload. */
+/**
+ * The configuration of the node machine. The daemon derives it from the configuration files (and from the CIB in crm
+ * mode), passes it to `createNode`, and sends it again in a `reconfigure` event after a reload. It is part of every
+ * journal checkpoint.
+ */
 
 import type { NodeName } from '../base/types.ts';
 import type { GroupConfiguration } from '../config/configuration.ts';
@@ -14,19 +18,19 @@ export interface NodeOptions extends NodeSettings {
   readonly uuid: string;
 }
 
-/** What a reload may change while the node runs. */
+/** The settings that a reload may change. */
 export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly groups: readonly GroupConfiguration[];
   readonly deadtimeMs: number;
   readonly keepaliveMs: number;
   readonly initdeadMs: number;
   readonly autoFailback: boolean;
-  /** `auto_failback legacy`: matters only where the peer is a real Heartbeat, which then makes no claims. */
+  /** `auto_failback legacy`. It matters only with a Heartbeat 3 peer, which then claims no classes. */
   readonly legacyFailback?: boolean;
   readonly configurationDigest: string;
-  /** The lines behind the digest (`Configuration.meaning`). */
+  /** The normalized configuration lines from which the digest is computed (`Configuration.meaning`). */
   readonly configurationMeaning: readonly string[];
-  /** Names of the helpers that this node runs, as `cl_status clientstatus` asks for them. */
+  /** The names of this node's built-in Heartbeat clients, for `cl_status clientstatus`. */
   readonly clients?: readonly string[];
   readonly startTimeoutMs: number;
   readonly stopTimeoutMs: number;
@@ -36,12 +40,12 @@ export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly announceIntervalMs: number;
   readonly monitoring: MonitoringOptions;
   readonly reach: ReachOptions;
-  /** `undefined`: nothing is fenced, silence alone permits a takeover. */
+  /** `undefined` if fencing is not configured. The peer's silence alone then permits a takeover. */
   readonly fencing?: FencingSettings | undefined;
-  /** Crm mode: `false` where a node alone is to have no majority. */
+  /** Crm mode: false if one node alone has no quorum. */
   readonly isTwoNode?: boolean;
-  /** Crm mode with a configuration: its resources are the groups, and the planner says where they run. */
+  /** Crm mode with a CIB. Each resource is one entry of `groups`, and the planner decides where it runs. */
   readonly crm?: CrmConfiguration | undefined;
-  /** Crm mode without one: nothing is started or stopped until there is one, and everybody is told so. */
+  /** Crm mode without a CIB yet. Nothing is started or stopped until there is one, and the status shows that. */
   readonly awaitsCib?: boolean;
 }

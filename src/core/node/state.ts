@@ -1,4 +1,10 @@
-/** The whole state of the node machine: membership, groups, handover, timers. Plain data, one place. */
+/**
+ * The complete state of the node machine, which decides on membership, fencing and the ownership of groups. `stepNode`
+ * (step.ts) changes it in place. A group is a line of haresources, or a single resource in crm mode.
+ *
+ * The state is plain data, because the journal stores it in checkpoints. A renamed field needs a line in
+ * journal/recording/former-names.ts.
+ */
 
 import { begin, type StoredSnapshot } from '../base/machine.ts';
 import type { Problem } from '../base/result.ts';
@@ -29,11 +35,11 @@ import type { NodeOptions } from './settings.ts';
 
 export interface OwnAddresses {
   readonly port: number;
-  /** On all devices, service addresses among them. */
+  /** The machine's addresses on all devices, including service addresses. */
   readonly addresses: readonly string[];
-  /** Named by a resource at any time since this process began. */
+  /** The addresses that any resource has mentioned since the daemon started. */
   readonly served: readonly string[];
-  /** What may be told of them, and the resource lists that it was made from. */
+  /** The cached value of `pbaddr`, and the resource lists from which it was computed. */
   readonly cached?: { readonly resources: readonly (readonly ResourceConfiguration[])[]; readonly text: string };
 }
 
@@ -45,47 +51,55 @@ export interface SplitRecord {
 
 export interface NodeState {
   options: NodeOptions;
-  /** In what the peer's files differ from ours. */
+  /** The comparison of the peer's configuration files with ours. */
   readonly exchange: ConfigurationExchange;
   nowUs: Microseconds;
   generation: number;
   bootUs: Microseconds;
-  /** `initdead` counts from here: boot, or the rejoin after an own pause. */
+  /** The start of the wait for the peer (`initdead`): the boot, or the rejoin after a stall. */
   waitingSinceUs: Microseconds;
   waitMs: number;
   membership: StoredSnapshot<undefined>;
   hostReady: boolean;
-  /** Neither node has left a trace on this disk: what runs here was running before there was a cluster. */
+  /** This node has no state from an earlier run, so any running resource was started before the cluster existed. */
   firstStart: boolean;
   readonly peer: PeerState;
   groups: GroupState[];
   handoverPhase: StoredSnapshot<undefined>;
   handover: Handover | undefined;
   pendingTakeover: PendingTakeover | undefined;
-  /** Waits for a real Heartbeat (haresources/heartbeat3/deferred-standby.ts). */
+  /** A handover request that waits for a Heartbeat 3 peer (haresources/heartbeat3/deferred-standby.ts). */
   deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
   readonly questions: ClientQueries;
   reportVersion: number;
   readonly published: LastPublished;
   readonly persisted: LastPersisted;
-  /** Of the last configurations: groups that had the same resource, by its short word (groups/resource-lists.ts). */
+  /**
+   * For each recent configuration, the groups that contained a resource, by the resource's short digest
+   * (groups/resource-lists.ts).
+   */
   twins?: readonly ReadonlyMap<string, ReadonlySet<string>>[];
-  /** Groups that the configuration has ceased to name; the peer may still go by it (core/node/groups/renaming/former-names.ts). */
+  /**
+   * Groups that are no longer configured here, but that the peer may still report (groups/renaming/former-names.ts).
+   */
   formerGroups?: readonly FormerGroup[];
-  /** In which order an earlier daemon let go; holds until there is a configuration (groups/removed.ts). */
+  /** The stop order of the previous daemon. It applies until there is a CIB (groups/removed.ts). */
   formerOrder?: StopOrderTable;
-  /** The digest of these lists, which is asked for with every message. */
+  /** The cached digest of the resource lists, which every step needs. */
   listsMemo: { readonly present: readonly (readonly ResourceConfiguration[])[]; readonly digest: string } | undefined;
   nextOperationId: number;
   nextRecordId: number;
-  /** Probes at boot by operation id: is this address configured although nobody started it? */
+  /** The group keys of pending probes, by operation ID. */
   readonly probes: Map<number, string>;
-  /** This incarnation ended with an own pause. */
+  /** This incarnation has ended, usually by a stall, and the node must rejoin. */
   rejoinDue: boolean;
   rejoinAsked: boolean;
-  /** The new generation was asked for because the peer refuses this one: nothing is let go of for it. */
+  /** The new generation was requested because the peer rejects the current one. No resource is released for that. */
   renewing?: boolean;
-  /** Of these the configuration is not known yet (crm mode): groups that it brings are held to it. */
+  /**
+   * Crm mode: names with a failed stop on the peer that are not in the configuration yet. They block a group that is
+   * added with that name.
+   */
   deferredFailedStops?: readonly string[];
   split: SplitRecord | undefined;
   readonly reach: ReachState;
@@ -93,15 +107,15 @@ export interface NodeState {
   readonly attributes: AttributeStore;
   readonly dopd: DopdState;
   readonly fencing: FencingState;
-  /** Only in crm mode. */
+  /** Present only in crm mode. */
   readonly crm?: CrmState;
-  /** Where this machine can be reached; absent until it was looked up, and in journals of releases that did not. */
+  /** This machine's addresses. Absent until they have been read, and in journals of older releases. */
   ownAddresses?: OwnAddresses;
   readonly alarms: Map<string, Alarm>;
   readonly timers: Timers;
-  /** Nothing followed from the last event, nor will from the same once more. */
+  /** Set while the pair is idle: the last keepalive had no effect, and its repetition will have none (idle.ts). */
   idle: IdleKeepalive | undefined;
-  /** Effects of the step that is running. */
+  /** The effects of the current step. */
   effects: NodeEffect[];
 }
 
@@ -148,7 +162,10 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
 
 export const stageOf = (state: NodeState): ReportStage => state.membership.value as ReportStage;
 
-/** When the wait for a peer that is not heard is over. Timer and rules go by this one sum: `waitMs` may have a fraction. */
+/**
+ * Returns when the wait for an unheard peer ends. The timer and the rules must share this rounding, because `waitMs`
+ * may be fractional.
+ */
 export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microseconds =>
   waitingSinceUs + Math.round(waitMs * usPerMs);
 
@@ -161,7 +178,7 @@ export interface Alarm {
   readonly sinceUs: Microseconds;
 }
 
-/** The keepalive of the peer that was heard last, and that had no effect, under these options. */
+/** The peer's last keepalive, which had no effect under these options. */
 export interface IdleKeepalive {
   readonly options: NodeOptions;
   readonly fields: readonly Field[];
@@ -169,10 +186,13 @@ export interface IdleKeepalive {
   readonly linkViewVersion: number;
 }
 
-/** S8: the only question that decides whether silence is enough. */
+/**
+ * Returns whether a takeover needs a confirmation that the peer is off: S8 (with fencing, silence alone permits no
+ * start).
+ */
 export function needsProof({ options, fencing }: NodeState): boolean {
   return options.fencing !== undefined || fencing.pairNeedsProof;
 }
 
-/** The other node is a real Heartbeat: it says `status` without `pbver`. */
+/** Returns whether the peer runs Heartbeat 3, which is recognized by a `status` message without `pbver`. */
 export const isHeartbeat3Peer = (state: NodeState): boolean => state.peer.product === 'heartbeat';

@@ -1,8 +1,10 @@
 /**
- * The node machine: one event in, effects out. Every step has the same three parts: the event changes what is known,
- * `settle` draws the consequences until there are none left, `publish` tells the peer if anything it should know has
- * changed. Decisions are made in `settle` only, from levels rather than from events, so that a lost message or a
- * restarted process can never leave a decision undone.
+ * The entry point of the node machine: `stepNode` takes one event, changes the state in place and returns effects.
+ * engine.ts calls it in the daemon and in the simulator.
+ *
+ * A step has three phases. The event updates the state, `settle` applies the rules until nothing changes, and the
+ * result is published to the peer and written to disk. The rules depend only on the state, never on the event, so a
+ * lost message or a restart cannot leave a decision unmade.
  */
 
 import { assert, unreachable } from '../base/assert.ts';
@@ -64,14 +66,14 @@ import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
 import { publish } from './publish.ts';
 import { type NodeState, stageOf } from './state.ts';
 
-/** How long a disk that failed is left alone. */
+/** The delay before a failed write to disk is retried. */
 const writeAgainUs = usPerSecond;
 
-/** Rounds of consequences within one step; more would mean that two rules undo each other. */
+/** The limit of settle rounds in one step. More would mean that two rules undo each other. */
 const settleRoundsMax = 50;
 
 export function stepNode(state: NodeState, event: NodeEvent): NodeEffect[] {
-  assert(event.nowUs >= state.nowUs, `time runs forward: ${event.nowUs} after ${state.nowUs}`);
+  assert(event.nowUs >= state.nowUs, `time must not run backwards: ${event.nowUs} after ${state.nowUs}`);
   state.nowUs = event.nowUs;
   state.effects = [];
   if (handleWhileIdle(state, event)) return state.effects;
@@ -83,7 +85,7 @@ export function stepNode(state: NodeState, event: NodeEvent): NodeEffect[] {
   return state.effects;
 }
 
-/** The step whose consequences nobody knows yet. */
+/** Runs all three phases, without the shortcuts of idle.ts and pace.ts. */
 export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   const manager = managerOf(state);
   cancelNextStep(state);
@@ -109,7 +111,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   return state.effects;
 }
 
-/** When `timer` is due, if at all. */
+/** Returns when the next `timer` event is due, if at all. */
 export function nodeDeadline(state: NodeState): Microseconds | undefined {
   const timer = earliest(state.timers);
   const ping = pingDeadline(state.reach.nodes);
@@ -207,7 +209,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
 
 function settle(state: NodeState, manager: Manager): void {
   for (let round = 0; ; round++) {
-    assert(round < settleRoundsMax, 'the rules come to an end');
+    assert(round < settleRoundsMax, 'the rules must settle within the round limit');
     const before = outlineOf(state, manager);
     settleHeartbeat3Peer(state);
     settleRefusal(state);
@@ -226,7 +228,7 @@ function settle(state: NodeState, manager: Manager): void {
   }
 }
 
-/** What one rule decides and another goes by. */
+/** Summarizes the decisions on which other rules depend. If the summary changes, another round follows. */
 function outlineOf(state: NodeState, manager: Manager): string {
   let states = '';
   for (const { ownership, probe: found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
@@ -249,8 +251,7 @@ function timer(state: NodeState): void {
       const group = findGroup(state, name.slice('retry '.length));
       if (group !== undefined) sendToGroup(state, group, { type: 'retry' });
     }
-    // `wait`, `guardian`, `found`, `fencing`, `takeover limit`, `monitor`, `ipfail`, `carrier`, `attribute ...`, `tell attributes`, `go on`: their
-    // meaning is in `settle`, which reads the time itself.
+    // All other timers only cause a step. Their rules compare the time themselves while settling.
   }
 }
 

@@ -1,4 +1,8 @@
-/** A program that `respawn` or `failfast` of ha.cf names: what it is, how it is, and what may happen to it. */
+/**
+ * The state, events and effects of the programs that `respawn` and `failfast` lines of ha.cf name. supervisor.ts has
+ * the rules, and the agent host starts and signals the processes. These programs are not cluster resources: they run on
+ * each node for as long as the daemon does.
+ */
 
 import type { LogLevel } from '../base/log-level.ts';
 import type { Problem } from '../base/result.ts';
@@ -7,61 +11,61 @@ import type { RespawnConfiguration } from '../config/configuration.ts';
 
 export type RespawnPhase =
   | 'running'
-  /** It has ended and is about to be started again. */
+  /** The program has exited and will be restarted after a pause. */
   | 'pausing'
-  /** SIGTERM has been sent, or is next in turn. */
+  /** The program has received SIGTERM, or is queued for it. */
   | 'stopping'
-  /** It ended with exit code 100: it does not want to be started again. */
+  /** The program exited with code 100, which asks not to be restarted. */
   | 'finished'
-  /** It ended too often too soon. */
+  /** The program exited too often in a short time. */
   | 'given-up'
   /** A failfast program died, and the machine could not be rebooted. */
   | 'reboot-failed';
 
 export interface RespawnProgram {
-  /** Equal lines are different programs. */
+  /** Unique even among identical lines. */
   readonly id: string;
   readonly configuration: RespawnConfiguration;
   phase: RespawnPhase;
-  /** Of its present or last life. */
+  /** The start of the current or last run. */
   startedUs: Microseconds;
-  /** Lives in a row that were over within `shortRunUs`. */
+  /** The number of consecutive runs that were shorter than `shortRunUs`. */
   shortRuns: number;
-  /** While pausing: when it is started again. While stopping: when patience ends. */
+  /** While pausing, the time of the restart. While stopping, the timeout of the last signal. */
   dueUs: Microseconds;
-  /** How far a stop has come; `waits`: programs started after it are stopped first. */
+  /** The progress of a stop. `waits`: programs that were started later are stopped first. */
   stop: 'waits' | 'asked' | 'killed' | undefined;
-  /** It may be gone from the list when it has stopped. */
+  /** The program is no longer configured, and leaves the list once it has stopped. */
   removed: boolean;
 }
 
 export type RespawnExit =
   | { readonly kind: 'exited'; readonly exitCode: number }
   | { readonly kind: 'signalled'; readonly signal: string }
-  /** There never was a process. */
+  /** The process could not be created. */
   | { readonly kind: 'not-started'; readonly reason: string };
 
 export type RespawnEvent =
-  /** What is to run from now on, in the order of starting; what is not listed is stopped, last first. */
+  /** The programs that should run, in start order. All others are stopped in reverse order. */
   | { readonly type: 'configured'; readonly services: readonly RespawnConfiguration[] }
   | { readonly type: 'ended'; readonly id: string; readonly end: RespawnExit }
   | { readonly type: 'timer' }
-  /** The operator says that the cause is dealt with: what was given up is started again. */
+  /** An administrator's cleanup: programs that were given up are started again. */
   | { readonly type: 'retry' }
   | { readonly type: 'rebootFailed'; readonly id: string };
 
 export type RespawnEffect =
   | { readonly type: 'spawn'; readonly id: string; readonly configuration: RespawnConfiguration }
   | { readonly type: 'signal'; readonly id: string; readonly signal: 'SIGTERM' | 'SIGKILL' }
-  /** Let go of the addresses, then reboot this machine. */
+  /** Releases the service addresses, then reboots this machine. */
   | { readonly type: 'reboot'; readonly id: string }
   | { readonly type: 'log'; readonly level: LogLevel; readonly message: Problem };
 
-/** What tools are told. */
+/** A program as the status shows it. */
 export interface RespawnView {
   readonly kind: RespawnConfiguration['kind'];
   readonly user: string;
-  /** Path and arguments. */
+  /** The path and the arguments. */
   readonly program: string;
   readonly phase: RespawnPhase;
 }

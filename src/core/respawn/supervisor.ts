@@ -1,12 +1,13 @@
 /**
- * The rules of `respawn` and `failfast` (heartbeat.md 1.3), as one machine over all programs: an event in, effects out.
+ * The rules for the `respawn` and `failfast` programs of ha.cf, as a pure state machine. The agent host calls
+ * `stepRespawn` and executes its effects.
  *
- * - They are started in the order of their lines, and stopped in the reverse order, one after the other.
- * - One that ends is started again; at once if it lived for a while, else after a pause.
- * - Exit code 100 is a program's word that it ended on purpose: it is left alone, a failfast one too.
- * - More than ten lives in a row that were over within 30 s: it is given up, with an alarm.
- * - A failfast program that dies by a signal or with another exit code than 0 takes the machine with it. One that could
- *   not even be started does not: a reboot would not bring it back.
+ *  - Programs start in the order of their lines, and stop one by one in reverse order.
+ *  - A program that exits is restarted: at once if it ran for 30 s or longer, otherwise after a pause.
+ *  - A program that exits with code 100 is not restarted, even a failfast one.
+ *  - After more than ten consecutive runs shorter than 30 s, the program is given up, with an alarm.
+ *  - If a failfast program dies from a signal or exits with an error, the machine reboots. If it cannot be started
+ *    at all, it does not, because a reboot would not help.
  */
 
 import type { LogLevel } from '../base/log-level.ts';
@@ -21,20 +22,20 @@ import {
 } from './program.ts';
 
 export interface RespawnState {
-  /** In the order of starting. */
+  /** The programs in start order. */
   list: RespawnProgram[];
 }
 
-/** A life of at least this long was no failure to start. */
+/** A shorter run counts as a failed start. */
 export const shortRunUs = 30 * usPerSecond;
 export const shortRunsMax = 10;
-/** Before a program that did not live long is started again. */
+/** The pause before the restart that follows a short run. */
 export const pauseUs = usPerSecond;
-/** After SIGTERM, before SIGKILL; and after that, before the next one has its turn anyway. */
+/** The time from SIGTERM to SIGKILL, and from SIGKILL until the next program is stopped regardless. */
 export const stopTimeoutUs = 5 * usPerSecond;
 const killTimeoutUs = 500 * usPerMs;
 
-/** The exit code by which a program says: do not start me again. */
+/** The exit code by which a program asks not to be restarted. */
 const noRestartExitCode = 100;
 
 export const createRespawnState = (): RespawnState => ({ list: [] });
@@ -62,7 +63,7 @@ export function stepRespawn(state: RespawnState, event: RespawnEvent, nowUs: Mic
   return effects;
 }
 
-/** When `timer` is due, if at all. */
+/** Returns when the next `timer` event is due, if at all. */
 export function respawnDeadline(state: RespawnState): Microseconds | undefined {
   const due = state.list
     .filter((service) => service.phase === 'pausing' || (service.phase === 'stopping' && service.stop !== 'waits'))
@@ -70,7 +71,7 @@ export function respawnDeadline(state: RespawnState): Microseconds | undefined {
   return due.length === 0 ? undefined : Math.min(...due);
 }
 
-/** Equal lines are told apart by their number. */
+/** Gives each program an ID. Identical lines are distinguished by a counter. */
 export function identify(
   services: readonly RespawnConfiguration[],
 ): { id: string; configuration: RespawnConfiguration }[] {
@@ -97,7 +98,8 @@ function configure(
     const present = known.get(id);
     if (present !== undefined && present.phase !== 'stopping') return present;
     if (present !== undefined) {
-      // It is being stopped and wanted again: it is started when it has ended, if it was told to end at all.
+      // The program is configured again while it stops. If it has been signalled, it restarts after it exits; otherwise
+      // it keeps running.
       present.removed = false;
       if (present.stop === 'waits') present.phase = 'running';
       return present;
@@ -124,7 +126,7 @@ function spawn(service: RespawnProgram, nowUs: Microseconds, effects: RespawnEff
   effects.push({ type: 'spawn', id: service.id, configuration: service.configuration });
 }
 
-/** What does not run needs no stop: it is left out of the list. */
+/** A program that is not running needs no stop, and is simply dropped from the list. */
 function beginStop(service: RespawnProgram): void {
   service.removed = true;
   if (service.phase !== 'running') return;
@@ -132,7 +134,7 @@ function beginStop(service: RespawnProgram): void {
   service.stop = 'waits';
 }
 
-/** One at a time, the one that was started last first. */
+/** Stops programs one at a time, in reverse start order. */
 function advanceStops(state: RespawnState, nowUs: Microseconds, effects: RespawnEffect[]): void {
   for (;;) {
     const service = state.list.findLast((candidate) => candidate.phase === 'stopping');
@@ -150,7 +152,7 @@ function advanceStops(state: RespawnState, nowUs: Microseconds, effects: Respawn
       log(service, effects, 'warning', 'service-killed');
       return;
     }
-    // Not even SIGKILL ended it (a hung disk): the others must not wait for that.
+    // Even SIGKILL did not end it (a hung disk, for example). The other programs must not wait for it.
     log(service, effects, 'error', 'service-stays');
     state.list = state.list.filter((other) => other !== service);
   }

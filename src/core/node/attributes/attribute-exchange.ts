@@ -1,7 +1,10 @@
 /**
- * How the peer learns of attributes: in messages of their own, so that their number and length cost no keepalive anything. Changes
- * are numbered. A message tells how all that has changed since the last confirmed number is now, so it may come late, twice or not at
- * all; the answer says up to which number the peer has them.
+ * Replicates node attributes to the peer, at the end of each step. They travel in their own messages, so that their
+ * number and size do not burden keepalives.
+ *
+ * Changes are numbered. A `pbattrs` message carries the current value of every attribute changed since the last
+ * acknowledged number, so it may be delayed, duplicated or lost. The reply, `pbattrsheard`, carries the highest number
+ * received.
  */
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
@@ -13,25 +16,28 @@ import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { applyOwnPending, changeAttribute, isAttributeName } from './attributes.ts';
 import type { AttributeChange, AttributeStore } from './attributes-state.ts';
 
-/** As the peer is to have it. */
+/** One attribute as it is sent in the `told` field of `pbattrs`. */
 interface AttributeUpdate {
   readonly name: string;
   readonly value?: string;
-  /** What waits for its time; null: that it goes. */
+  /** A dampened value that is not effective yet. `null` is a pending deletion. */
   readonly waits?: string | null;
   readonly hidden?: true;
 }
 
 const charactersMax = 16_384;
 const resendBackOff: BackOff = { firstUs: usPerSecond, longestUs: 8 * usPerSecond, doublesEvery: 2 };
-/** A release that does not know these messages will never answer. */
+/** A release that does not know these messages never replies, so resending is limited. */
 const attemptsMax = 8;
 const timerName = 'tell attributes';
-/** Only for tools (src/commands/quick.sh): a member has it; this node has the other one as long as it has quorum. */
+/**
+ * Pseudo-attributes for the commands that agents call (src/commands/quick.sh). The peer has `#member` while it is a
+ * member, and this node has `#quorum` while it has quorum.
+ */
 const memberAttribute = '#member';
 const quorumAttribute = '#quorum';
 
-/** Called after every event. */
+/** Updates the pseudo-attributes and sends unacknowledged changes. Called at the end of every full step. */
 export function publishAttributes(state: NodeState): void {
   const { peer, timers, attributes } = state;
   const { outgoing, incoming } = attributes;
@@ -60,7 +66,7 @@ export function receiveAttributeAcknowledgement(state: NodeState, message: Messa
   receiveAcknowledgement(state, numberOf(message, 'upto'));
 }
 
-/** Each node writes its own attributes: the peer is asked to. */
+/** Asks the peer to change one of its attributes. Only a node itself writes its attributes. */
 export function askPeerToChange(state: NodeState, change: AttributeChange): void {
   const message = messageOf('pbattrset', { wish: JSON.stringify(change) });
   state.effects.push({ type: 'send', message, dest: state.options.peer });
@@ -119,7 +125,7 @@ function updateOf({ own, pending, hidden }: AttributeStore, name: string): Attri
 
 function receiveAcknowledgement(state: NodeState, upTo: number): void {
   const { outgoing, own, pending, hidden } = state.attributes;
-  // It has forgotten what it knew: everything from the beginning, when the timer says so.
+  // 0 means that the peer has lost its copy. Everything is sent again when the timer expires.
   outgoing.confirmed = upTo === 0 ? 0 : Math.max(outgoing.confirmed, Math.min(upTo, outgoing.lastChange));
   if (outgoing.sent > outgoing.confirmed) return;
   outgoing.attempts = 0;
@@ -140,7 +146,7 @@ export function receiveUpdates(state: NodeState, message: Message): void {
   if (after <= attributes.incoming.upTo && upTo > attributes.incoming.upTo) {
     const updates = parsed(textOf(message, 'told'));
     if (Array.isArray(updates)) {
-      // The first that it says replaces what keepalives have said.
+      // The first update replaces the attributes that were read from keepalives.
       if (attributes.incoming.upTo === 0) attributes.peer = new Map();
       applyUpdates(state, updates.filter(isAttributeUpdate));
       attributes.incoming = { generation: peer.generation, upTo };
@@ -172,7 +178,7 @@ function applyUpdates(state: NodeState, updates: readonly AttributeUpdate[]): vo
   for (const name of nowEffective) applyOwnPending(state, name);
 }
 
-/** Another incarnation of it knows nothing of what the last one has said. */
+/** Discards the peer's attributes, which belong to one incarnation of it. */
 function forgetPeer(state: NodeState, generation: number): void {
   const { attributes, options } = state;
   if (attributes.incoming.upTo > 0) {

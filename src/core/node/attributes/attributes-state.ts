@@ -1,58 +1,66 @@
-/** Attributes of both nodes, as plain data (attributes.ts, attribute-exchange.ts). */
+/**
+ * The transient attributes of both nodes, as part of `NodeState`. attributes.ts changes them, and attribute-exchange.ts
+ * replicates them. A dampened change is pending until it has lasted for its delay; only then does the scheduler see it.
+ */
 import type { Microseconds } from '../../base/types.ts';
 
-/** In crm mode its node is fenced: an order, which takes the rights of one. */
+/** In crm mode, setting this attribute fences the node. So it requires the same rights as a fencing order. */
 export const fencingAttribute = 'terminate';
 
 export interface AttributeStore {
-  /** What counts: for the policy, for reports, for both nodes. */
+  /** This node's effective attributes, which the scheduler and the status use. */
   readonly own: Map<string, string>;
-  /** Changes that have not lasted long enough yet. */
+  /** Dampened changes whose delay has not passed yet. */
   readonly pending: Map<string, PendingValue>;
-  /** Only for those who ask for them by name: never part of the cluster's status. */
+  /** Private attributes. They are returned only when queried by name, and never appear in the cluster status. */
   readonly hidden: Map<string, string>;
-  /** How long a change of the attribute waits unless its writer says otherwise. */
+  /** The default dampening delay of each attribute. */
   readonly delaysUs: Map<string, Microseconds>;
   readonly outgoing: OutgoingChanges;
-  /** As the peer last said. */
+  /** The peer's attributes, as it last reported them. */
   peer: ReadonlyMap<string, string>;
   peerPending: ReadonlyMap<string, string | undefined>;
   peerHidden: ReadonlyMap<string, string>;
-  /** How far the peer's changes are known here, and of which of its incarnations. */
+  /** The number of the last change received from the peer, and the peer generation that it belongs to. */
   incoming: { readonly generation: number; readonly upTo: number };
 }
 
-/** How somebody wants an attribute to be. */
+/** A requested change of an attribute. */
 export interface AttributeChange {
   readonly name: string;
-  /** Absent: it is to go. `value++` and `value+=5` count on from what is there. */
+  /** If absent, the attribute is deleted. `value++` and `value+=5` increment the current value. */
   readonly value?: string;
-  /** How long the change waits; absent: as long as this attribute always does. */
+  /** The dampening delay. If absent, the attribute's default delay applies. */
   readonly delayMs?: number;
-  /** From now on its changes wait as long as `delayMs` says. */
+  /** Makes `delayMs` the attribute's default delay. */
   readonly keepsDelay?: boolean;
-  /** Only for those who ask for it by name. */
+  /** Makes the attribute private: it is returned only when queried by name. */
   readonly isHidden?: boolean;
 }
 
-/** `undefined`: it is to go. */
+/** A dampened change. An `undefined` value is a deletion. */
 export interface PendingValue {
   value: string | undefined;
   readonly dueUs: Microseconds;
 }
 
-/** What the peer has been told. Changes are numbered from 1; it says up to which it has them. */
+/**
+ * Tracks which changes the peer has received. Changes are numbered from 1, and the peer acknowledges the highest number
+ * that it has.
+ */
 export interface OutgoingChanges {
-  /** Whether the peer is a member, as tools were last told. */
+  /** Whether the peer is a member, as last published in `#member`. */
   isPeerMember: boolean;
   isQuorate: boolean;
   lastChange: number;
-  /** The number of the last change of each name; of one that is gone until the peer knows that. */
+  /**
+   * The number of each attribute's last change. A deleted attribute stays until the peer has acknowledged the deletion.
+   */
   readonly changes: Map<string, number>;
-  /** The incarnation of the peer that `confirmed` is about. */
+  /** The peer generation that `confirmed` refers to. */
   generation: number;
   confirmed: number;
-  /** Up to here it was said, and not yet confirmed. */
+  /** The highest change number that has been sent. */
   sent: number;
   attempts: number;
 }

@@ -1,8 +1,10 @@
 /**
- * Node attributes: names with values that each node keeps about itself and tells the other (attribute-exchange.ts). A change may
- * be dampened: it counts only when it has lasted, and a value that comes back meanwhile was never gone. As soon as a change counts
- * on one node, what waits under the same name on the other one counts too: both have lost the same router, one a moment later, and
- * nothing is to move to and fro for that.
+ * Changes this node's transient attributes, for commands such as `attrd_updater` and for the built-in pingd.
+ * attribute-exchange.ts sends them to the peer.
+ *
+ * A change may be dampened: it takes effect only after a delay, and is dropped if the former value returns in time.
+ * When a change takes effect on one node, a pending change of the same attribute takes effect on the peer too.
+ * Otherwise resources would move back and forth when both nodes lose the same router a moment apart.
  */
 
 import { applyIncrement } from '../../base/increment.ts';
@@ -14,15 +16,15 @@ import { textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import type { AttributeChange } from './attributes-state.ts';
 
-/** Bounds of what one node keeps about itself. */
+/** The limits of one node's attributes. Lengths are in characters. */
 export const attributeLimits = { count: 4096, name: 128, value: 8192, total: 1 << 20 } as const;
 
-/** `false`: no such name or value can be kept, or there is no room. */
+/** Sets an attribute after the given delay. Returns false if the name or value is invalid, or a limit is reached. */
 export function setDampenedAttribute(state: NodeState, name: string, value: string, dampenUs: Microseconds): boolean {
   return changeAttribute(state, { name, value, delayMs: dampenUs / usPerMs }).ok;
 }
 
-/** Problem codes `attribute-unusable` and `attributes-full`. */
+/** Applies a change, or makes it pending. Fails with `attribute-unusable` or `attributes-full`. */
 export function changeAttribute(state: NodeState, change: AttributeChange): Result<void> {
   const { own, pending, hidden, delaysUs } = state.attributes;
   const { name } = change;
@@ -49,35 +51,40 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
   return success(undefined);
 }
 
-/** An earlier daemon of this boot has died or was replaced, and what it knew of itself still holds: what runs here goes on running. */
+/**
+ * Restores the attributes of a previous daemon of this boot. They are still valid, because its resources kept running.
+ */
 export function adoptAttributes(state: NodeState, left: readonly AttributeChange[]): void {
   for (const change of left) changeAttribute(state, change);
 }
 
-/** What was last said of an own attribute, whether it counts already or not. */
+/** Returns the most recently set value of one of this node's attributes, even if it is still pending. */
 export function latestOwn({ attributes: { own, pending, hidden } }: NodeState, name: string): string | undefined {
   const waiting = pending.get(name);
   return waiting === undefined ? (own.get(name) ?? hidden.get(name)) : waiting.value;
 }
 
-/** Called after every event: what has waited for long enough becomes known. */
+/** Applies the pending changes whose delay has passed. Called in every full step. */
 export function settleAttributes(state: NodeState): void {
   for (const [name, { value, dueUs }] of state.attributes.pending)
     if (dueUs <= state.nowUs) applyValue(state, name, value);
 }
 
-/** It counts on the other node: here too, without waiting any longer. */
+/** Applies a pending change at once, because the same attribute has just changed on the peer. */
 export function applyOwnPending(state: NodeState, name: string): void {
   const waiting = state.attributes.pending.get(name);
   if (waiting !== undefined) applyValue(state, name, waiting.value);
 }
 
-/** Releases before this one know attributes from keepalives only: for them, as many as they take. */
+/** Older releases read attributes only from keepalives, and within these limits. */
 const keepaliveNames = /^[A-Za-z0-9_.-]{1,64}$/;
 const keepaliveMax = 64;
 const keepaliveValueMax = 256;
 
-/** For the keepalive; nothing while there are none, or once the peer has confirmed changes. */
+/**
+ * Returns the `pbattr` field for keepalives. It is omitted if there are no attributes, or once the peer has
+ * acknowledged a `pbattrs` message.
+ */
 export function attributeFields({ attributes: { own, outgoing } }: NodeState): Field[] {
   if (own.size === 0 || outgoing.confirmed > 0) return [];
   const entries = [...own]
@@ -94,13 +101,13 @@ export function attributeText(state: NodeState): string {
     .join('');
 }
 
-/** The peer has not been told yet. */
+/** Returns whether the `pbattr` field differs from the one last published. */
 export function attributesChanged(state: NodeState): boolean {
   if (state.attributes.own.size === 0) return state.published.attributes !== '';
   return attributeText(state) !== state.published.attributes;
 }
 
-/** A keepalive of the peer. One without attributes has none, unless it tells them in messages of their own. */
+/** Reads the peer's attributes from a keepalive, unless the peer sends them in `pbattrs` messages. */
 export function readAttributes({ attributes }: NodeState, message: Message): void {
   if (attributes.incoming.upTo > 0) return;
   const text = textOf(message, 'pbattr') ?? '';
@@ -126,7 +133,7 @@ function applyValue(state: NodeState, name: string, value: string | undefined): 
   if (peerPending.has(name)) applyPeerPending(state, name);
 }
 
-/** The peer will do the same when it hears of our change; until then its word is read as if it had. */
+/** Applies the peer's pending change to our copy. The peer does the same when it receives our change. */
 function applyPeerPending({ attributes }: NodeState, name: string): void {
   const peer = new Map(attributes.peer);
   const peerPending = new Map(attributes.peerPending);
@@ -177,21 +184,21 @@ function checkAttribute({ attributes }: NodeState, name: string, value: string |
   const isKnown = own.has(name) || pending.has(name) || hidden.has(name);
   if (!isKnown && own.size + pending.size + hidden.size >= attributeLimits.count)
     return { code: 'attributes-full', fields: { name } };
-  // Small ones cannot add up to too much: only a large one is worth the count.
+  // Small values cannot add up to the total limit, so the total is computed only for a large one.
   if (value.length <= attributeLimits.total / attributeLimits.count) return undefined;
   let total = value.length;
   for (const values of [own, hidden]) for (const [other, { length }] of values) if (other !== name) total += length;
   return total > attributeLimits.total ? { code: 'attributes-full', fields: { name } } : undefined;
 }
 
-/** Printable, without blanks, quotes and what separates a name from its value. */
+/** Returns whether the name is printable ASCII without spaces, quotes, `<` or `=`. */
 export function isAttributeName(name: string): boolean {
   return name.length <= attributeLimits.name && /^[!#-&(-;>-~]+$/.test(name);
 }
 
 const timerOf = (name: string): string => `attribute ${name}`;
 
-/** Blanks separate attributes on the wire. */
+/** Escapes spaces, which separate the attributes in `pbattr`. */
 function escaped(value: string): string {
   return value.replace(/[% ]/g, (character) => (character === ' ' ? '%20' : '%25'));
 }

@@ -1,7 +1,10 @@
-/** Questions for helpers of the other node, as plain data (client-queries.ts). */
+/**
+ * The `cl_status clientstatus` queries that await the peer's reply, as part of `NodeState`. client-queries.ts sends
+ * them, to learn whether a Heartbeat client such as ipfail runs on the peer.
+ */
 export interface ClientQueries {
   nextId: number;
-  /** The number in the message to the request that waits for the answer. */
+  /** The waiting control requests, by the ID that was sent in the query. */
   readonly waiting: Map<string, { readonly requestId: number; readonly askedUs: number }>;
 }
 

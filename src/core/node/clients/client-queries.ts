@@ -1,14 +1,14 @@
 /**
- * `cl_status clientstatus`: does a helper (ipfail, dopd, pingd) run on the other node? The question and the answer are
- * Heartbeat's own messages, so a real node at the other end answers and is answered. Here the helpers are part of
- * the daemon: those that the configuration asks for are there from the moment this node is a member.
+ * Implements `cl_status clientstatus`, which asks whether a Heartbeat client (ipfail, dopd, pingd) runs on the peer.
+ * The query and the reply are Heartbeat's own messages, so they also work with a Heartbeat 3 peer. In Pairbeat these
+ * clients are built into the daemon: a configured one is online while the node is a member.
  */
 
 import { usPerSecond } from '../../base/types.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import { type NodeState, stageOf } from '../state.ts';
 
-/** Nobody waits any longer than a tool does. */
+/** No command waits longer than this, so older queries are dropped. */
 const expiryUs = 60 * usPerSecond;
 const waitingMax = 16;
 
@@ -17,7 +17,10 @@ export function hasClient(state: NodeState, client: string): boolean {
   return ['member', 'leaving'].includes(stageOf(state)) && clients.includes(client);
 }
 
-/** Answered `ok` when it is online, with `client-offline` when not, and never when the peer does not answer. */
+/**
+ * Queries the peer. The request succeeds if the client is online, fails with `client-offline` if not, and gets no reply
+ * if the peer sends none.
+ */
 export function queryPeerClient(state: NodeState, client: string, requestId: number): void {
   const { questions, peer, options } = state;
   if (peer.presence !== 'up') {

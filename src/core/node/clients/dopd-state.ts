@@ -1,11 +1,14 @@
-/** DRBD resources that one node wants outdated on the other, as plain data (dopd.ts). */
+/**
+ * The state of the built-in dopd (dopd.ts), as part of `NodeState`: the requests to mark a DRBD resource as outdated
+ * that this node has sent to the peer, and those that it is running for the peer.
+ */
 import type { Microseconds } from '../../base/types.ts';
 
 export interface DopdState {
   nextId: number;
-  /** Questions of tools here, to the peer. */
+  /** Requests of local commands that await the peer's reply. */
   readonly asked: OutdateQuestion[];
-  /** What the agent host is doing for the peer: id to resource. */
+  /** The DRBD resources that the agent host is outdating for the peer, by operation ID. */
   readonly running: Map<number, string>;
 }
 

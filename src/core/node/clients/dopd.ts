@@ -1,10 +1,12 @@
 /**
- * dopd, built in: DRBD asks, through `drbd-peer-outdater`, that the other node's copy of a resource be marked outdated
- * before this one is written alone. The question goes to the peer as Heartbeat's own dopd puts it, the peer's agent host
- * runs `drbdadm outdate`, and the answer is the code that DRBD expects of a fence-peer handler.
+ * The built-in replacement of dopd, the DRBD outdate-peer daemon. Before DRBD writes without its peer, it calls
+ * `drbd-peer-outdater` to have the peer's copy marked as outdated. This node forwards the request in dopd's message
+ * format, the peer's agent host runs `drbdadm outdate`, and the reply is the exit code that DRBD expects from a
+ * fence-peer handler.
  *
- * Observed on a real dopd (test/data/heartbeat-3.0.6): drbdadm's 0, 5 and 17 become 4, 3 and 6, anything else 20. Where
- * a real one says 5 ("not reachable", which DRBD takes for dead) without knowing, here it is 20: DRBD waits instead.
+ * As observed with Heartbeat's dopd (test/data/heartbeat-3.0.6), drbdadm's exit codes 0, 5 and 17 become 4, 3 and 6,
+ * and all others 20. If a live peer does not reply, Heartbeat's dopd returns 5 (unreachable, which DRBD takes as dead).
+ * Pairbeat returns 20, so that DRBD waits.
  */
 
 import { failure } from '../../base/result.ts';
@@ -15,16 +17,16 @@ import type { NodeEvent } from '../events.ts';
 import type { NodeState } from '../state.ts';
 import type { OutdateQuestion } from './dopd-state.ts';
 
-/** What DRBD understands by the answer of a fence-peer handler. */
+/** The exit codes of a DRBD fence-peer handler. */
 export const fencePeerCode = { inconsistent: 3, outdated: 4, unreachable: 5, primary: 6, failed: 20 } as const;
 
 const questionsMax = 64;
 const runningMax = 16;
-/** Goes into an argument array; a name that looks like an option is none. */
+/** The name becomes an argument of drbdadm, so it must not look like an option. */
 const resourceName = /^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$/;
 const client = { from_id: 'dopd', to_id: 'dopd', client_gen: '0' } as const;
 
-/** A tool here wants the peer's copy outdated. */
+/** Handles a local request to outdate the peer's copy of a resource. */
 export function outdatePeer(state: NodeState, resource: string, timeoutMs: number, requestId: number): void {
   const { dopd, peer, options, nowUs } = state;
   if (!isOn(state)) return refuse(state, requestId, failure('dopd-off', { node: options.self }).problem);
@@ -37,7 +39,7 @@ export function outdatePeer(state: NodeState, resource: string, timeoutMs: numbe
   sendDopdMessage(state, 'start_outdate', { dop_res: resource });
 }
 
-/** Messages of the peer: its question, or its answer. */
+/** Handles the peer's request (`start_outdate`) or its reply (`outdate_rc`). */
 export function dopdMessage(state: NodeState, message: Message): void {
   const type = textOf(message, 't');
   const resource = textOf(message, 'dop_res') ?? '';
@@ -48,7 +50,7 @@ export function dopdMessage(state: NodeState, message: Message): void {
     answer(state, question.requestId, resource, Number.isInteger(code) ? code : fencePeerCode.failed);
 }
 
-/** The agent host has run drbdadm; undefined: it did not run, or was killed. */
+/** Replies to the peer after drbdadm has run. The exit code is undefined if it did not run or was killed. */
 export function outdateDone(state: NodeState, { id, exitCode }: Extract<NodeEvent, { type: 'outdateDone' }>): void {
   const resource = state.dopd.running.get(id);
   if (resource === undefined) return;
@@ -60,7 +62,10 @@ export function outdateDone(state: NodeState, { id, exitCode }: Extract<NodeEven
   sendDopdMessage(state, 'outdate_rc', { dop_value: String(code), dop_res: resource });
 }
 
-/** Called after every event. A peer that is gone is unreachable; one that goes on talking and does not answer is not. */
+/**
+ * Ends requests that will get no reply. A peer that is down counts as unreachable, but one that keeps sending
+ * keepalives does not.
+ */
 export function settleDopd(state: NodeState): void {
   const { peer, nowUs } = state;
   if (peer.presence !== 'up') {
@@ -75,7 +80,7 @@ export function settleDopd(state: NodeState): void {
   }
 }
 
-/** What the lost host was doing is not known: the peer must not go on as if it had been done. */
+/** Fails the running requests when the agent host is lost, because their outcome is unknown. */
 export function dopdHostLost(state: NodeState): void {
   const ids = [...state.dopd.running.keys()];
   for (const id of ids) outdateDone(state, { type: 'outdateDone', nowUs: state.nowUs, id, exitCode: undefined });

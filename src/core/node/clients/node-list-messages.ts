@@ -1,8 +1,8 @@
 /**
- * `addnode` and `delnode`, as `hb_addnode` on a real Heartbeat says them. A pair managed by haresources has the two nodes
- * of ha.cf: nothing is added, nobody is removed, and what the other node may do now is said plainly. A real node that takes
- * a third one in loses count of what it holds (it takes the newcomer's silence for a death); one that removes us
- * does not hear us any more.
+ * Logs a warning for the `addnode` and `delnode` messages that `hb_addnode` and `hb_delnode` send on a Heartbeat 3
+ * peer. Pairbeat always has the two nodes of ha.cf and changes nothing, but the peer does. After adding a third node it
+ * treats that node's silence as a death and loses track of its resources. After removing this node it ignores our
+ * messages.
  */
 
 import { type Message, textOf } from '../../transport/codec/message.ts';

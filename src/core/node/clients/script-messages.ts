@@ -1,7 +1,7 @@
 /**
- * Messages that an administrator's script puts into the FIFO. Some mean a command and become one; some belong to the
- * protocol between the nodes, and whoever could say them could forge what this node holds or is: those are refused. All
- * others are sent to the cluster as they are, for the hooks on both nodes, and nothing here depends on them.
+ * Classifies the messages that an administrator's scripts write to Heartbeat's FIFO. The daemon calls
+ * `readScriptMessage` for each. Some become commands. Those of the protocol between the nodes are refused, because they
+ * could forge this node's state. All others are sent to the cluster unchanged, for the hooks on both nodes.
  */
 
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
@@ -18,16 +18,16 @@ export type ScriptRequest =
   | { readonly kind: 'node'; readonly node: string; readonly weight?: string; readonly site?: string }
   | { readonly kind: 'permanent'; readonly wish: PermanentChange };
 
-/** A value that lasts: an attribute of a node, or without one an option of the cluster. */
+/** Sets a permanent node attribute or, without `node`, a cluster option. */
 export interface PermanentChange {
   readonly node?: string;
-  /** The set in the configuration that it belongs to, where that matters. */
+  /** The ID of the attribute set in the CIB, if it matters. */
   readonly set?: string;
   readonly name: string;
   readonly value: string;
 }
 
-/** What a script has to say fits easily; one message of the cluster is one datagram. */
+/** Limits that are ample for a script and keep the message small. */
 const fieldsMax = 32;
 const bytesMax = 8192;
 
@@ -35,7 +35,7 @@ export function readScriptMessage(message: Message): Result<ScriptRequest> {
   const type = textOf(message, 't') ?? '';
   switch (type) {
     case 'ask_resources':
-      // The other phases of the handshake are said by the node itself.
+      // Only the node itself may send the later phases of the handover handshake.
       return textOf(message, 'info') === 'me' ? handover(message, 'standby') : refused(type, 'protocol');
     case 'hb_takeover':
       return handover(message, 'takeover');
@@ -63,13 +63,13 @@ export function readScriptMessage(message: Message): Result<ScriptRequest> {
   }
 }
 
-/** Why no script may have this said to the cluster; `undefined` when it may. */
+/** Returns why a script may not send this message to the cluster, or `undefined` if it may. */
 export function checkScriptMessage(message: Message): Problem | undefined {
   const type = textOf(message, 't') ?? '';
   if (!/^[A-Za-z][A-Za-z0-9_-]{0,63}$/.test(type)) return refused(type, 'type').problem;
   if (reservedTypes.has(type) || reservedPrefixes.some((prefix) => type.startsWith(prefix)))
     return refused(type, 'protocol').problem;
-  // A report in a message of any type is read as one.
+  // The peer would read report fields in a message of any type.
   const forged = message.fields.find(({ name }) => name.startsWith('pb'));
   if (forged !== undefined) return refused(type, 'field').problem;
   if (message.fields.some(({ value, opaqueType }) => typeof value !== 'string' || opaqueType !== undefined))
@@ -78,7 +78,7 @@ export function checkScriptMessage(message: Message): Problem | undefined {
   return message.fields.length > fieldsMax || bytes > bytesMax ? refused(type, 'size').problem : undefined;
 }
 
-/** Said by daemons and by Heartbeat's own clients. */
+/** The message types of the daemons and of Heartbeat's own clients. */
 const reservedTypes: ReadonlySet<string> = new Set(
   `status starting resource shutdone ask_resources hb_takeover ip-request ip-request-resp reqnodes repnodes addnode
    delnode stonith ifstat query-cstatus respond-cstatus num_ping_nodes abort_giveup you_are_dead start_outdate
@@ -95,7 +95,7 @@ function handover(message: Message, verb: 'standby' | 'takeover'): Result<Script
   return success({ kind: 'command', command: { verb, scope, ...(groups === undefined ? {} : { groups }) } });
 }
 
-/** From attrd_updater and crm_attribute as agents call them. */
+/** Reads the message that attrd_updater and crm_attribute write when an agent calls them. */
 function attributeIn(message: Message): AttributeChange & { readonly node?: string } {
   const node = textOf(message, 'node');
   const value = textOf(message, 'value');

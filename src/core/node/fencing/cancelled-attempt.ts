@@ -1,4 +1,8 @@
-/** Cancels a fence attempt whose target is heard again, and warns that the device may still carry it out. */
+/**
+ * Cancels a fence attempt whose target turns out to be alive, and warns that the device may still carry it out.
+ * workflow.ts calls both functions. The alarm lasts for 30 s; if the peer falls silent in that time, the log names the
+ * device as the likely cause.
+ */
 
 import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
@@ -8,7 +12,7 @@ import type { NodeState } from '../state.ts';
 /** How long a device may still carry out an attempt that was cancelled. */
 const lateEffectUs = 30 * usPerSecond;
 
-/** S6: the target is heard again. The device may have accepted the request already, and may carry it out late. */
+/** Cancels the running attempt: S6 (no fencing without a reason). The device may already have accepted the request. */
 export function cancelAttempt(state: NodeState): void {
   const { attempt } = state.fencing;
   if (attempt === undefined) return;

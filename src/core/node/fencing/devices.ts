@@ -1,6 +1,7 @@
 /**
- * Whether the fence devices would work if they were needed tonight: each is asked when the node starts and about once an
- * hour, one that does not answer more often. Decides nothing; `status` and the alarm tell.
+ * Monitors the health of the fence devices, so that a broken one is noticed before it is needed. Each device is probed
+ * at boot and then periodically (hourly by default), and a failing one more often. The results appear in the status and
+ * as alarms. A device that has falsely confirmed a fencing is not used again until a cleanup.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -12,13 +13,13 @@ import { healthOf } from './fencing-state.ts';
 import { powerAnswered } from './power.ts';
 import type { FencingSettings } from './settings.ts';
 
-/** One that failed is asked again after so long, or after the usual interval if that is shorter. */
+/** A failing device is probed again after this time, or after the configured interval if that is shorter. */
 const againMs = 60_000;
 const timer = 'fence devices';
 
 type Probed = Extract<NodeEvent, { type: 'fenceDeviceProbed' }>;
 
-/** At boot, and when the interval has passed. */
+/** Probes all devices. Called at boot and by the timer. */
 export function probeFenceDevices(state: NodeState): void {
   const settings = state.options.fencing;
   forgetOthers(state, new Set(settings?.devices.map(({ name }) => name)));
@@ -28,7 +29,7 @@ export function probeFenceDevices(state: NodeState): void {
     arm(state.timers, timer, state.nowUs + settings.probeIntervalMs * usPerMs);
 }
 
-/** After a reload: what a device that is new, or has other parameters, can do is not known before it has answered. */
+/** Probes the devices whose health is unknown, such as those that a reload has added or changed. */
 export function fenceDevicesChanged(state: NodeState): void {
   const settings = state.options.fencing;
   forgetOthers(state, new Set(settings?.devices.filter(({ isNew }) => isNew !== true).map(({ name }) => name)));
@@ -56,7 +57,7 @@ export function fenceDeviceProbed(state: NodeState, { device, ok, detail, power 
   if (power !== undefined) powerAnswered(state, device, power);
 }
 
-/** Also an attempt to fence tells how the device is. */
+/** Records a device's health after a probe or a fence attempt. */
 export function noteHealth(state: NodeState, device: string, ok: boolean, detail: string): void {
   const settings = state.options.fencing;
   if (settings?.devices.some(({ name }) => name === device) !== true) return;
@@ -76,7 +77,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
   arm(state.timers, timer, state.nowUs + intervalMs * usPerMs);
 }
 
-/** The peer has said so: it was alive when the device had confirmed its end. Until somebody has mended it (`cleanup`). */
+/** Disables a device that confirmed the peer as off although the peer was alive. `cleanup` enables it again. */
 export function distrustDevice(state: NodeState, device: string): void {
   const { peer } = state.options;
   const detail = `it said that ${peer} was off, and ${peer} was alive`;
@@ -89,7 +90,7 @@ export function distrustDevice(state: NodeState, device: string): void {
 export const distrustedDevices = ({ fencing }: NodeState): string[] =>
   [...fencing.devices].flatMap(([name, { state: health }]) => (health === 'lied' ? [name] : []));
 
-/** An operator's cleanup: they have been mended, and are asked anew. */
+/** Enables and probes the disabled devices after an administrator's cleanup. */
 export function trustDevicesAgain(state: NodeState): void {
   const distrusted = distrustedDevices(state);
   for (const device of distrusted) {

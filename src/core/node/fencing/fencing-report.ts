@@ -1,28 +1,35 @@
-/** What the two nodes tell each other of their fencing, and the rule that follows for both (pair-rule.ts). */
+/**
+ * The types of the fencing report, which each node sends in its keepalives (`pbprot`): whether it requires fencing, and
+ * whether its devices work. pair-rule.ts encodes and decodes it, and the status uses it to judge the protection of the
+ * pair.
+ */
 import type { Microseconds } from '../../base/types.ts';
 
-/** `unconfigured`: ha.cf names no fence device at all; `none`: it does, but none with which this node reaches its peer. */
+/**
+ * `unconfigured`: there are no fence devices. `none`: there are, but none with which this node can fence its peer.
+ * `unasked`: not probed yet. `lied`: disabled after a false confirmation.
+ */
 export const abilities = ['works', 'unasked', 'failing', 'lied', 'none', 'unconfigured'] as const;
 
 export type FencingAbility = (typeof abilities)[number];
 
-/** What a node says of its own fencing. */
+/** A node's report on its own fencing. */
 export interface FencingReport {
-  /** Silence alone permits it nothing. */
+  /** The node takes nothing over without a confirmation that its peer is off. */
   readonly needsProof: boolean;
   readonly ability: FencingAbility;
-  /** The device that `ability` is about; empty where there is none. */
+  /** The device that `ability` refers to, or empty. */
   readonly device: string;
-  /** When that last answered; 0: never. */
+  /** When that device last replied, or 0. */
   readonly saidUs: Microseconds;
 }
 
-/** The peer's, or that it is of a version (or a real Heartbeat) that does not tell. */
+/** The peer's report. `untold`: the peer runs Heartbeat 3 or a release that sends none. */
 export type PeerFencingReport = FencingReport | { readonly ability: 'untold' };
 
-/** What outlives the daemon, and a reboot. */
+/** The content of fencing-rule.json, which survives a reboot. */
 export interface FencingRule {
   readonly needsProof: boolean;
-  /** Devices that have confirmed what was not true, until somebody has mended them. */
+  /** The devices that are disabled after a false confirmation, until a cleanup. */
   readonly liars: readonly string[];
 }

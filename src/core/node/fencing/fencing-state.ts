@@ -1,4 +1,8 @@
-/** Fencing in the node's state: the request that is under way, what has been proven, how the devices are. Plain data. */
+/**
+ * The fencing part of `NodeState`: the current request, the confirmation that the peer is off (the proof), and the
+ * health of the devices. workflow.ts drives it. A request is the decision to fence the peer, and consists of attempts,
+ * each with one device, until one succeeds.
+ */
 
 import { begin, type StoredSnapshot } from '../../base/machine.ts';
 import type { Microseconds } from '../../base/types.ts';
@@ -14,26 +18,26 @@ export interface FenceAttempt {
   readonly device: string;
   readonly action: FenceAction;
   readonly startedUs: Microseconds;
-  /** An answer that has not come by then counts as unknown. */
+  /** If no result has arrived by this time, the outcome is unknown. */
   readonly limitUs: Microseconds;
 }
 
 export interface FenceOrder {
   readonly who: string;
   readonly action: FenceAction;
-  /** Who waits for its end; `undefined`: nobody, or he has been told. */
+  /** The control request that awaits the outcome. It is `undefined` if there is none or it has been answered. */
   requestId: number | undefined;
-  /** Attempts of the present request before his. */
+  /** The number of attempts that the current request had made before the order. */
   readonly before: number;
 }
 
-/** An attempt that is over. */
+/** A finished attempt. */
 export interface PastAttempt {
   readonly atUs: Microseconds;
   readonly device: string;
   readonly action: FenceAction;
   readonly outcome: FenceOutcome;
-  /** Whoever had ordered it. */
+  /** The user who ordered the fencing, if any. */
   readonly who: string | undefined;
 }
 
@@ -41,70 +45,76 @@ export interface FencingState {
   phase: StoredSnapshot<undefined>;
   requestId: number;
   requestedUs: Microseconds;
-  /** First attempt of this request; the fence phase of the waterfall begins here. */
+  /** The time of this request's first attempt, at which the fence phase of the waterfall begins. */
   firstAttemptUs: Microseconds | undefined;
-  /** When the present phase is to be looked at again. */
+  /** When the current phase must be checked again. */
   dueUs: Microseconds;
-  /** Waiting for an earlier attempt to end: when this request would strike without it. */
+  /** While an earlier attempt delays this request, the time at which it would otherwise have made its attempt. */
   heldUpUs: Microseconds | undefined;
-  /** Attempts of this request so far. */
+  /** The number of attempts of this request so far. */
   attempts: number;
   nextAttemptId: number;
-  /** The one that is under way; also one whose request is over, since a device does one thing at a time. */
+  /** The running attempt. It may outlast its request, and a device does only one thing at a time. */
   attempt: FenceAttempt | undefined;
-  /** What the last attempt of this request ended with. */
+  /** The outcome of this request's last failed attempt. */
   lastFailure: string | undefined;
-  /** Confirmed, and not yet on disk. */
+  /** A confirmation that is not on disk yet. */
   unrecorded: FenceProof | undefined;
   recordId: number | undefined;
   proof: FenceProof | undefined;
-  /** The peer is heard, and the resource manager wants it off all the same: it cannot stop something. */
+  /** The resource manager wants the peer fenced although it is alive, for example after a failed stop. */
   mustFencePeer: boolean;
-  /** Somebody wants the peer fenced, whether it lives or not. */
+  /** An administrator's order to fence the peer, even if it is alive. */
   ordered: FenceOrder | undefined;
-  /** Who waits here for this node itself to be fenced by the peer. */
+  /** The control request that has asked the peer to fence this node. */
   selfFenceRequestId: number | undefined;
-  /** The last attempts, newest last. */
+  /** The most recent attempts, newest last. */
   history: PastAttempt[];
-  /** The record on disk as last written. */
+  /** The last content written to fenced-peer.json. */
   recorded: string;
-  /** This life, or an earlier daemon of this boot, has heard the peer: it is not waited for as after a boot (S7). */
+  /**
+   * This daemon, or a previous one of this boot, has heard the peer. So S7 (a booting node waits for its peer) no
+   * longer applies.
+   */
   peerSeen: boolean;
   /** The peer as the previous daemon knew it, until this daemon hears it (predecessor.ts). */
   inherited: PeerContact | undefined;
-  /** The record for the next daemon as last written. */
+  /** The last content written to peer-contact.json. */
   contactRecorded: string;
   readonly devices: Map<string, DeviceHealth>;
-  /** When the peer was last heard one of the two had fence devices: its silence alone permits nothing. */
+  /** One of the nodes had fence devices when the peer was last heard, so its silence alone permits no start. */
   pairNeedsProof: boolean;
-  /** Before a reload this node waited for the peer: that goes on until it is heard (S7). */
+  /**
+   * This node was waiting for the peer before a reload, and keeps waiting until it is heard: S7 (a booting node waits
+   * for its peer).
+   */
   waitsOn: boolean;
-  /** The record of that as last written. */
+  /** The last content written to fencing-rule.json. */
   ruleRecorded: string;
-  /** What the peer last said of its fencing, as it came and as it was understood. */
+  /** The peer's last fencing report (`pbprot`), as text and decoded. */
   peerReportText: string | undefined;
   peerReport: PeerFencingReport | undefined;
-  /** What this node last said of its own. */
+  /** Identifies the fencing report that this node last published. */
   publishedReportKey: string;
-  /** An operator says that the peer is off, and the devices are asked. */
+  /** An administrator's confirmation that the peer is off, while it is checked against the devices. */
   confirmation: ManualConfirmation | undefined;
-  /** When a device last said ON against an operator's word. */
+  /** When a device last reported ON against a manual confirmation. */
   contradictedUs: Microseconds | undefined;
-  /** What a device last said of the peer's power, since it was last heard. */
+  /** The peer's power state as a device last reported it, since the peer was last heard. */
   power: SeenPower | undefined;
-  /** When the devices are to be asked again while this node waits for the peer. */
+  /** When the power state is next polled while this node waits for the peer. */
   nextPowerPollUs: Microseconds;
   powerPolls: number;
-  /** An attempt that was called back because the peer was heard, and until when it may strike all the same. */
+  /** An attempt that was cancelled because the peer was heard, and until when it may still take effect. */
   cancelled: { readonly device: string; readonly untilUs: Microseconds; readonly isReported: boolean } | undefined;
-  /** Whom a device of ours has confirmed to be off: if that incarnation lived, the device has lied. */
+  /** The last incarnation that a device confirmed as off. If it turns out to have survived, the device is faulty. */
   lastFenced: { readonly device: string; readonly generation: number } | undefined;
-  /** The incarnation of this node that its peer's device said to be off, and that lived to read it; 0: none. */
+  /** The generation of this node that the peer's device falsely confirmed as off, or 0. */
   survivedGeneration: number;
 }
 
 export interface DeviceHealth {
-  /** `lied`: it confirmed that the peer was off, and the peer lived. */
+  /** `lied`: the device confirmed that the peer was off, but the peer was alive. */
   readonly state: 'unknown' | 'ok' | 'failing' | 'lied';
   readonly saidUs: Microseconds;
   readonly detail: string;
@@ -153,7 +163,7 @@ export function createFencing(): FencingState {
   };
 }
 
-/** The record when nothing is proven. */
+/** The content of fenced-peer.json without a confirmation. */
 export const noProof = '{}';
 
 export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase.value as FencePhase;
@@ -161,10 +171,13 @@ export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase
 export interface ManualConfirmation {
   readonly requestId: number;
   readonly who: string;
-  /** What each device has said of the peer's power since he spoke; `undefined`: not asked yet, it is busy. */
+  /**
+   * The power state that each device has reported since the confirmation. It is `undefined` while a running attempt
+   * delays the query.
+   */
   answers: Map<string, FencePower> | undefined;
   limitUs: Microseconds;
-  /** He has insisted: the attempts of the present request before this one. */
+  /** Set once the administrator has insisted, to the number of attempts that the current request had made by then. */
   attemptsBeforeInsisting: number | undefined;
 }
 

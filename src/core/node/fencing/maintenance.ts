@@ -1,12 +1,16 @@
-/** Decides when maintenance keeps this node from fencing a lost peer by itself. An administrator's order is always carried out. */
+/**
+ * Decides when maintenance mode or unmanaged resources keep this node from fencing a lost peer automatically.
+ * workflow.ts checks this before it fences, since fencing would stop resources that the cluster must not touch. An
+ * administrator's order is always carried out.
+ */
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import { guardianHasStoppedAll } from '../ownership/peer-guardian.ts';
 import { managedAgainAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 
 /**
- * The peer's daemon has ended in order, by a clean leave or through its guardian, and has left unmanaged resources running. Unlike
- * other peers that end in order, this one can still be fenced or confirmed to be off.
+ * Returns whether the peer's daemon has ended cleanly, by a shutdown or through its guardian, and has left unmanaged
+ * resources running. Unlike after other clean exits, such a peer can still be fenced or confirmed to be off.
  */
 export function hasLeftResourcesRunning(state: NodeState): boolean {
   const { presence } = state.peer;
@@ -27,7 +31,10 @@ export function isFencingSuspended(state: NodeState): boolean {
   return peer.presence === 'left' || managedAgainAtPeer(state).length === 0;
 }
 
-/** `isSpared`: only maintenance keeps this node from fencing the peer now. */
+/**
+ * Maintains the `fencing-suspended` alarm. `isSpared` means that only maintenance keeps this node from fencing the
+ * peer.
+ */
 export function noteSparedPeer(state: NodeState, isSpared: boolean): void {
   const code = 'fencing-suspended';
   if (!isSpared || state.peer.presence !== 'silent') return endAlarm(state, code);

@@ -1,11 +1,12 @@
 /**
- * `confirm-off`: an operator says that the peer is off. If he is mistaken everything runs twice, so the fence devices are
- * asked first whether the peer has power (F18).
+ * Implements `pairbeat confirm-off`, by which an administrator confirms that the peer is off. A mistake would run
+ * resources on both nodes, so the fence devices are first asked for the peer's power state. workflow.ts calls this
+ * file.
  *
- * - One says OFF: that is a proof by itself.
- * - None can tell (the board has lost its power with the machine): his word counts, as it always did.
- * - One says ON: he is refused. If he says it again, he means that the peer has to go: then the device switches it off, and
- *   that is the proof. Against a device that is wrong there is `--force`, with a reason that stays in the journal.
+ *  - If a device reports OFF, the confirmation is accepted as verified.
+ *  - If no device knows (a BMC may lose power with its machine), the confirmation is accepted.
+ *  - If a device reports ON, the confirmation is refused. If the administrator repeats it, the peer is fenced.
+ *  - `--force` overrides a faulty device, with a reason that is kept in the journal.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -16,9 +17,9 @@ import { stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
 import { askPower, trustedDevices } from './power.ts';
 
-/** So long a second word means the same peer in the same trouble. */
+/** A second confirmation within this time counts as insisting. */
 const insistsWithinUs = 300 * usPerSecond;
-/** On top of the device's own time limit. */
+/** The extra wait for a reply, beyond the device's own timeout. */
 const answerGraceUs = 5 * usPerSecond;
 
 export interface ConfirmOff {
@@ -26,13 +27,13 @@ export interface ConfirmOff {
   readonly force?: string;
 }
 
-/** What the workflow does with it. */
+/** The functions of workflow.ts that this file needs. They are passed in to avoid an import cycle. */
 export interface ConfirmationActions {
-  /** It is a proof from here on. */
+  /** Accepts the confirmation as proof that the peer is off. */
   readonly accept: (state: NodeState, who: string, device: string | undefined, reason: string | undefined) => void;
-  /** Silent, and not known to live by other signs: its guardian, packets that are refused. */
+  /** Returns whether the peer is silent, with no other sign of life such as guardian reports or rejected packets. */
   readonly isGone: (state: NodeState) => boolean;
-  /** The device is to switch the peer off now. */
+  /** Fences the peer at once. */
   readonly fenceNow: (state: NodeState) => void;
 }
 
@@ -67,7 +68,10 @@ function checkConfirmation(state: NodeState, node: string, isGone: ConfirmationA
   return isGone(state) ? undefined : { code: 'confirm-off-peer-is-there', fields };
 }
 
-/** A rule, before those of the request itself: no attempt begins while a device is asked because of his word. */
+/**
+ * Advances a pending confirmation. It runs before the rules of the fence request, so that no attempt begins while the
+ * devices are queried.
+ */
 export function settleConfirmation(state: NodeState, effects: ConfirmationActions): void {
   const { fencing, options, nowUs } = state;
   const { confirmation } = fencing;
@@ -77,7 +81,7 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   if (refused !== undefined) return answer(state, refused);
   if (confirmation.attemptsBeforeInsisting !== undefined)
     return settleInsistedFencing(state, confirmation.attemptsBeforeInsisting);
-  // One thing at a time: what is under way may be the end of the peer.
+  // A running attempt is awaited first, since it may fence the peer anyway.
   if (fencing.attempt !== undefined && nowUs < fencing.attempt.limitUs) return;
   if (confirmation.answers === undefined) {
     confirmation.answers = new Map();
@@ -107,7 +111,7 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   effects.fenceNow(state);
 }
 
-/** One round over the devices; after that he must know that it has failed. */
+/** After the administrator has insisted, reports failure once every device has been tried. */
 function settleInsistedFencing(state: NodeState, before: number): void {
   const { fencing, options } = state;
   const isOver = fencePhaseOf(fencing) === 'waiting' && fencing.attempts - before >= trustedDevices(state).length;

@@ -1,6 +1,7 @@
 /**
- * `stonith_admin --reboot NODE`, `--off NODE`: somebody wants a node fenced, whether it lives or not. It goes the way of every
- * request; only his word is the reason (S6). A node cannot put an end to itself, so an order about itself goes to the other one.
+ * Implements an explicit order to fence a node, alive or not (`stonith_admin --reboot NODE` or `--off NODE`). The order
+ * becomes an ordinary request of workflow.ts, and is its reason in the sense of S6 (no fencing without a reason). A
+ * node cannot fence itself, so it forwards such an order to the peer in a `pbfence` message.
  */
 import type { Problem } from '../../base/result.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -33,7 +34,10 @@ export function orderFencing(
   log(state, 'fence-ordered', { node, action, who });
 }
 
-/** A rule, before those of the request itself. */
+/**
+ * Answers the order once it has succeeded, or has failed on every device. It runs before the rules of the fence
+ * request.
+ */
 export function settleOrder(state: NodeState): void {
   const { fencing, options, peer } = state;
   const { ordered } = fencing;
@@ -42,7 +46,7 @@ export function settleOrder(state: NodeState): void {
   if (phase === 'confirmed') {
     reportOutcome(state, ordered.requestId, undefined);
     ordered.requestId = undefined;
-    // It is off, and counts as heard for another deadtime: until then the order is why what is proven holds.
+    // The fenced peer counts as up for another deadtime. Until then, the order keeps the confirmation valid.
     if (peer.presence !== 'up') fencing.ordered = undefined;
     return;
   }
@@ -60,7 +64,7 @@ function endOrder(state: NodeState, problem: Problem): void {
   reportOutcome(state, ordered?.requestId, problem);
 }
 
-/** The peer is heard as another incarnation, or after a silence: that is not the one that was meant. */
+/** Ends the order when the peer returns after a silence or as a new incarnation, which the order was not meant for. */
 export function endOrderOnPeerReturn(state: NodeState): void {
   const { fencing, options } = state;
   if (fencing.ordered === undefined) return;
@@ -90,11 +94,11 @@ function askPeer(state: NodeState, action: FenceAction, requestId: number | unde
     return reportOutcome(state, requestId, { code: 'fence-order-peer-cannot', fields });
   const message = messageOf(messageType, { action, who: `${who}@${options.self}` });
   state.effects.push({ type: 'send', message, dest: options.peer });
-  // Nobody here lives to hear that it is done.
+  // On success this node is off, so the request is only ever answered with a failure.
   fencing.selfFenceRequestId = requestId;
 }
 
-/** To whoever waits here, or else to the peer, whose own wish it was. */
+/** Replies to the local request if there is one. Otherwise the order came from the peer, which is sent any failure. */
 function reportOutcome(state: NodeState, requestId: number | undefined, problem: Problem | undefined): void {
   if (requestId !== undefined) return replyToCommand(state, requestId, problem);
   if (problem === undefined) return;

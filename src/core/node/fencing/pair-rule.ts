@@ -1,10 +1,10 @@
 /**
- * Whether silence alone permits a takeover belongs to the pair, not to one of its files: while either node has fence
- * devices, both start nothing of a silent peer without a proof (S8). So each tells the other, with every keepalive
- * (`pbprot`), by which rule it goes, and whether it could fence: with which device, and when that last answered.
+ * Decides whether the pair requires fencing. If either node has fence devices, neither takes over without a
+ * confirmation: S8 (with fencing, silence alone permits no start). So each keepalive carries a fencing report
+ * (`pbprot`) with the sender's rule and the state of its best device.
  *
- * The rule of a silence is the one that held when it began. What a reload takes away meanwhile, and what a restarted daemon
- * no longer finds in its files, ends nothing: only the peer itself, an operator or a device does. So the rule is on disk.
+ * The rule that applied when the peer fell silent stays in effect, even if a reload or a restart removes the devices.
+ * Only the peer's return, an administrator or a device ends the wait. That is why the rule is stored on disk.
  */
 
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
@@ -46,13 +46,13 @@ function ruleText(state: NodeState): string {
   return `proof ${ability} ${age} ${device}`.trimEnd();
 }
 
-/** The same without an age that grows: has there been anything new to tell since the last keepalive? */
+/** Returns the report without the growing age of the device's last reply, to detect whether it has changed. */
 export function fencingReportKey(state: NodeState): string {
   const { needsProof: proof, ability, device, saidUs } = ownFencingReport(state);
   return `${proof} ${ability} ${device} ${saidUs} ${state.fencing.survivedGeneration}`;
 }
 
-/** A status of the peer's present incarnation. */
+/** Reads the fencing report from a status of the peer's current incarnation. */
 export function readFencingReport(state: NodeState, status: Message): void {
   const { fencing, peer } = state;
   fencing.waitsOn = false;
@@ -63,12 +63,15 @@ export function readFencingReport(state: NodeState, status: Message): void {
     fencing.peerReport = decode(text, state.nowUs);
   }
   const theirs = isConfigured(fencing.peerReport) || (text === undefined && state.exchange.theirs?.some(isFenceLine));
-  // Read at once; given up only together with a peer that knows this node as it is now.
+  // The requirement applies at once, but is dropped only when the peer knows our current incarnation.
   if (theirs === true || state.options.fencing !== undefined) fencing.pairNeedsProof = true;
   else if (peer.fresh || peer.product === 'heartbeat') fencing.pairNeedsProof = false;
 }
 
-/** The incarnation that a device of ours confirmed to be off has lived to read it: that device is not believed any more. */
+/**
+ * Disables a device if the peer reports (`pbalive`) that the incarnation which the device confirmed as off has
+ * survived.
+ */
 function readSurvivedGeneration(state: NodeState, status: Message): void {
   const { lastFenced } = state.fencing;
   const lived = textOf(status, 'pbalive');
@@ -92,8 +95,8 @@ function decode(text: string | undefined, nowUs: Microseconds): PeerFencingRepor
 }
 
 /**
- * A reload, before its settings are taken up. While the peer is silent, or has not been heard since the start, the rule of
- * before goes on.
+ * Called before a reload is applied. While the peer is silent or has not been heard yet, the former rule stays in
+ * effect.
  */
 export function keepRule({ peer, fencing, options }: NodeState): void {
   if (peer.presence === 'left') fencing.pairNeedsProof = false;
@@ -101,7 +104,7 @@ export function keepRule({ peer, fencing, options }: NodeState): void {
   if (peer.presence === 'never' && options.fencing?.waitForAll === true) fencing.waitsOn = true;
 }
 
-/** The last part of a step: the rule outlives the daemon. */
+/** Writes the rule to disk if it has changed. Called at the end of a step. */
 export function recordRule(state: NodeState): void {
   const { fencing } = state;
   const content = ruleRecord(needsProof(state), distrustedDevices(state));
@@ -110,7 +113,7 @@ export function recordRule(state: NodeState): void {
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'fencing-rule.json', content });
 }
 
-/** What an earlier daemon wrote down. */
+/** Restores the rule that a previous daemon wrote. */
 export function adoptRule(state: NodeState, rule: FencingRule | undefined): void {
   if (rule === undefined) return;
   state.fencing.pairNeedsProof = rule.needsProof;

@@ -1,6 +1,7 @@
 /**
- * Whether the peer has power, by its fence devices. A node that has started and hears nobody fences nobody (S7), but it may
- * ask: where the peer is OFF, that is all the proof that a start needs. So somebody serves after both were switched off.
+ * Queries the peer's power state through the fence devices, for workflow.ts and for manual confirmations. A node that
+ * boots without hearing its peer does not fence it: S7 (a booting node waits for its peer). But if a device reports the
+ * peer as OFF, that permits a start. So one node can serve alone after both were powered off.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -9,14 +10,14 @@ import type { NodeState } from '../state.ts';
 import { healthOf } from './fencing-state.ts';
 import type { FencePower } from './settings.ts';
 
-/** Between two looks while this node waits for the peer: doubled each time, from the first to the last. */
+/** The interval between polls while this node waits for the peer. It doubles from the first value to the longest. */
 const pollFirstUs = 2 * usPerSecond;
 const pollLongestUs = 30 * usPerSecond;
-/** Once the peer is known to be off nothing waits for the answer but the words of `status`. */
+/** The longest interval once the peer is known to be off, when only the status needs the result. */
 const pollWhenOffUs = 300 * usPerSecond;
 const timer = 'fencing look';
 
-/** Those whose word counts. One that has lied is asked for nothing before somebody has mended it. */
+/** Returns the usable devices. One that has given a false confirmation is excluded until a cleanup. */
 export function trustedDevices(state: NodeState): string[] {
   const devices = state.options.fencing?.devices ?? [];
   return devices.map(({ name }) => name).filter((name) => healthOf(state.fencing, name).state !== 'lied');
@@ -35,7 +36,7 @@ export function askPower(state: NodeState): void {
     });
 }
 
-/** While nothing else can be done: now, and again and again. */
+/** Queries the power state if a poll is due, and schedules the next one. */
 export function pollPower(state: NodeState): void {
   const { fencing, nowUs } = state;
   if (nowUs < fencing.nextPowerPollUs || fencing.confirmation !== undefined) return;
@@ -46,7 +47,7 @@ export function pollPower(state: NodeState): void {
   askPower(state);
 }
 
-/** It was off, and a device says that it is not any more; it has not been heard since. */
+/** Returns whether a device reports power on a peer that was confirmed off and has not been heard since. */
 export function hasPowerAgain({ fencing }: NodeState): boolean {
   const { proof, power } = fencing;
   return proof !== undefined && power?.is === 'on' && power.saidUs > proof.confirmedUs;

@@ -1,15 +1,15 @@
 /**
- * Who strikes first when the two lose sight of each other and both reach for their devices. Without an arbiter both
- * attempts may succeed, and then nothing runs anywhere. So the node that held less gives the other a head start; with
- * equal holdings the one whose name is the greater. Both know the same two reports, so both come to the same answer,
- * except for what changed in the last moment before the silence (S5).
+ * Decides which node fences first when both lose contact. If both fenced at once, both could be powered off: S5 (one
+ * node survives). So the node that held fewer groups delays its first attempt; on a tie, the node whose name sorts last
+ * does. Both nodes know the same two reports and reach the same result, unless a report changed just before the
+ * silence. workflow.ts applies the delay.
  */
 
 import { compareText } from '../../base/types.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
 
-/** 0: at once. */
+/** Returns 0 if this node goes first. */
 export function delayBeforeFirstAttemptMs(state: NodeState): number {
   const fixedMs = state.options.fencing?.fixedDelayMs;
   const delayMs = state.options.fencing?.delayMs ?? 0;
@@ -22,7 +22,10 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
   return first ? 0 : delayMs;
 }
 
-/** By the peer's own names, as it counts itself: only one of the two may have read of a change. */
+/**
+ * Counts the groups in the peer's own report, as the peer does. Only one of the nodes may have loaded a configuration
+ * change.
+ */
 function countHeldThere(state: NodeState): number {
   const { heartbeat3: classic, report } = state.peer;
   if (isHeartbeat3Peer(state))

@@ -1,8 +1,11 @@
-/** The record about the peer that a daemon leaves for the next daemon of the same boot (predecessor.ts). */
+/**
+ * The types of peer-contact.json, a record about the peer that a daemon leaves for the next daemon of the same boot.
+ * predecessor.ts uses it to decide whether a restarted daemon may fence a peer that it has not heard itself.
+ */
 import type { Microseconds } from '../../base/types.ts';
 
 interface PeerIncarnation {
-  /** When the daemon that wrote the record began to take part. It tells the record from one of an earlier daemon. */
+  /** The boot time of the daemon that wrote the record. It distinguishes the record from one of an earlier daemon. */
   readonly writerUs: Microseconds;
   readonly generation: number;
   readonly deadtimeMs: number;
@@ -10,9 +13,9 @@ interface PeerIncarnation {
 
 /** A peer that the daemon would fence. There is no such record of a peer that has left, or that was never heard. */
 export type PeerContact =
-  /** The peer is heard, or is proven to be off. */
+  /** The peer is up, or is confirmed to be off. */
   | ({ readonly kind: 'known' } & PeerIncarnation)
-  /** The peer is silent and not fenced yet. `atUs`: the last time that the daemon worked on that. */
+  /** The peer is silent and not fenced yet. `atUs` is the time of the daemon's last fencing activity. */
   | ({ readonly kind: 'lost'; readonly atUs: Microseconds } & PeerIncarnation);
 
 /** How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl restart`. */

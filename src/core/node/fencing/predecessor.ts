@@ -1,9 +1,11 @@
 /**
- * Lets a restarted daemon fence the peer that the previous daemon of this boot would have fenced.
+ * Lets a restarted daemon fence the peer that the previous daemon of this boot would have fenced. It writes
+ * peer-contact.json at the end of a step, and evaluates it at boot.
  *
- * A node that starts and hears nobody fences nobody (S7), because the peer may have become the rightful owner in the meantime: on this
- * node's goodbye, on its guardian's report, or on an operator's confirmation. So the right to fence passes to the next daemon only if
- * that follows closely. The record is never evidence for a start. If it is missing or unreadable, the daemon waits as after a boot.
+ * Normally S7 (a booting node waits for its peer) applies, because the peer may have become the rightful owner in the
+ * meantime: after this node's shutdown, its guardian's report, or a manual confirmation. So the right to fence passes
+ * to the next daemon only if that starts soon enough. The record is never evidence for a start. If it is missing or
+ * unreadable, the daemon waits as after a boot.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -47,7 +49,7 @@ function followsClosely(
   const isPending = contact.kind === 'lost' && isWithin(contact.atUs, pendingForUs);
   switch (end.kind) {
     case 'stop':
-      // A peer that was in contact has received the goodbye and owns everything.
+      // A peer that was in contact has received the shutdown message and owns everything.
       return isPending && isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
     case 'restart':
       return isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
@@ -60,7 +62,7 @@ function followsClosely(
 export const lastPeerGeneration = ({ peer, fencing }: NodeState): number =>
   fencing.inherited?.generation ?? peer.generation;
 
-/** The last part of a step. Nothing waits for the disk. */
+/** Writes the record if it has changed. Called at the end of a step; nothing waits for the write. */
 export function recordContact(state: NodeState): void {
   const content = recordOf(contactOf(state));
   if (content === state.fencing.contactRecorded) return;

@@ -1,11 +1,11 @@
 /**
- * That the peer is off, and for how long that may be believed: until anything newer of it is heard, or until this node
- * itself stood still and may have missed it.
+ * Manages the proof: the confirmation, by a device or an administrator, that the peer is off. The ownership gate
+ * accepts it as evidence until a newer incarnation of the peer is heard, or until this node stalls and may have missed
+ * one.
  *
- * Packets of the incarnation that was put to an end may still be on their way; they change nothing any more. But a device
- * may also have lied. Then the peer lives, and everybody who can tell it must: what this node says of itself names the
- * incarnation that it believes fenced (`pbfen`), and a node that reads its own there lets go of everything and comes back
- * as a new incarnation, like any node that was dead.
+ * Late packets of the fenced incarnation are ignored. But a device may be wrong, so this node's reports name the fenced
+ * generation (`pbfen`). A node that reads its own generation there releases everything and rejoins as a new
+ * incarnation.
  */
 
 import { advance } from '../../base/machine.ts';
@@ -18,7 +18,9 @@ import type { NodeState } from '../state.ts';
 import { noProof } from './fencing-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
 
-/** The device has said so, or an operator; the record is on its way to the disk. */
+/**
+ * Logs a device's confirmation and remembers whom it fenced. The proof is not usable until it has been written to disk.
+ */
 export function takeProof(state: NodeState, proof: FenceProof): void {
   const { peer } = state.options;
   const { by, name, action, verified, peerGeneration } = proof;
@@ -28,20 +30,20 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-fenced', fields } });
 }
 
-/** From here on starts may rest on it. What the peer said before it went ended with it. */
+/** Makes the proof usable for starts, and discards the fenced peer's reports. */
 export function useProof(state: NodeState, proof: FenceProof): void {
   state.fencing.proof = proof;
   state.fencing.unrecorded = undefined;
   forgetPeerReports(state);
-  // S9: what it could not stop has ended as well.
+  // Fencing also ends the resources that the peer failed to stop, which lifts S9 (a failed stop blocks every start).
   for (const group of state.groups) group.stopFailedAtPeer = false;
   noteUnmanaged(state, []);
 }
 
 /**
- * What an earlier daemon of this boot knew. It holds only if this node was away for less than its deadtime: a peer that was
- * reset may have come back meanwhile, and an operator may have told it, truly, that nothing runs here. Otherwise this is a
- * node that starts and has not seen its peer (S7), whatever an earlier one has proven.
+ * Restores the proof of a previous daemon of this boot, but only if the gap was shorter than the deadtime. After a
+ * longer gap, a reset peer may have returned and been told by an administrator that this node is off. Then S7 (a
+ * booting node waits for its peer) applies.
  */
 export function adoptProof(state: NodeState, proof: FenceProof | undefined, withoutGap: boolean): void {
   const { fencing } = state;
@@ -55,15 +57,19 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   noteUnmanaged(state, []);
 }
 
-/** The incarnation that this node says it has fenced; 0: none. An operator's word is not told: it may be mistaken. */
+/**
+ * Returns the fenced generation for `pbfen`, or 0. A manual confirmation is not published, because it may be mistaken.
+ */
 export function fencedGeneration({ fencing }: NodeState): number {
   const proof = fencing.proof ?? fencing.unrecorded;
   return proof?.by === 'device' ? proof.peerGeneration : 0;
 }
 
-/** Packets of a fenced incarnation. A real Heartbeat keeps its own rules: it cannot read what we say of it. */
+/**
+ * Returns whether a packet is from a fenced incarnation. A Heartbeat 3 peer is exempt, because it cannot read `pbfen`.
+ */
 export function isOfFencedIncarnation(state: NodeState, generation: number, uuid = state.peer.uuid): boolean {
-  // Generations count per machine: one that replaces the other may begin lower.
+  // Generations are counted per machine, so a replacement machine may start with a lower one.
   if (state.peer.uuid !== '' && uuid !== state.peer.uuid) return false;
   return generation <= fencedGeneration(state) && state.peer.product !== 'heartbeat';
 }
@@ -79,7 +85,7 @@ export function heardFencedPeer(state: NodeState): void {
   state.effects.push({ type: 'log', level: 'warning', message: problem });
 }
 
-/** The peer says that it has fenced an incarnation: is it this one, which lives and reads it? */
+/** Returns whether the peer's message names this node's current incarnation as fenced. */
 export function namesUsAsFenced(state: NodeState, message: Message): boolean {
   const fencedText = textOf(message, 'pbfen');
   return (
@@ -89,7 +95,7 @@ export function namesUsAsFenced(state: NodeState, message: Message): boolean {
   );
 }
 
-/** The last part of a step: on disk is what a restarted daemon of this boot may go on believing. */
+/** Writes the proof to disk if it has changed, for a restarted daemon of this boot. Called at the end of a step. */
 export function recordProof(state: NodeState): void {
   const { fencing } = state;
   const content = recordOf(fencing.proof ?? fencing.unrecorded);

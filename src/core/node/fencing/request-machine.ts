@@ -1,22 +1,22 @@
 /**
- * The life of a request to fence the peer, as a diagram (docs/diagrams/fencing.md is generated from it). Only `confirmed`
- * permits anything; every way out of `attempting` that is not a confirmation leads back to another attempt, for as long
- * as the peer is gone (L6), or to an operator's word.
+ * The state machine of a request to fence the peer. workflow.ts drives it, and docs/diagrams/fencing.md is generated
+ * from it. Only the `confirmed` state permits a takeover. A failed attempt leads to another one, until the peer returns
+ * or an administrator confirms that it is off: L6 (fencing is retried).
  */
 import { setup } from 'xstate';
 
 export type FenceRequestEvent =
-  /** The peer is gone and must be known to be off before anything of it is started. */
+  /** The peer is lost, and must be confirmed off before its groups are started. */
   | { readonly type: 'needed' }
-  /** The time to wait before the next attempt is over. */
+  /** The delay before the next attempt is over. */
   | { readonly type: 'due' }
   | { readonly type: 'succeeded' }
-  /** Failed, timed out, unknown, partial: all the same (S8). */
+  /** The attempt failed, timed out, or has an unknown or partial outcome. None of these permits a start. */
   | { readonly type: 'failed' }
-  /** The confirmation is on disk, or has waited for the disk long enough. */
+  /** The confirmation is on disk, or the wait for the disk has timed out. */
   | { readonly type: 'recorded' }
   | { readonly type: 'operatorConfirmed' }
-  /** The peer is heard again, or this node is no member any more. */
+  /** The peer is heard again, or this node is no longer a member. */
   | { readonly type: 'notNeeded' };
 
 export const fenceRequestMachine = setup({ types: { events: {} as FenceRequestEvent } }).createMachine({

@@ -1,42 +1,46 @@
 import type { TuningFor } from '../../config/tuning.ts';
 
 /**
- * What the core knows of fencing: which devices this node may use against the other one, and how patient to be. What a
- * device needs to be reached (addresses, passwords) stays with the agent host; here it is only a name.
+ * The fencing settings of the node machine: the devices that this node may use against its peer, and the timeouts. The
+ * daemon derives them from ha.cf or the CIB. The core knows a device only by name; its address and password stay in the
+ * agent host.
  */
 export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
-  /** In the order of ha.cf; none: fencing is configured, but this node has no device against its peer. */
+  /** The devices in configured order. If empty, fencing is configured but this node has no device for its peer. */
   readonly devices: readonly FenceDeviceSettings[];
   readonly action: FenceAction;
-  /** A device that has not answered by then has failed. */
+  /** A device that has not replied within this time has failed. */
   readonly timeoutMs: number;
-  /** The node that has more to lose from a mutual kill strikes first; the other waits so long before its first attempt. */
+  /** The delay before the first attempt of the node that holds fewer groups (precedence.ts). */
   readonly delayMs: number;
-  /** The configuration says who strikes first: this node always waits so long. */
+  /** A configured delay for this node, which replaces the comparison of held groups. */
   readonly fixedDelayMs?: number;
-  /** A node that boots and never sees its peer waits for it, or for an operator; otherwise it fences first. */
+  /**
+   * If true, a node that boots without hearing its peer waits for it or for an administrator. If false, it fences the
+   * peer.
+   */
   readonly waitForAll: boolean;
-  /** How often each device is asked whether it is there; 0: only at the start and when it is new. */
+  /** The interval of the device probes. With 0, a device is probed only at startup and when it is new. */
   readonly probeIntervalMs: number;
 }
 
 export interface FenceDeviceSettings {
-  /** As `status` and the log name it; unique among the devices. */
+  /** The unique name that the status and the log use. */
   readonly name: string;
   readonly type: string;
-  /** A reload has brought it, or other parameters for it: what it answered before says nothing of it. */
+  /** A reload has added the device or changed its parameters, so earlier probe results do not apply. */
   readonly isNew?: boolean;
-  /** Absent: the time limit of all. */
+  /** If absent, the common timeout applies. */
   readonly timeoutMs?: number;
 }
 
 export type FenceAction = 'reset' | 'off';
 
-/** What a device says of the power of its target; `unknown`: it cannot tell, or does not answer. */
+/** The power state that a device reports for its target. `unknown`: it does not know or does not reply. */
 export type FencePower = 'on' | 'off' | 'unknown';
 
 /**
- * What a device has to say in the end. `confirmed`: it said that the target is off, or was reset. `unknown`: nobody can
- * say what has happened (timeout, lost, garbage, only a part of it done). Both others are failures (S8).
+ * The outcome of an attempt. `confirmed`: the device reported that the target is off or was reset. `unknown`: a
+ * timeout, a lost or invalid reply, or a partial action. Only `confirmed` permits a start.
  */
 export type FenceOutcome = 'confirmed' | 'failed' | 'unknown';

@@ -1,4 +1,8 @@
-/** Decides whether this node waits for or fences a peer that it has not heard since its daemon started (S7). */
+/**
+ * Decides whether this node waits for or fences a peer that it has not heard since its daemon started: S7 (a booting
+ * node waits for its peer). workflow.ts calls it. The wait also ends if a fence device reports that the peer is powered
+ * off.
+ */
 
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
@@ -13,8 +17,9 @@ export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
 }
 
 /**
- * A device's OFF that ends the wait for the peer early. A device that watches the wrong outlet can answer before the first keepalive
- * of a running peer arrives, so the answer counts only after this node has listened for three keepalives.
+ * Returns a device's OFF report if it may end the wait early. A device that watches the wrong outlet can reply before
+ * the first keepalive of a running peer arrives, so the report counts only after this node has listened for three
+ * keepalives.
  */
 export function offWhileJoining(state: NodeState): SeenPower | undefined {
   const { fencing, options, nowUs } = state;

@@ -1,7 +1,9 @@
 /**
- * Fencing the peer: when it must be done, by whom first, with which device, and again until it has succeeded. A peer
- * that has fallen silent is fenced whether or not it held anything: it is about to do the same to us. Nothing here
- * starts a resource; what comes of it is a proof (proof.ts) that the ownership gate may rest a start on.
+ * The main fencing rules: when to fence the peer, with which device, and how to retry until it succeeds. step.ts calls
+ * `settleFencing` in every settle round, and passes in the results of the attempts.
+ *
+ * A silent peer is fenced even if it held no resources, because it is about to fence this node. Nothing here starts a
+ * resource. The result is a proof (proof.ts), which the ownership gate accepts as evidence.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -28,19 +30,19 @@ import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.t
 import type { FenceOutcome } from './settings.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 
-/** Attempts that are remembered for whoever asks. */
+/** The number of past attempts that are kept for display. */
 const historyMax = 32;
-/** Between rounds over all devices: doubled each time, from the first to the last. */
+/** The pause between rounds over all devices. It doubles from the first value to the last. */
 const backoffFirstUs = usPerSecond;
 const backoffLastUs = 30 * usPerSecond;
-/** The device's own time limit is kept where it runs; this one is for an answer that is lost on the way. */
+/** The agent host enforces the device's timeout. This extra time covers a result that gets lost. */
 const answerGraceUs = 5 * usPerSecond;
-/** A confirmation waits so long for the disk. A full or hung disk does not forbid a proven takeover. */
+/** The longest wait for a confirmation to reach the disk. A full or hung disk must not block a takeover. */
 const recordWaitUs = 500 * usPerMs;
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
-/** Called after every event. */
+/** Advances the fence request according to its phase. */
 export function settleFencing(state: NodeState): void {
   settleCancelledAttempt(state);
   settleConfirmation(state, confirmationActions);
@@ -58,7 +60,7 @@ export function settleFencing(state: NodeState): void {
   else if (phase === 'confirmed') pollPower(state);
 }
 
-/** Nothing is asked of a device, and nothing that was proven holds any longer. */
+/** Ends the request, cancels a running attempt, and discards the proof. */
 export function resetFencing(state: NodeState): void {
   const { fencing } = state;
   endAlarm(state, 'waiting-for-peer');
@@ -80,14 +82,14 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
   const { attempt } = state.fencing;
   if (attempt?.id !== event.attempt) return logLate(state, event.outcome, event.detail);
   state.fencing.attempt = undefined;
-  // The device is free: whoever waits for it need not wait for the time limit.
+  // The device is free again, so a request that waits for it can proceed before the timeout.
   if (state.fencing.heldUpUs !== undefined) wakeAt(state, Math.max(state.nowUs, state.fencing.heldUpUs));
   const isCurrent = attempt.requestId === state.fencing.requestId && fencePhaseOf(state.fencing) === 'attempting';
   if (!isCurrent) return logLate(state, event.outcome, event.detail);
   attemptEnded(state, attempt, event.outcome, event.verified, event.detail);
 }
 
-/** An operator has seen to it that the peer is off, or a device that was asked because of him says so. */
+/** Accepts a manual confirmation. `device` is set if a device has verified it. */
 function acceptConfirmation(
   state: NodeState,
   who: string,
@@ -110,31 +112,31 @@ function acceptConfirmation(
   step(state, { type: 'operatorConfirmed' });
 }
 
-/** He has insisted: at once, whatever the pause after the last attempt. */
+/** Makes an attempt at once, regardless of the back-off, because an administrator insists. */
 function attemptNow(state: NodeState): void {
   if (fencePhaseOf(state.fencing) === 'idle') return begin(state, 0);
   wakeAt(state, state.nowUs);
   settleWaiting(state);
 }
 
-/** Whether it is heard or not. */
+/** Returns whether the resource manager or an administrator demands fencing, even if the peer is up. */
 const isFencingDemanded = ({ fencing }: NodeState): boolean => fencing.mustFencePeer || fencing.ordered !== undefined;
 
 const isTarget = (state: NodeState): boolean => isFencingDemanded(state) || isPeerGone(state);
 
-const confirmationActions = { believe: acceptConfirmation, isGone: isPeerGone, strike: attemptNow };
+const confirmationActions = { accept: acceptConfirmation, isGone: isPeerGone, fenceNow: attemptNow };
 
 export const confirmPeerOff = (state: NodeState, what: ConfirmOff, requestId: number, who: string): void =>
   confirmOff(state, what, requestId, who, confirmationActions);
 
-/** `recordPersisted`, whether it worked or not: the alarm about the disk is raised elsewhere. */
+/** Handles `recordPersisted`, whether or not the write succeeded. step.ts raises the alarm for the disk. */
 export function fenceRecordWritten(state: NodeState, recordId: number): void {
   if (fencePhaseOf(state.fencing) === 'recording' && state.fencing.recordId === recordId) confirmed(state);
 }
 
 /**
- * Silent, or never heard by this incarnation. One that is there, has said goodbye, or is letting go of everything by itself,
- * is not fenced (S6).
+ * Returns whether the peer is silent, or was never heard by this incarnation. A peer that is up, has shut down, or
+ * whose guardian is releasing its resources is not fenced: S6 (no fencing without a reason).
  */
 function isPeerGone(state: NodeState): boolean {
   if (hasLeftResourcesRunning(state) && !isStalePeerAlive(state)) return true;
@@ -144,7 +146,7 @@ function isPeerGone(state: NodeState): boolean {
 
 const isInCluster = (state: NodeState): boolean => stageOf(state) === 'member' || stageOf(state) === 'joining';
 
-/** What is proven stays proven while this node leaves: the daemon that follows it may need it. */
+/** Ends an unfinished request. A proof is kept while this node leaves, because the next daemon may need it. */
 function giveUpRequest(state: NodeState, phase: FencePhase): void {
   if (phase === 'waiting' || phase === 'attempting') resetFencing(state);
 }
@@ -165,7 +167,7 @@ function settleIdle(state: NodeState): void {
   state.effects.push({ type: 'log', level: 'warning', message: problem });
 }
 
-/** S7: after a boot the peer is waited for, unless the administrator has said otherwise. */
+/** Applies S7 (a booting node waits for its peer), unless the configuration turns that off. */
 function mayFence(state: NodeState): boolean {
   if (state.peer.presence === 'silent' || isFencingDemanded(state)) return true;
   // Keepalives that are still addressed to the previous daemon prolong the wait: their sender is alive.
@@ -179,7 +181,7 @@ function settleJoining(state: NodeState): void {
   else foundOff(state, off);
 }
 
-/** It has no power, so nothing runs there. Who comes back waits for this node. */
+/** Accepts a device's report that the peer has no power as proof. When the peer boots, it waits for this node. */
 function foundOff(state: NodeState, { device, saidUs }: SeenPower): void {
   record(state, {
     by: 'device',
@@ -205,7 +207,7 @@ function begin(state: NodeState, delayMs: number): void {
   wakeAt(state, state.nowUs + delayMs * usPerMs);
   const code = fencing.mustFencePeer ? 'fencing-failed-stop' : 'fencing-needed';
   const message = { code, fields: { peer: options.peer, delayMs } };
-  // An order has been told already.
+  // An order has already been logged.
   if (trustedDevices(state).length > 0 && fencing.ordered === undefined)
     state.effects.push({ type: 'log', level: 'warning', message });
   settleWaiting(state);
@@ -213,17 +215,17 @@ function begin(state: NodeState, delayMs: number): void {
 
 function settleWaiting(state: NodeState): void {
   const { fencing, options } = state;
-  // Struck once because an operator insisted; by itself this node still waits for its peer.
+  // After an attempt on which an administrator insisted, this node returns to waiting for its peer.
   if (!mayFence(state) && fencing.confirmation?.attemptsBeforeInsisting === undefined) return resetFencing(state);
   if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
-  // Devices are being asked because of an operator's word: what they say of the peer comes first.
+  // The power query for a manual confirmation goes first.
   if (
     state.nowUs < fencing.dueUs ||
     (fencing.confirmation !== undefined && fencing.confirmation.attemptsBeforeInsisting === undefined)
   )
     return;
-  // An attempt for an earlier silence may still be under way: a device does one thing at a time.
+  // An attempt of an earlier request may still be running, and a device does one thing at a time.
   if (fencing.attempt !== undefined) {
     if (state.nowUs < fencing.attempt.limitUs) return holdUp(state, fencing.attempt.limitUs);
     fencing.attempt = undefined;
@@ -242,11 +244,11 @@ function startAttempt(state: NodeState): void {
   const { fencing, options, nowUs } = state;
   const settings = options.fencing;
   const devices = trustedDevices(state);
-  assert(settings !== undefined && devices.length > 0, 'there is a device to fence with');
+  assert(settings !== undefined && devices.length > 0, 'a fence attempt needs a usable device');
   const isGone = state.peer.presence !== 'up' && (state.peer.presence !== 'left' || hasLeftResourcesRunning(state));
   assert(
     isGone || fencing.ordered !== undefined || (fencing.mustFencePeer && state.peer.presence === 'up'),
-    'S6: only a peer that is gone, says that a stop failed, or was named by somebody is fenced',
+    'S6: only a peer that is lost, reports a failed stop, or is named in an order may be fenced',
   );
   const name = devices[fencing.attempts % devices.length]!;
   const action = fencing.ordered?.action ?? settings.action;
@@ -265,7 +267,7 @@ function startAttempt(state: NodeState): void {
 
 function settleAttempting(state: NodeState): void {
   const { attempt } = state.fencing;
-  assert(attempt !== undefined, 'an attempt is under way');
+  assert(attempt !== undefined, 'the attempting phase needs a running attempt');
   if (state.nowUs < attempt.limitUs) return;
   state.fencing.attempt = undefined;
   attemptEnded(state, attempt, 'unknown', false, 'no answer');
@@ -301,7 +303,7 @@ function attemptEnded(
   });
   fencing.history.push({ atUs: nowUs, device, action, outcome, who: fencing.ordered?.who });
   if (fencing.history.length > historyMax) fencing.history.shift();
-  // As a real Heartbeat says it: for hooks and listeners, nothing depends on it.
+  // Heartbeat's `stonith` message, for hooks and listeners. No decision depends on it.
   const stonithFields = { node: options.peer, result: isConfirmed ? 'OK' : 'bad' };
   state.effects.push({ type: 'send', message: messageOf('stonith', stonithFields) });
   if (!isConfirmed) return tryAgain(state, attempt, outcome, detail);
@@ -317,7 +319,9 @@ function attemptEnded(
   });
 }
 
-/** S8: the next device at once; after all of them a pause, longer each time, for as long as the peer is gone. */
+/**
+ * Tries the next device at once. After a full round, pauses for a growing time. This continues while the peer is lost.
+ */
 function tryAgain(state: NodeState, { device }: FenceAttempt, outcome: FenceOutcome, detail: string): void {
   const { fencing, options, nowUs } = state;
   fencing.lastFailure = `${device}: ${outcome}${detail === '' ? '' : ` (${detail})`}`;
@@ -342,7 +346,7 @@ function record(state: NodeState, proof: NonNullable<NodeState['fencing']['proof
 
 function confirmed(state: NodeState): void {
   const { fencing } = state;
-  assert(fencing.unrecorded !== undefined, 'a confirmation is being recorded');
+  assert(fencing.unrecorded !== undefined, 'the recording phase needs a confirmation');
   step(state, { type: 'recorded' });
   useProof(state, fencing.unrecorded);
   fencing.powerPolls = 0;
@@ -375,6 +379,6 @@ function step(state: NodeState, event: FenceRequestEvent): void {
     fencing.phase,
     event,
   );
-  assert(changed, `fencing: ${event.type} means something while ${fencing.phase.value}`);
+  assert(changed, `fencing: the event ${event.type} is not valid in the phase ${fencing.phase.value}`);
   fencing.phase = snapshot;
 }

@@ -1,11 +1,10 @@
 /**
- * In what do the files of the two nodes differ? When the digests in the keepalives do, each node fetches the lines
- * behind the other one's digest, part by part, and shows which lines only one of them has. It ends when the digests
- * agree again. Nothing is decided by it: that groups which only one file has are not started beside the other node is
- * the gate's business.
+ * Finds the lines in which the two nodes' configuration files differ, for the log and the status. When the digests in
+ * the keepalives differ, each node fetches the peer's normalized lines in parts (`pbask`, `pbmeaning`) and compares
+ * them with its own. No decision depends on the result: the ownership gate handles groups that only one node has.
  *
- * Everything is pulled, and bounded on both sides: a peer that has the key but no sense can neither make this node
- * remember more than one configuration nor make it talk more than a few times a second.
+ * The receiver drives the transfer, and both sides are bounded. So a faulty peer can neither make this node store more
+ * than one configuration nor exceed a fixed rate of replies.
  */
 
 import { usPerSecond } from '../../base/types.ts';
@@ -16,21 +15,23 @@ import type { NodeState } from '../state.ts';
 import type { ConfigurationDifference, ConfigurationExchange } from './exchange-state.ts';
 import { createConfigurationExchange } from './exchange-state.ts';
 
-/** In `pbcaps` of whoever answers `pbask`. */
+/** The entry in `pbcaps` of a node that answers `pbask`. */
 export const configurationCapability = 'configuration';
 
 export const digestDigits = 16;
 const partLength = 1024;
 const partsMax = 128;
 const answersPerSecond = 32;
-/** The first questions come quickly; a peer that never answers is asked once a minute. */
+/** The first requests are repeated quickly. A peer that never replies is then asked once a minute. */
 const quickAsks = 10;
 const quickAskUs = usPerSecond;
 const slowAskUs = 60 * usPerSecond;
-/** Lines of each side in the log. */
+/** The number of differing lines of each node that are logged. */
 const linesLogged = 8;
 
-/** With every status of the peer: `digest` is what it carries. */
+/**
+ * Starts or repeats the transfer if necessary. Called for every status of the peer, with the digest that it carries.
+ */
 export function followDifference(state: NodeState, digest: string, differs: boolean, status: Message): void {
   const { exchange } = state;
   if (!differs) return forget(exchange);
@@ -50,7 +51,7 @@ export function followDifference(state: NodeState, digest: string, differs: bool
   ask(state);
 }
 
-/** A reload: what the peer has told stays true, and is compared with other lines of our own. */
+/** Compares the peer's lines with this node's new ones after a reload. */
 export function ownConfigurationChanged({ exchange, options }: NodeState): void {
   if (exchange.theirs === undefined) return;
   exchange.difference = differenceOf(options.configurationMeaning, exchange.theirs);
@@ -79,7 +80,7 @@ export function answerConfigurationRequest(state: NodeState, message: Message): 
   const part = parseDecimalNumber(textOf(message, 'part')) ?? 0;
   const text = options.configurationMeaning.join('\n');
   const parts = Math.max(1, Math.ceil(text.length / partLength));
-  // The last condition: too long to be compared. Nobody has written such files by hand.
+  // A configuration with more than `partsMax` parts is too long to compare.
   if (textOf(message, 'digest') !== digest || part < 1 || part > parts || parts > partsMax) return;
   if (exchange.answers.count >= answersPerSecond) return;
   exchange.answers.count++;
@@ -100,7 +101,7 @@ export function receiveConfigurationPart(state: NodeState, message: Message): vo
   exchange.received.push(lines);
   if (part < parts) return ask(state);
   const text = exchange.received.join('');
-  // Parts of two configurations, or nonsense: from the beginning, when it is time to ask again.
+  // If the checksum is wrong, the parts were mixed or invalid, and the next request starts over.
   exchange.received = [];
   exchange.isOpen = false;
   if (textOf(message, 'sum') !== sumOf(text)) return;
@@ -114,8 +115,8 @@ function sumOf(text: string): string {
 }
 
 /**
- * Lines that one side has more often than the other. Where both have the same lines in another order, those that are
- * not at their place are given on both sides: the order of groups counts.
+ * Returns the lines that one side has more often than the other. If both have the same lines in a different order,
+ * returns the displaced lines, because the order of groups matters.
  */
 export function differenceOf(here: readonly string[], there: readonly string[]): ConfigurationDifference {
   const onlyHere = without(here, there);

@@ -1,4 +1,8 @@
-/** What is known of the difference between the two nodes' files, as plain data (configuration-difference.ts). */
+/**
+ * The progress and result of comparing the two nodes' configuration files, as part of `NodeState`. When the digests
+ * differ, configuration-difference.ts fetches the peer's lines in parts, and the status shows the lines that only one
+ * node has.
+ */
 import type { Microseconds } from '../../base/types.ts';
 
 export interface ConfigurationDifference {
@@ -7,20 +11,20 @@ export interface ConfigurationDifference {
 }
 
 export interface ConfigurationExchange {
-  /** Digest of the peer's that is asked about, as its keepalive carries it; empty while there is no difference. */
+  /** The peer's digest whose lines are being fetched. It is empty while the digests agree. */
   digest: string;
-  /** Our own digest when that began. */
+  /** This node's digest when the transfer began. */
   own: string;
-  /** Parts are expected: from the first question until the last part, or until nonsense came. */
+  /** True from the first request until the last part has arrived. */
   isOpen: boolean;
-  /** Parts that have come, in order; the next one is asked for. */
+  /** The parts received so far, in order. */
   received: string[];
   asked: number;
   nextAskUs: Microseconds;
-  /** Once all parts have come. */
+  /** The peer's lines, once all parts have arrived. */
   theirs: readonly string[] | undefined;
   difference: ConfigurationDifference | undefined;
-  /** Answers given in the second that began then. */
+  /** The number of replies sent in the second since `sinceUs`, for rate limiting. */
   answers: { sinceUs: Microseconds; count: number };
 }
 

@@ -1,18 +1,19 @@
 /**
- * The life of this node in the cluster, as a diagram (docs/diagrams/node.md is generated from it). Groups may be started
- * only while it is a member.
+ * The state machine of this node's membership in the cluster: joining, member, paused (after a stall), leaving and
+ * left. Groups may be started only in the `member` state. stage.ts and leave.ts send its events, and
+ * docs/diagrams/node.md is generated from it.
  */
 import { setup } from 'xstate';
 
 export type MembershipEvent =
-  /** The peer's fresh report was read, or there is nobody to wait for any more. */
+  /** A fresh report of the peer has arrived, or the wait for the peer is over. */
   | { readonly type: 'joined' }
-  /** This node did not send for longer than its own deadtime. */
+  /** This node has sent no keepalive for longer than its deadtime. */
   | { readonly type: 'paused' }
-  /** A new generation is on disk; everything that ran here is stopped. */
+  /** The resources are released, and a new generation is on disk. */
   | { readonly type: 'rejoined' }
   | { readonly type: 'stopRequested' }
-  /** Nothing is held any more. */
+  /** The node no longer holds any group. */
   | { readonly type: 'emptied' };
 
 export const membershipMachine = setup({ types: { events: {} as MembershipEvent } }).createMachine({

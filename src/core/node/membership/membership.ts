@@ -1,6 +1,7 @@
 /**
- * Who is there. The transport says that the peer was heard or fell silent; here it becomes presence: never seen, up,
- * silent, left. Silence is a reason to act, never proof about the peer: what may be started is the gate's business.
+ * Turns the transport's events and the peer's messages into the peer's presence (never seen, up, silent or left),
+ * stores the peer's ownership reports, and decides when this node becomes a member. step.ts and peer-messages.ts call
+ * it. Silence is never proof that the peer is off: the ownership gate decides what may be started.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -28,12 +29,12 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   peer.linkViewVersion = Math.max(peer.linkViewVersion, event.linkViewVersion);
   peer.lastHeardUs = event.nowUs;
   if (event.generation !== peer.generation || event.uuid !== peer.uuid) forgetPeerReports(state);
-  // What it said before the silence may no longer hold.
+  // Its report from before the silence may be outdated.
   peer.fresh = false;
   peer.heartbeat3 = { ...peer.heartbeat3, knowsUsSince: undefined, nodesAskedUs: undefined, firstAskedUs: undefined };
   endOrderOnPeerReturn(state);
   resetFencing(state);
-  // Nor is what was wanted of it a reason to strike now: its next report has to name one (S6).
+  // An earlier reason to fence it has lapsed too, until its next report gives one: S6 (no fencing without a reason).
   state.fencing.mustFencePeer = false;
   state.fencing.peerSeen = true;
   state.fencing.inherited = undefined;
@@ -52,12 +53,12 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   state.effects.push({ type: 'log', level: event.returning ? 'warning' : 'notice', message: { code, fields } });
 }
 
-/** True: it is gone. */
+/** Handles the expiry of the peer's deadtime. Returns true if the peer has thereby become silent. */
 export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>): boolean {
   const { peer } = state;
   if (event.linkViewVersion < peer.linkViewVersion) return false;
   peer.linkViewVersion = event.linkViewVersion;
-  // After an own pause the silence was ours: only what is heard from now on counts.
+  // After a stall of this node, the silence says nothing about the peer.
   if (peer.presence === 'never') return false;
   const wasLeft = peer.presence === 'left';
   peer.deadtimeMs = event.deadtimeMs;
@@ -77,12 +78,12 @@ export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>): bool
 }
 
 /**
- * A peer that lives but does not hear us holds whatever it holds. As long as it talks, this node goes on waiting: to
- * start beside it would be a split with open eyes.
+ * Extends the wait for a peer that is alive but does not receive our packets. It may hold resources, so a start here
+ * would knowingly cause a split brain.
  */
 export function peerDoesNotHearUs(state: NodeState): void {
   if (state.peer.presence !== 'never') return;
-  // Where it refuses us that is the reason, and said already.
+  // If the peer rejects our generation, that is the cause, and it has its own alarm.
   if (!isRefusedHere(state)) raiseAlarm(state, { code: 'peer-does-not-hear-us', fields: { node: state.options.peer } });
   const untilUs = state.nowUs + 2 * state.options.deadtimeMs * usPerMs;
   if (untilUs <= waitsUntilUs(state)) return;
@@ -90,7 +91,10 @@ export function peerDoesNotHearUs(state: NodeState): void {
   arm(state.timers, 'wait', waitsUntilUs(state));
 }
 
-/** The peer lives, so nothing is taken over; but the cables that should tell so do not. */
+/**
+ * Raises or ends the alarm that all heartbeat links are down while the peer is still reachable by the detour. Nothing
+ * is taken over.
+ */
 export function heardByDetour(state: NodeState, { node, links, alone }: EventOf<'detour'>): void {
   const fields = { peer: node, links: links.join(', ') };
   if (alone) raiseAlarm(state, { code: 'heartbeat-links-dead', fields });
@@ -101,12 +105,14 @@ export function heardByDetour(state: NodeState, { node, links, alone }: EventOf<
   state.effects.push({ type: 'log', level: alone ? 'error' : 'notice', message: { code, fields } });
 }
 
-/** Whether the peer that this node knows, and that is here, has said this. */
+/** Returns whether the message is from the known incarnation of a peer that is up. */
 export function isOfPeer({ peer }: NodeState, { generation }: EventOf<'message'>): boolean {
   return generation === peer.generation && peer.presence === 'up';
 }
 
-/** Any verified message of the peer's present incarnation: its status, its report. False: not of the peer as we know it. */
+/**
+ * Reads the status and the report of a verified message. Returns false if the message must not be processed further.
+ */
 export function peerMessage(state: NodeState, event: EventOf<'message'>): boolean {
   const { peer } = state;
   if (event.generation !== peer.generation || peer.presence === 'left' || peer.presence === 'silent') return false;
@@ -122,12 +128,15 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
     peer.fresh = false;
     return false;
   }
-  // A real Heartbeat sends none: what its messages say is read by the rules beside it.
+  // A Heartbeat 3 peer sends no report. haresources/heartbeat3 derives one from its messages.
   if (!isHeartbeat3Peer(state)) readReport(state, event);
   return true;
 }
 
-/** `shutdone`: a graceful stop is over. Its groups are free at once, except for the unmanaged ones that it names. */
+/**
+ * Handles `shutdone`, the end of the peer's graceful stop. Its groups are free at once, except for the unmanaged ones
+ * that it lists.
+ */
 export function peerLeft(state: NodeState, shutdone: Message): boolean {
   if (state.peer.presence !== 'up') return false;
   noteUnmanagedIn(state, decodeReport(shutdone));
@@ -141,12 +150,12 @@ export function peerLeft(state: NodeState, shutdone: Message): boolean {
   return true;
 }
 
-/** Membership itself: when is there nobody left to wait for? */
+/** Makes this node a member once the peer's state is known, or the wait for the peer is over. */
 export function settleMembership(state: NodeState): void {
   if (stageOf(state) !== 'joining' || !state.hostReady) return;
   const { peer } = state;
   const waited = state.nowUs >= waitsUntilUs(state);
-  // An operator or a device that confirms that the peer is off ends the wait for it.
+  // A confirmation that the peer is off, by an administrator or a device, ends the wait.
   const { proof } = state.fencing;
   if (proof !== undefined && proof.confirmedUs >= state.waitingSinceUs) return join(state);
   const known = peer.presence === 'up' ? peer.fresh && peer.report !== undefined : peer.presence !== 'never' || waited;
@@ -156,7 +165,7 @@ export function settleMembership(state: NodeState): void {
 function join(state: NodeState): void {
   const alone = state.peer.presence !== 'up';
   sendToMembership(state, { type: 'joined' });
-  // With fence devices nothing is started without knowing more, and fencing says what is waited for.
+  // With fencing, joining alone starts nothing, and the fencing rules log what the node waits for.
   if (alone && needsProof(state)) return;
   state.effects.push({
     type: 'log',
@@ -179,7 +188,9 @@ function readStatus(state: NodeState, event: EventOf<'message'>): void {
   readPeerVisibility(state, textOf(event.message, 'pbsees'));
 }
 
-/** Its groups will be offered one by one as they stop; the outage of each is counted from here. */
+/**
+ * Records that the peer is shutting down. It offers its groups as they stop, and their outage is measured from here.
+ */
 function peerIsLeaving(state: NodeState): void {
   const { self, peer } = state.options;
   state.effects.push({
@@ -189,7 +200,10 @@ function peerIsLeaving(state: NodeState): void {
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-leaving', fields: { peer } } });
 }
 
-/** Only what both files have can be run by both; a group that one of them lacks is not started beside the other node. */
+/**
+ * Raises an alarm while the configuration digests differ. A group that only one node has is not started while the other
+ * is up.
+ */
 function compareConfigurations(state: NodeState, status: Message): void {
   const { configurationDigest: theirs } = state.peer;
   const differs = theirs !== undefined && theirs !== state.options.configurationDigest.slice(0, theirs.length);
@@ -208,7 +222,7 @@ function configurationsAgree(state: NodeState): void {
   state.effects.push({ type: 'log', level: 'notice', message });
 }
 
-/** `pbver` tells: a node without it is a real Heartbeat, which claims classes and sends no reports. */
+/** Notes whether the peer runs Pairbeat or Heartbeat 3, which claims classes instead of sending reports. */
 function readProduct(state: NodeState, product: 'heartbeat' | 'pairbeat'): void {
   if (state.peer.product === product) return;
   state.peer.product = product;
@@ -219,9 +233,9 @@ function readProduct(state: NodeState, product: 'heartbeat' | 'pairbeat'): void 
 }
 
 /**
- * Reports may overtake each other on the wire: an older one than the last is not read. A report may also have been put
- * together before the peer's node knew of our present incarnation and sent with a header that already does: what it
- * acknowledges are then the versions of the one before.
+ * Accepts the peer's report if it is current. Reports can be reordered, so an older version is ignored. A report may
+ * also have been built before the peer's node machine knew our current incarnation, although its header already names
+ * it. It then acknowledges versions of our previous incarnation, and is ignored too.
  */
 function readReport(state: NodeState, event: EventOf<'message'>): void {
   const { peer } = state;
@@ -232,7 +246,8 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const last = peer.report;
   if (last !== undefined && report.version < last.version) return;
   if (!knowsUs || report.ackGeneration !== state.generation || report.ack < (last?.ack ?? 0)) {
-    // It has given us up (an operator called us off) and reads us no more: what it last said to us is no longer so.
+    // The peer no longer reads our packets, for example after a manual confirmation that we are off. Its last report to
+    // us is outdated.
     if (peer.notReceivingSinceUs !== undefined && report.version > (last?.version ?? 0)) peer.fresh = false;
     return;
   }
@@ -243,14 +258,14 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;
   for (const group of state.groups) {
     group.stopFailedAtPeer = peerStatementOf(state, group)?.ownership === 'stopFailed';
-    // What an operator said of the silent peer does not outlive the peer's own word.
+    // A report of the peer supersedes an administrator's confirmation about the silent peer.
     group.confirmedStoppedBy = undefined;
   }
   peer.reportUs = state.nowUs;
   peer.fresh = true;
 }
 
-/** One that had only addresses to let go of may say no more than that it has left (publish.ts). */
+/** A peer that only had addresses to release may skip `leaving` and report `left` directly (publish.ts). */
 function beginsToLeave(last: Report | undefined, { stage }: Report): boolean {
   if (stage === 'leaving') return last?.stage !== 'leaving';
   return stage === 'left' && last?.stage === 'member' && last.groups.some(({ ownership }) => ownership === 'running');

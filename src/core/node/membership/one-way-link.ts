@@ -1,8 +1,10 @@
 /**
- * Tells a one-way link from a link that has just healed. In both cases the peer reports that it does not hear this node.
+ * Distinguishes a one-way link from a link that has just recovered. In both cases the peer reports that it does not
+ * receive this node's packets. membership.ts passes in each keepalive, and the split-brain rules call `isLinkOneWay`.
  *
- * Only time in which both daemons ran is evidence of a one-way link. A daemon that resumes after a stall sends a keepalive before it
- * reads its sockets, and a peer cannot hear this node while this node stalls. Both cases show here as a gap between two keepalives.
+ * Only time in which both daemons were running is evidence of a one-way link. A daemon that resumes after a stall sends
+ * a keepalive before it reads its sockets, and the peer receives nothing while this node stalls. Both cases appear here
+ * as a gap between two keepalives.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';

@@ -1,4 +1,7 @@
-/** The stages of this node's own life in the cluster. */
+/**
+ * Advances this node's membership state (membership-machine.ts), and starts the wait for the peer that follows a boot
+ * or a rejoin. The handlers of boot, stall and membership events call these functions.
+ */
 
 import { advance } from '../../base/machine.ts';
 import { arm } from '../../base/timers.ts';
@@ -9,7 +12,7 @@ export function sendToMembership(state: NodeState, event: MembershipEvent): void
   state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, event).snapshot;
 }
 
-/** Nothing is started on the peer's silence before that is over. */
+/** Starts the wait for the peer. Until it ends, the peer's silence permits no start. */
 export function waitForPeer(state: NodeState, waitMs: number): void {
   state.waitingSinceUs = state.nowUs;
   state.waitMs = waitMs;

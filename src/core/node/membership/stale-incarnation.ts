@@ -1,7 +1,8 @@
 /**
- * A node that comes back with an older state directory than it had (restored, set back, or a copy of another machine) is
- * refused by its peer, and must not be taken for dead for that: it may run anything. Here is what follows on both sides; how
- * the two find out, and how the peer invites the other to a newer generation, is in core/transport/liveness/stale-incarnation.ts.
+ * Handles a node whose generation is out of date, after a restore from backup or the cloning of a machine. Its peer
+ * rejects its messages but must not treat it as dead, because it may run resources. This file has the node machine's
+ * part on both sides: alarms, blocking takeovers, and adopting the newer generation that the peer proposes.
+ * transport/liveness/stale-incarnation.ts detects the situation.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -20,7 +21,10 @@ type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }
 const ownCodes = ['own-state-is-old', 'own-identity-twice'] as const;
 const peerCodes = ['peer-state-is-old', 'peer-identity-twice'] as const;
 
-/** Said again with every sign of life. Beside a peer that is believed and talks, the other one is only an alarm. */
+/**
+ * Called each time the rejected peer proves that it is alive. `twin` means that the accepted incarnation is sending
+ * too.
+ */
 export function refusedPeer(state: NodeState, { node, generation, twin }: EventOf<'refusedPeer'>): void {
   const { peer, nowUs, options } = state;
   const [staleCode, duplicateCode] = peerCodes;
@@ -33,7 +37,7 @@ export function refusedPeer(state: NodeState, { node, generation, twin }: EventO
   arm(state.timers, 'refused', peer.refusedUntilUs);
 }
 
-/** The peer lives, and reads what this node says: nothing is started on its silence, whatever else is believed of it. */
+/** Called when the peer rejects this node. The peer is evidently alive, so its silence permits no start. */
 export function refusedHere(state: NodeState, { node, twin, invited }: EventOf<'refusedHere'>): void {
   const { peer, nowUs, options } = state;
   const [staleCode, duplicateCode] = ownCodes;
@@ -43,7 +47,7 @@ export function refusedHere(state: NodeState, { node, twin, invited }: EventOf<'
     twin ? staleCode : duplicateCode,
   );
   endAlarm(state, 'peer-does-not-hear-us');
-  // The other machine may run everything, also when the peer that told us so is gone.
+  // Another machine with our identity may run everything, even after the peer that reported it has gone.
   peer.refusedUntilUs = twin ? Number.MAX_SAFE_INTEGER : nowUs + 2 * options.deadtimeMs * usPerMs;
   if (!twin) arm(state.timers, 'refused', peer.refusedUntilUs);
   if (invited !== undefined) acceptInvitation(state, invited);
@@ -51,32 +55,32 @@ export function refusedHere(state: NodeState, { node, twin, invited }: EventOf<'
 
 export const isRefusedHere = (state: NodeState): boolean => ownCodes.some((code) => hasAlarm(state, code));
 
-/** Called after every event: an alarm lasts as long as its cause. */
+/** Ends the refusal and its alarms once the rejected node has been silent for long enough. */
 export function settleRefusal(state: NodeState): void {
   if (state.peer.refusedUntilUs !== undefined && !isStalePeerAlive(state)) endRefusal(state);
 }
 
-/** Both believe each other again, or nobody is there any more. */
+/** Called when both nodes accept each other again, or the rejected one is gone. */
 export function endRefusal(state: NodeState): void {
   state.peer.refusedUntilUs = undefined;
   for (const code of [...ownCodes, ...peerCodes]) endAlarm(state, code);
 }
 
 /**
- * A new incarnation as after a restart of the daemon whose host has watched all the time: what runs goes on running, and the
- * report says so. In the middle of a start or stop it waits; the invitation is repeated.
+ * Requests the generation that the peer proposes. As after a quick restart of the daemon, running resources keep
+ * running. During a start or stop this is skipped, and the peer repeats its invitation.
  */
 function acceptInvitation(state: NodeState, generation: number): void {
   const stage = stageOf(state);
   if (state.rejoinAsked || state.rejoinDue || (stage !== 'joining' && stage !== 'member')) return;
-  // What was found running may be waiting for the peer's word, which it only gets this way.
+  // A group that was found running may be waiting for the peer's report, which can only arrive after the renewal.
   if (state.groups.some(({ ownership, probe: found }) => isInTransition(ownership) && found === undefined)) return;
   state.rejoinAsked = true;
   state.renewing = true;
   state.effects.push({ type: 'rejoin', atLeast: generation });
 }
 
-/** The new generation is on disk, and nothing was let go of for it. */
+/** Continues with the new generation, which is now on disk, without releasing any resource. */
 export function renewed(state: NodeState, generation: number): void {
   state.generation = generation;
   state.rejoinAsked = false;
@@ -85,7 +89,7 @@ export function renewed(state: NodeState, generation: number): void {
   resetFencing(state);
   endRefusal(state);
   state.peer.presence = 'never';
-  // It stood still meanwhile: that is dealt with first, and ends in another new incarnation.
+  // The node has stalled in the meantime. That is handled first, and leads to yet another incarnation.
   if (state.rejoinDue) return;
   sendToMembership(state, { type: 'paused' });
   sendToMembership(state, { type: 'rejoined' });

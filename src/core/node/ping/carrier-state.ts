@@ -1,23 +1,29 @@
-/** What the node machine keeps about the cables of its devices. */
+/**
+ * The node's knowledge of the carrier (link signal) of its network devices, as part of `NodeState`. carrier-view.ts
+ * updates it from `network` events. The resource managers use it to move a group whose address has become unreachable.
+ */
 
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import type { NetworkReachability } from '../../network/reachability.ts';
 
-/** A cable that is moved to another port, or a switch port that starts anew, is no reason to move anything. */
+/**
+ * A carrier must be lost for this long before a group moves, so that replugging a cable or resetting a switch port
+ * moves nothing.
+ */
 export const lostForUs = 2 * usPerSecond;
 
 export interface CarrierState {
-  /** Undefined: nobody has said anything about the network yet. */
+  /** Undefined until the first `network` event. */
   reachability: NetworkReachability | undefined;
-  /** Groups whose device here has no carrier, since. */
+  /** For each group, since when its device on this node has had no carrier. */
   readonly lostSinceUs: Map<string, Microseconds>;
-  /** Groups of which the peer says that clients could reach them there, since. */
+  /** For each group, since when the peer has reported that clients could reach it there. */
   readonly servedThereSinceUs: Map<string, Microseconds>;
   /** The last time at which none of this node's devices had a carrier. */
   cutOffUs: Microseconds | undefined;
-  /** When a peer that refused, or could not, may be asked again. */
+  /** The earliest time for the next handover request, in case the last one failed. */
   askAgainUs: Microseconds;
-  /** Groups came here because nobody could reach them there. */
+  /** Groups moved here because they were unreachable on the peer. */
   fetched: boolean;
 }
 

@@ -1,4 +1,8 @@
-/** What the carriers of this node mean for its groups now. */
+/**
+ * Stores the result of a `network` event, and answers the rules' queries about it: whether clients could reach a
+ * group's address on this node, whether the address is configured, and whether the node is cut off. A node is cut off
+ * if none of its relevant devices has a carrier.
+ */
 
 import { byKey, derived } from '../../base/derived.ts';
 import { usPerMs } from '../../base/types.ts';
@@ -13,16 +17,19 @@ export function networkChanged(state: NodeState, reachability: NetworkReachabili
   if (wasCutOff || isCutOff(state)) state.carrier.cutOffUs = state.nowUs;
 }
 
-/** For the report: could clients reach the group here? `undefined`: it has no address, or nobody knows. */
+/**
+ * Returns whether clients could reach the group on this node, for the report. Returns `undefined` if it has no address
+ * or that is unknown.
+ */
 export function servedHere(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>): boolean | undefined {
   const cable = reachabilityFor(state, key)?.cable;
   return cable === undefined || cable === 'unknown' ? undefined : cable !== 'lost';
 }
 
-/** None of the devices that links and addresses use has a carrier. */
+/** Returns whether all devices of the heartbeat links and service addresses have lost their carrier. */
 export const isCutOff = ({ carrier }: NodeState): boolean => (carrier.reachability?.cutOff.length ?? 0) > 0;
 
-/** The address is configured nowhere on this machine, by what the kernel said last. */
+/** Returns whether the group's address at `index` is configured on no device, according to the kernel's last report. */
 export function isMissing(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>, index: number): boolean {
   return reachabilityFor(state, key)?.missing.includes(index) === true;
 }
@@ -34,8 +41,9 @@ export function reachabilityFor({ carrier: { reachability } }: NodeState, key: s
 const reachabilityByKey = derived(byKey<GroupReachability>);
 
 /**
- * Silence heard by a node without a carrier says nothing of the peer, nor does a fence device that it may reach all the
- * same. When the carrier is back, everything is as after a boot: the peer has `initdead` to be heard.
+ * Returns whether the evidence must not be used. A node without a carrier cannot conclude anything from the peer's
+ * silence, even if it reaches a fence device. After the carrier returns, the peer gets `initdead` to be heard, as after
+ * a boot.
  */
 export function isTooCutOffFor(state: NodeState, { kind }: StartEvidence): boolean {
   const { cutOffUs } = state.carrier;

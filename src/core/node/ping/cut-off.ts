@@ -1,4 +1,8 @@
-/** A node without any carrier takes nothing over (`isTooCutOffFor`): it says so, and wakes when the wait after it is over. */
+/**
+ * Maintains the `no-carrier` alarm of a node whose devices have all lost their carrier. Such a node takes nothing over
+ * (`isTooCutOffFor` in carrier-view.ts) until `initdead` after the carrier returns, so this rule also arms a timer for
+ * that moment. The resource managers call it while settling.
+ */
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';

@@ -1,12 +1,15 @@
-/** How long a change of connectivity must last before resources move because of it. */
+/**
+ * Computes how long a change of connectivity must last before resources move because of it. The rules for ipfail, lost
+ * carriers and failback use these delays, so that an unstable network does not move resources back and forth.
+ */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
 import { lostForUs } from './carrier-state.ts';
 
-/** Two keepalives, as ipfail waits; with very short ones, what an answer may take longer on one node than on the other. */
+/** The lower limit with very short keepalives. It covers a ping reply that reaches one node later than the other. */
 const leastDelayMs = 100;
 
-/** For so long a difference between the two nodes must last. */
+/** Returns how long a difference between the nodes must last: two keepalives, as with Heartbeat's ipfail. */
 export function delayUs({ options }: NodeState): Microseconds {
   return Math.max(2 * options.keepaliveMs, leastDelayMs) * usPerMs;
 }
@@ -16,7 +19,10 @@ export function failbackDelayUs(state: NodeState): Microseconds {
   return deadUs + delayUs(state);
 }
 
-/** deadping is as deadtime unless written. No shorter than a lost carrier is waited for: a loose plug moves nothing to and fro. */
+/**
+ * Returns how long a restored carrier must last before a failback. Without ping nodes, deadtime replaces deadping. It
+ * is never shorter than the wait after a lost carrier.
+ */
 export function carrierStableUs(state: NodeState): Microseconds {
   const isAsking = state.reach.nodes.some(({ options }) => options.listed);
   const waitUs = isAsking ? failbackDelayUs(state) : state.options.deadtimeMs * usPerMs + delayUs(state);

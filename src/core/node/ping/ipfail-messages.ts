@@ -1,7 +1,10 @@
 /**
- * What a real ipfail on a Heartbeat node says and wants to hear. Observed on two of them (test/data/heartbeat-3.0.6):
- * whoever sees a change sends its count; the other answers `abort_giveup` when both reach the same, `you_are_dead` when
- * it reaches more; a node that is told so gives its resources away after two keepalives.
+ * Speaks the protocol of Heartbeat's ipfail, if the peer runs Heartbeat 3. Two Pairbeat nodes put their ping counts in
+ * the report instead.
+ *
+ * As observed between two Heartbeat nodes (test/data/heartbeat-3.0.6), a node sends its count of live ping nodes when
+ * it changes. The peer replies `abort_giveup` if the counts are equal, or `you_are_dead` if its own is higher. The
+ * receiver of `you_are_dead` hands its resources over after two keepalives.
  */
 
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -10,7 +13,7 @@ import { livePingNodes } from './ping-nodes.ts';
 
 const client = { from_id: 'ipfail', to_id: 'ipfail', client_gen: '0' } as const;
 
-/** A message of the peer, whatever it is. */
+/** Handles an ipfail message of the peer. */
 export function ipfailMessage(state: NodeState, message: Message): void {
   if (!isWanted(state)) return;
   const { reach } = state;
@@ -32,14 +35,14 @@ export function ipfailMessage(state: NodeState, message: Message): void {
       reach.heartbeat3Count = ours;
       return;
     case 'hbapi-clstat':
-      // Its ipfail has come or gone: one that has just come knows nothing, one that is gone compares nothing.
+      // The peer's ipfail has joined or left. A new one needs our count again, and the count of a departed one is void.
       if (textOf(message, 'from_id') !== 'ipfail') return;
       if (textOf(message, 'st') === 'leave') reach.heartbeat3Count = undefined;
       reach.heartbeat3CountSent = undefined;
   }
 }
 
-/** Called after every event: the own count is told whenever it has changed, or the peer has not heard it. */
+/** Sends this node's count if it has changed or the peer has not received it. Called in every full step. */
 export function publishIpfailCount(state: NodeState): void {
   const { reach } = state;
   if (!isWanted(state) || state.peer.presence !== 'up') {

@@ -1,4 +1,8 @@
-/** Tells the log and the hooks that a ping node answers or no longer does, in the messages that Heartbeat had for it. */
+/**
+ * Reports that a ping node has come up or died, to the log and to the hooks. reach.ts calls it for each change. A ping
+ * node is an address outside the cluster, such as a router. The hooks receive the same `status` and `ifstat` messages
+ * as under Heartbeat.
+ */
 
 import { usPerMs } from '../../base/types.ts';
 import { emitClusterEvent, ownStatus } from '../cluster-events.ts';
@@ -13,7 +17,7 @@ export function reportPingChange(state: NodeState, { node, former }: PingChange)
   const code = up ? 'ping-node-up' : former === 'init' ? 'ping-node-never-up' : 'ping-node-dead';
   state.effects.push({ type: 'log', level: up ? 'notice' : 'warning', message: { code, fields } });
   if (!listed) return;
-  // Heartbeat runs the status hook when a ping node dies, not when it comes back, and hands in its own status.
+  // Heartbeat runs the status hook only when a ping node dies, and passes its own status as the former one.
   const own = ownStatus(state);
   if (!up) emitClusterEvent(state, { t: 'status', st: 'dead', info: 'ping', src: name }, own);
   emitClusterEvent(state, { t: 'ifstat', node: name, ifname: name, st: up ? 'up' : 'dead' }, own);

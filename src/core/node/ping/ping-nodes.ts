@@ -1,15 +1,15 @@
 /**
- * What this node knows of its ping nodes: addresses outside the cluster that tell whether it still reaches the world.
- * Each is asked once an interval; an answer from any of its addresses keeps it alive; after `deadUs` without one it is
- * dead. Time during which this node itself slept and asked nobody does not count against them.
+ * Tracks the liveness of ping nodes: addresses outside the cluster, such as routers, that show whether this node still
+ * has connectivity. reach.ts connects these functions to the node machine.
  *
- * A plain value and functions over it: who asks, and how the answer came, is not known here.
+ * Each ping node is pinged once per interval. A reply from any of its addresses keeps it alive, and it is dead after
+ * `deadUs` without one. Time in which this node was stalled and sent no pings does not count.
  */
 
 import { compareText, type Microseconds } from '../../base/types.ts';
 import type { PingTarget } from '../../config/configuration.ts';
 
-/** `init`: neither an answer nor enough silence yet. The words are those of `cl_status nodestatus`. */
+/** The values of `cl_status nodestatus`. `init`: there has been no reply yet, and `deadUs` has not passed. */
 export type PingStatus = 'init' | 'ping' | 'dead';
 
 export interface PingNodeOptions {
@@ -18,18 +18,18 @@ export interface PingNodeOptions {
   readonly targets: readonly PingTarget[];
   readonly intervalUs: Microseconds;
   readonly deadUs: Microseconds;
-  /** A node of ha.cf, shown beside the real ones; else a host that only pingd watches. */
+  /** True for a ping node of ha.cf, which is listed among the nodes. False for a host that only pingd watches. */
   readonly listed: boolean;
 }
 
 export interface PingNode {
   readonly options: PingNodeOptions;
   status: PingStatus;
-  /** The last answer, or since when it is asked. */
+  /** The time of the last reply, or of the first ping. */
   heardUs: Microseconds;
-  /** Whether `heardUs` is that of an answer. */
+  /** Whether `heardUs` is the time of a reply. */
   answered: boolean;
-  /** Undefined until `beginAsking`. */
+  /** The time of the next ping. Undefined until `beginAsking`. */
   nextAskUs: Microseconds | undefined;
 }
 
@@ -39,7 +39,7 @@ export interface PingChange {
 }
 
 export interface PingStep {
-  /** Each address once, in order. */
+  /** The addresses to ping, sorted and without duplicates. */
   readonly ask: readonly PingTarget[];
   readonly changes: readonly PingChange[];
 }
@@ -48,7 +48,7 @@ export function createPingNodes(options: readonly PingNodeOptions[]): PingNode[]
   return options.map((node) => ({ options: node, status: 'init', heardUs: 0, answered: false, nextAskUs: undefined }));
 }
 
-/** From now on they are asked. */
+/** Starts pinging the nodes. */
 export function beginAsking(nodes: readonly PingNode[], nowUs: Microseconds): void {
   for (const node of nodes) {
     node.nextAskUs = nowUs;
@@ -56,7 +56,7 @@ export function beginAsking(nodes: readonly PingNode[], nowUs: Microseconds): vo
   }
 }
 
-/** When `stepPingNodes` has something to do; undefined when there is nobody to ask. */
+/** Returns when `stepPingNodes` must run next, or undefined if there is nothing to ping. */
 export function pingDeadline(nodes: readonly PingNode[]): Microseconds | undefined {
   let first: Microseconds | undefined;
   for (const { nextAskUs, status, heardUs, options } of nodes) {
@@ -67,7 +67,7 @@ export function pingDeadline(nodes: readonly PingNode[]): Microseconds | undefin
   return first;
 }
 
-/** Whom to ask now, and who has been silent for too long. */
+/** Returns the addresses to ping now, and marks ping nodes that have been silent for too long as dead. */
 export function stepPingNodes(nodes: readonly PingNode[], nowUs: Microseconds): PingStep {
   const ask = new Map<string, PingTarget>();
   const changes: PingChange[] = [];
@@ -86,15 +86,15 @@ export function stepPingNodes(nodes: readonly PingNode[], nowUs: Microseconds): 
 }
 
 /**
- * Nobody was asked meanwhile, and what was answered may still wait in the socket. Whoever was silent before has an interval
- * to answer what is asked now.
+ * Moves the last reply forward after a stall, during which no pings were sent and replies may have queued up. A ping
+ * node gets at least one interval to reply.
  */
 function heardAfterPause({ heardUs, options }: PingNode, nowUs: Microseconds, lateUs: Microseconds): Microseconds {
   const { deadUs, intervalUs } = options;
   return Math.min(nowUs, Math.max(heardUs + lateUs, nowUs - deadUs + intervalUs));
 }
 
-/** An answer that this node's own question brought. */
+/** Notes a reply to one of this node's pings, and returns the status changes. */
 export function pingAnswered(nodes: readonly PingNode[], address: string, nowUs: Microseconds): PingChange[] {
   const changes: PingChange[] = [];
   for (const node of nodes) {
@@ -106,7 +106,7 @@ export function pingAnswered(nodes: readonly PingNode[], address: string, nowUs:
   return changes;
 }
 
-/** How many ping nodes of ha.cf answer: what the two nodes compare. */
+/** Returns the number of live ping nodes of ha.cf, which the two nodes compare. */
 export function livePingNodes(nodes: readonly PingNode[]): number {
   let live = 0;
   for (const { options, status } of nodes) if (options.listed && status === 'ping') live++;

@@ -1,6 +1,6 @@
 /**
- * pingd, built in: a node attribute that is the multiplier times the number of ping nodes that answer. Changes reach the
- * attribute after the dampening, so that a lost answer on one node moves nothing anywhere.
+ * The built-in replacement of the pingd daemon. It sets a node attribute to the number of live ping nodes times a
+ * multiplier, for use in location rules. Changes are dampened, so that one lost reply moves no resource.
  */
 
 import { usPerMs } from '../../base/types.ts';
@@ -9,11 +9,12 @@ import { setDampenedAttribute } from '../attributes/attributes.ts';
 import type { NodeState } from '../state.ts';
 import type { PingNode } from './ping-nodes.ts';
 
-/** Called after every event. */
+/** Updates the attributes. Called in every full step. */
 export function settlePingd(state: NodeState): void {
   for (const pingd of state.options.reach.pingd) {
     const watched = watchedBy(state.reach.nodes, pingd);
-    // Nothing is said before the first answers can be in: a node that starts is not one that has lost its network.
+    // The attribute is not set before the first replies can arrive. Otherwise a starting node would seem to have lost
+    // its network.
     if (watched.some((node) => node.status === 'init')) continue;
     const live = watched.filter((node) => node.status === 'ping').length;
     setDampenedAttribute(state, pingd.attribute, String(live * pingd.multiplier), pingd.dampenMs * usPerMs);

@@ -1,4 +1,7 @@
-/** From the configuration to what is asked, how often, and by whom it is used. */
+/**
+ * Derives the node machine's ping settings from the parsed configuration: which addresses to ping and how often, and
+ * whether ipfail and pingd are enabled. The daemon calls `reachOptions` at startup and on a reload.
+ */
 
 import { usPerMs } from '../../base/types.ts';
 import type { Configuration, PingdConfiguration } from '../../config/configuration.ts';
@@ -25,18 +28,20 @@ export function reachOptions({
   );
   return {
     pingNodes: [...listed, ...pingd.flatMap(hostsOf)],
-    // There is no standby to ask for in legacy mode; real ipfail ends there.
+    // Legacy failback has no standby handover, and Heartbeat's ipfail exits in that mode too.
     ipfail: autoFailback !== 'legacy' && helpers.some((helper) => helper.kind === 'ipfail'),
     pingd,
   };
 }
 
-/** With each keepalive, as Heartbeat does; with very frequent ones no more often than noticing silence in time takes. */
+/**
+ * Pings once per keepalive, as Heartbeat does. With very short keepalives, pings only as often as deadping requires.
+ */
 function questionIntervalMs({ keepaliveMs, deadpingMs }: Configuration['timing']): number {
   return Math.max(keepaliveMs, Math.min(oftenEnoughMs, Math.floor(deadpingMs / questionsInDeadping)));
 }
 
-/** A host of pingd's own is dead when the last `-n` questions went unanswered. */
+/** A host that only pingd watches is dead after `-n` unanswered pings. */
 function hostsOf({ hosts, intervalMs, attempts }: PingdConfiguration): PingNodeOptions[] {
   return hosts.map((address) => ({
     name: address,

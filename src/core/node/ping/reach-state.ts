@@ -1,10 +1,14 @@
-/** What the node machine keeps about ping nodes and the helpers that use them. */
+/**
+ * The settings and state of ping nodes, as part of `NodeState`. A node's reach is the number of ping nodes (addresses
+ * outside the cluster) that reply to it. ipfail moves resources to the node with the greater reach, and the reach also
+ * helps to decide which node yields after a split brain.
+ */
 
 import type { Microseconds } from '../../base/types.ts';
 import type { PingdConfiguration } from '../../config/configuration.ts';
 import { createPingNodes, type PingNode, type PingNodeOptions } from './ping-nodes.ts';
 
-/** What ha.cf says about ping nodes and the helpers that use them. */
+/** The settings of ha.cf for ping nodes, ipfail and pingd. */
 export interface ReachOptions {
   readonly pingNodes: readonly PingNodeOptions[];
   readonly ipfail: boolean;
@@ -15,20 +19,22 @@ export const noReach: ReachOptions = { pingNodes: [], ipfail: false, pingd: [] }
 
 export interface ReachState {
   readonly nodes: PingNode[];
-  /** The peer reaches more ping nodes than this node, since. */
+  /** Since when this node has reached fewer ping nodes than the peer. */
   lessSinceUs: Microseconds | undefined;
-  /** The peer reaches no fewer than this node, since. */
+  /** Since when the peer has reached at least as many as this node. */
   peerEvenSinceUs: Microseconds | undefined;
-  /** When ipfail may ask for a handover again. */
+  /** The earliest time for ipfail's next handover request. */
   askAgainUs: Microseconds;
-  /** Groups came here because the peer reached fewer: they go home once it does not. */
+  /** Groups moved here because the peer reached fewer ping nodes. They fail back once that ends. */
   fetched: boolean;
-  /** The own count when the present split was found, and the report version that first said so. */
+  /**
+   * This node's count when the current split brain was detected, and the version of the first report that carried it.
+   */
   disputed: number | undefined;
   disputedAtVersion: number;
-  /** What a real ipfail on the other node said last. */
+  /** The count last received from the ipfail of a Heartbeat 3 peer. */
   heartbeat3Count: number | undefined;
-  /** The own count as last told to a real ipfail. */
+  /** The count last sent to the ipfail of a Heartbeat 3 peer. */
   heartbeat3CountSent: number | undefined;
 }
 

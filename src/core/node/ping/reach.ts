@@ -1,7 +1,7 @@
 /**
- * The node's side of its ping nodes: they are asked, changes are told, and the count of those that answer is compared
- * with the peer's. Between two Pairbeat nodes the count is part of the report, a level; a real ipfail says it in
- * messages of its own (ipfail-messages.ts).
+ * Connects the ping nodes (ping-nodes.ts) to the node machine: it emits the pings, reports status changes, and compares
+ * this node's reach, the number of live ping nodes, with the peer's. A Pairbeat peer includes its count in every
+ * report. A Heartbeat 3 peer sends ipfail messages (ipfail-messages.ts).
  */
 import type { NodeEvent } from '../events.ts';
 import { unpublished } from '../ownership/ownership-record.ts';
@@ -23,7 +23,7 @@ export function beginReach(state: NodeState): void {
   askPingNodes(state);
 }
 
-/** A reload: what both lists have goes on as it is, the new ones are asked from now on. */
+/** Applies a reload. Unchanged ping nodes keep their state, and new ones are pinged from now on. */
 export function changePingNodes(state: NodeState, { pingNodes }: ReachOptions): void {
   const { nodes } = state.reach;
   const known = new Map(nodes.map((node) => [JSON.stringify(node.options), node]));
@@ -37,7 +37,7 @@ export function changePingNodes(state: NodeState, { pingNodes }: ReachOptions): 
   nodes.splice(0, nodes.length, ...wanted);
 }
 
-/** Called with every event: what is due is done. */
+/** Sends the pings that are due and detects dead ping nodes. Called in every step. */
 export function askPingNodes(state: NodeState): void {
   const { nodes } = state.reach;
   if (nodes.length === 0) return;
@@ -50,14 +50,14 @@ export function pingNodeAnswered(state: NodeState, event: Extract<NodeEvent, { t
   reportChanges(state, pingAnswered(state.reach.nodes, event.address, state.nowUs));
 }
 
-/** For the report; nothing when ha.cf names no ping node. */
+/** Returns the counts for the report, or `undefined` if ha.cf has no ping node. */
 export function reachReport({ reach }: NodeState): PingReport | undefined {
   if (!reach.nodes.some((node) => node.options.listed)) return undefined;
   const live = livePingNodes(reach.nodes);
   return reach.disputed === undefined ? { live } : { live, disputed: reach.disputed };
 }
 
-/** How many ping nodes the peer reaches; undefined when it does not say, or not now. */
+/** Returns the number of ping nodes that the peer reaches, or `undefined` without current information. */
 export function peerReach({ peer, reach }: NodeState): number | undefined {
   if (peer.presence !== 'up' || peer.notReceivingSinceUs !== undefined) return undefined;
   if (peer.product === 'heartbeat') return reach.heartbeat3Count;
@@ -65,8 +65,8 @@ export function peerReach({ peer, reach }: NodeState): number | undefined {
 }
 
 /**
- * A split is being settled: the count of this moment is what both nodes compare, however it changes meanwhile. It
- * counts once the peer has read it.
+ * Freezes this node's count while a split brain is resolved, so that both nodes compare the same numbers. It takes
+ * effect once the peer has acknowledged it.
  */
 export function freezeReach({ reach }: NodeState): void {
   if (reach.disputed !== undefined) return;
@@ -80,7 +80,8 @@ export function thawReach({ reach }: NodeState): void {
 }
 
 /**
- * Who had the better view when the split was found, from what both have said and both have read; `undecided` until then.
+ * Returns which node reached more ping nodes when the split brain was detected. It is `undecided` until both frozen
+ * counts have been exchanged.
  */
 export function betterReach(state: NodeState): 'ours' | 'theirs' | 'nobody' | 'undecided' {
   const { reach, peer } = state;

@@ -1,7 +1,7 @@
 /**
- * How the pair is, in one word and with what is wrong: for the first line of `status`, its exit code, and whoever watches.
- * Derived for this moment from what runs where; nothing is remembered. Whether a failure would be survived is another
- * question (protection.ts): this one is whether there has been one.
+ * Derives the health of the pair from the node's state, as a list of problems. The daemon uses it for the first line
+ * and the exit code of `pairbeat status`, and for monitoring. It reports failures that have happened; protection.ts
+ * reports whether the next one would be survived.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -15,7 +15,10 @@ import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 
-/** `down`: at least one group serves nobody, as far as this node knows. `degraded`: everything serves, and something is wrong. */
+/**
+ * `down`: at least one group is not serving, as far as this node knows. `degraded`: all groups are serving, but
+ * something is wrong.
+ */
 export type ConditionState = 'healthy' | 'degraded' | 'down';
 
 export interface ConditionProblem {
@@ -23,15 +26,15 @@ export interface ConditionProblem {
   readonly problem: Problem;
 }
 
-/** Worst first; the alarms of the daemon itself are not known here. */
+/** Returns the problems, worst first. The daemon adds its own alarms. */
 export function conditionProblems(state: NodeState): ConditionProblem[] {
-  // crm mode: haresources is not what runs.
+  // In crm mode without a CIB, there are no resources to judge.
   if (state.options.awaitsCib === true) return [];
   const wanted = state.groups.filter((group) => group.wanted !== undefined);
   const found = new Map<string, ConditionProblem | undefined>(
     wanted.map((group) => [group.key, groupProblem(state, group)]),
   );
-  // Without its instance nothing can have a role: that is one trouble.
+  // A role cannot run without its instance, so only the instance is reported.
   const groups = wanted
     .filter(({ configuration: { roleOf = '' } }) => found.get(roleOf)?.state !== 'down')
     .map(({ key }) => found.get(key));
@@ -53,7 +56,7 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
   const ownership = group.ownership;
   const statement = state.peer.presence === 'up' && state.peer.fresh ? peerStatementOf(state, group) : undefined;
   if (ownership === 'running' || runsUnconfirmed(state, group)) return localGroupProblem(state, group, problemOf);
-  // A real Heartbeat says what it holds by class, and nothing of a start or a stop.
+  // A Heartbeat 3 peer reports only which classes it holds, never a start or a stop in progress.
   if (statement?.ownership === 'running')
     return statement.served === false ? problemOf('down', 'condition-unreachable', { node: peer }) : undefined;
   const reason = group.lastFailure ?? '';
@@ -99,7 +102,7 @@ type ProblemFactory = (
   fields?: Problem['fields'],
 ) => ConditionProblem;
 
-/** It counts as running here: whether all of it does, and whether anybody can reach it. */
+/** Checks a group that runs on this node: all of its resources must be running and reachable. */
 function localGroupProblem(
   state: NodeState,
   group: GroupState,

@@ -1,7 +1,7 @@
 /**
- * The three words that appear everywhere: PROTECTED, UNPROTECTED, CANNOT FAIL OVER, each with the reason and what
- * improves it. They are about the pair: what the other node could not do when this one dies counts as much as what this
- * one could not. Derived from the state for this moment; nothing is remembered. The words themselves are in the catalogue.
+ * Derives whether the pair would survive a node failure now: PROTECTED (with fencing), UNPROTECTED (without fencing) or
+ * CANNOT FAIL OVER. The daemon shows the result in `pairbeat status`. It covers both directions, so an obstacle on the
+ * peer counts like one on this node. The texts for the reasons are in src/messages.
  */
 import { hasAlarm } from '../alarms.ts';
 import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report.ts';
@@ -13,7 +13,7 @@ import { type NodeState, needsProof, stageOf } from '../state.ts';
 
 export interface ProtectionView {
   readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
-  /** Code of the reason; the catalogue has reason and advice for each. */
+  /** The problem code of the reason. The catalogue has an explanation and advice for each. */
   readonly code: string;
   readonly fields: Readonly<Record<string, string | number>>;
 }
@@ -42,7 +42,7 @@ export function protectionOf(state: NodeState): ProtectionView {
 
 type Cannot = (code: string, more?: Record<string, string>) => ProtectionView;
 
-/** A group that has this letter on either node, and which node that is. */
+/** Returns a group that is in this state on either node, and the name of that node. */
 function findGroupIn(
   state: NodeState,
   ownership: 'stopFailed' | 'startFailed',
@@ -71,7 +71,7 @@ function notMember(state: NodeState): { readonly code: string; readonly node: st
   return { code: stage === 'paused' ? 'protection-paused' : 'protection-joining', node };
 }
 
-/** A silent node is fenced by the other one: each must be able to, and say so. */
+/** Judges the fencing of the pair. Each node must be able to fence the other, and must report that. */
 function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   const { self, peer } = state.options;
   const ours = ownFencingReport(state);
@@ -89,7 +89,7 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   return { state: 'PROTECTED', code: 'protection-fenced', fields: { peer, self } };
 }
 
-/** Why `node` could not switch `other` off now. */
+/** Returns why `node` could not fence `other` now, or `undefined` if it could. */
 function fencingWeakness(
   { ability, device }: FencingReport,
   node: string,
@@ -115,7 +115,7 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
     const ours = ownFencingReport(state);
     if (ours.ability === 'unconfigured') return cannot('protection-silent-unconfigured');
     const weak = fencingWeakness(ours, options.self, options.peer);
-    // One that is new is being tried at this moment.
+    // A device that has not been probed yet is being tried right now.
     return weak === undefined || weak.code === 'protection-fence-unasked'
       ? cannot('protection-fencing')
       : cannot(weak.code, weak.fields);
@@ -125,7 +125,9 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   return cannot('protection-peer-silent');
 }
 
-/** What runs here was started on silence alone: say that first, it is what an administrator must know. */
+/**
+ * Reports groups that were taken over without fencing. This takes precedence, because the administrator must know it.
+ */
 function tookOver(state: NodeState): ProtectionView | undefined {
   const taken = state.groups.filter((group) => group.takenUnfenced);
   if (taken.length === 0) return undefined;
