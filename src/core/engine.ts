@@ -1,6 +1,7 @@
 /**
- * Both machines of a node, hosted in one place: what one asks of the other is carried over here at once and in order,
- * everything else is left to the driver. The daemon and the simulator run this same function.
+ * Connects the core's two state machines: the transport (packets and liveness) and the node machine (membership and
+ * resources). It feeds one event in, passes the resulting messages between the machines in order, and returns the
+ * effects that need the outside world. The daemon's driver and the simulator both run this code.
  */
 import { assert } from './base/assert.ts';
 import type { Microseconds } from './base/types.ts';
@@ -20,15 +21,15 @@ import type { TransportState } from './transport/state.ts';
 export interface Engine {
   readonly transport: TransportState;
   readonly node: NodeState;
-  /** Sees every step of the node machine, for the journal. It changes nothing. */
+  /** Observes every step of the node machine, for the journal. It must change nothing. */
   witness?: StepObserver;
 }
 
 export interface StepObserver {
   before(state: NodeState, event: NodeEvent): void;
-  /** Before any of the effects is carried out: the other node may be waiting for them. */
+  /** Called before any effect of the step is executed. It must be quick, because the peer may be waiting for them. */
   decided?(event: NodeEvent, effects: readonly NodeEffect[]): void;
-  /** Once they are on their way; the state is still that of the end of the step. */
+  /** Called after the effects have been passed on, while the state is still that of the end of the step. */
   after(state: NodeState, event: NodeEvent, effects: readonly NodeEffect[]): void;
 }
 
@@ -36,14 +37,14 @@ export type EngineEvent =
   | { readonly to: 'transport'; readonly event: TransportEvent }
   | { readonly to: 'node'; readonly event: NodeEvent };
 
-/** What only the driver can do. */
+/** The effects that the driver executes. */
 export type EngineEffect =
   | Exclude<TransportEffect, { type: 'toNode' }>
   | Exclude<NodeEffect, { type: 'send' } | { type: 'advertise' }>
-  /** Of the peer's configuration store, for the one here. No business of the node machine, and nothing for its journal. */
+  /** A message from the peer's configuration store for the local one. It bypasses the node machine and its journal. */
   | { readonly type: 'storeMessage'; readonly message: Message };
 
-/** Messages between the two machines that one event may cause; more would be a conversation without end. */
+/** The most steps that one event may cause. More would mean that the machines trigger each other endlessly. */
 const hopsMax = 1000;
 
 export function stepEngine(engine: Engine, first: EngineEvent, nowUs: Microseconds): EngineEffect[] {
@@ -52,14 +53,17 @@ export function stepEngine(engine: Engine, first: EngineEvent, nowUs: Microsecon
   return effects;
 }
 
-/** Where effects go, in their order. Whoever carries them out may do so at once: nothing here waits for an answer. */
+/** Receives effects in order. It may execute each at once, because nothing here waits for a result. */
 export interface EffectSink {
   push(effect: EngineEffect): unknown;
 }
 
-/** As `stepEngine`. An address is on its way while the messages that tell of it are still being signed. */
+/**
+ * Like `stepEngine`, but passes each effect on at once. So an address can start while the messages about it are still
+ * being signed.
+ */
 export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microseconds, effects: EffectSink): void {
-  // Whatever woke this process, the node must not act on what it believed before it slept.
+  // After a stall, the transport must report it before the node machine acts on its outdated state.
   if (first.to === 'node' && hasStalled(engine.transport, nowUs)) {
     runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
   }
@@ -72,7 +76,7 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
   };
   try {
     for (let hop = 0; queue.length > 0; hop++) {
-      assert(hop < hopsMax, 'the machines stop talking to each other');
+      assert(hop < hopsMax, 'the transport and the node machine must not trigger each other endlessly');
       const next = queue.shift()!;
       if (next.to === 'transport') {
         fromTransport(engine, stepTransport(transport, next.event), queue, effects);
@@ -86,12 +90,12 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
       fromNode(produced, queue, effects, nowUs);
     }
   } finally {
-    // Also where an effect could not be carried out: the step itself came to its end.
+    // The step itself has completed, even if one of its effects threw.
     endStep();
   }
 }
 
-/** When the next `timer` event is due, for whichever machine. */
+/** Returns when the next `timer` event is due for either machine. */
 export function engineDeadline(engine: Engine): Microseconds | undefined {
   const transport = transportDeadline(engine.transport);
   const node = nodeDeadline(engine.node);
@@ -100,9 +104,8 @@ export function engineDeadline(engine: Engine): Microseconds | undefined {
 }
 
 /**
- * Whether the next deadline is worth being met to the fraction of a millisecond. A keepalive is not: it comes again and
- * again, and its receiver counts in many intervals. Nor is a question to a ping node. Silence is: the whole outage
- * waits for it.
+ * Returns whether the deadline needs sub-millisecond precision. Keepalives and pings do not. The detection of silence
+ * does, because any delay adds to the outage.
  */
 export function isUrgent(engine: Engine, deadlineUs: Microseconds): boolean {
   return deadlineUs < engine.transport.nextKeepaliveUs && deadlineUs !== pingDeadline(engine.node.reach.nodes);
@@ -111,7 +114,7 @@ export function isUrgent(engine: Engine, deadlineUs: Microseconds): boolean {
 export const isKeepaliveDue = ({ transport }: Engine, nowUs: Microseconds): boolean =>
   nowUs >= transport.nextKeepaliveUs && transport.started && !transport.paused;
 
-/** Time has come: the transport first, since it may have to say that this node slept. */
+/** Runs the timers that are due. The transport goes first, since it may have to report a stall. */
 export function stepTimers(engine: Engine, nowUs: Microseconds): EngineEffect[] {
   const effects: EngineEffect[] = [];
   runTimers(engine, nowUs, effects);
@@ -141,7 +144,10 @@ function fromTransport(
   }
 }
 
-/** What this node holds is said before anything else: the peer may be waiting for just that. */
+/**
+ * Routes the node machine's effects. The report is queued before other messages, because the peer may be waiting for
+ * it.
+ */
 function fromNode(
   produced: readonly NodeEffect[],
   queue: EngineEvent[],

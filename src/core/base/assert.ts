@@ -1,6 +1,7 @@
 /**
- * Assertions stay on in production: a broken invariant ends the daemon loudly, the guardian then releases what this
- * node holds and the peer takes over (S19). They state what must be true, never what a user may get wrong.
+ * Assertions for the core's invariants. They stay on in production: a violation ends the daemon, the guardian releases
+ * this node's resources, and the peer takes over. That is S19 (defined failure). Use them for programming errors only;
+ * invalid user input is a `Result` (result.ts).
  */
 export class BrokenInvariant extends Error {
   override readonly name = 'BrokenInvariant';
@@ -10,7 +11,7 @@ export function assert(condition: unknown, invariant: string): asserts condition
   if (!condition) throw new BrokenInvariant(invariant);
 }
 
-/** For the end of an exhaustive switch. */
+/** Marks the default branch of an exhaustive switch. */
 export function unreachable(value: never, where: string): never {
   throw new BrokenInvariant(`${where}: impossible value ${JSON.stringify(value)}`);
 }

@@ -1,9 +1,13 @@
-/** What follows from an object that never changes, found out once and forgotten with it. Only there to save work. */
+/**
+ * Memoizes values that are computed from an immutable object, such as an index of a list. `derived(f)` calls `f` once
+ * for each object, and the cached value is freed with the object. The core uses it for lookups that hundreds of groups
+ * repeat in every step.
+ */
 export function derived<From extends object, Value extends NonNullable<unknown>>(
   derive: (from: From) => Value,
 ): (from: From) => Value {
   const known = new WeakMap<From, Value>();
-  // Most ask about the same one hundreds of times in a row.
+  // Most callers pass the same object many times in a row.
   let last: From | undefined;
   let value: Value;
   return (from) => {
@@ -15,10 +19,10 @@ export function derived<From extends object, Value extends NonNullable<unknown>>
   };
 }
 
-/** For lists of names that are searched for each of hundreds of groups. */
+/** Returns a cached set of the names in a list. */
 export const setOf = derived((names: readonly string[]): ReadonlySet<string> => new Set(names));
 
-/** Of several with one key the first. */
+/** Indexes items by key. If several have the same key, the first wins. */
 export function byKey<Item extends { readonly key: string }>(items: readonly Item[]): ReadonlyMap<string, Item> {
   const index = new Map<string, Item>();
   for (let at = items.length - 1; at >= 0; at--) index.set(items[at]!.key, items[at]!);

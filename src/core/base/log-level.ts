@@ -1,6 +1,10 @@
+/**
+ * The log levels, and the effect by which the core requests a log line. The core writes no text itself: the message is
+ * a problem code with fields, which the daemon formats from the catalogue in src/messages.
+ */
 import type { Problem } from './result.ts';
 
-/** In order of urgency, as syslog has them. */
+/** The syslog levels in use, most urgent first. */
 export type LogLevel = 'critical' | 'error' | 'warning' | 'notice' | 'info' | 'debug';
 
 export interface LogEffect {

@@ -1,13 +1,13 @@
 /**
- * The one place that knows xstate. Life cycles that a diagram explains are xstate machines; here they become plain
- * functions: a snapshot is data (`value` and `context`), an event gives the next snapshot and a list of actions that
- * are nothing but names with parameters. No actor ever runs, no timer, no promise: the core stays pure.
+ * The core's adapter for xstate. The life cycles of the node, a group, a handover and a fence request are xstate
+ * machines, and this file runs them as pure functions. A snapshot is plain data, and `advance` returns the next
+ * snapshot with a list of named actions for the caller to perform. No actor, timer or promise ever runs.
  */
 
 import { type AnyStateMachine, createActor, type EventFromLogic, type SnapshotFrom } from 'xstate';
 import { derived } from './derived.ts';
 
-/** What is kept in the core's state and in checkpoints. */
+/** A machine's state as it is kept in `NodeState` and in checkpoints. */
 export interface StoredSnapshot<Context> {
   readonly value: string;
   readonly context: Context;
@@ -31,7 +31,7 @@ export function begin<Context, Machine extends AnyStateMachine>(
   return store<Context>(machine.getInitialSnapshot(scopeOf(machine), input as never));
 }
 
-/** Events that the present state does not know change nothing and give no action. */
+/** Applies an event. One that the current state does not handle changes nothing and yields no action. */
 export function advance<Context, Machine extends AnyStateMachine>(
   machine: Machine,
   stored: StoredSnapshot<Context>,
@@ -46,8 +46,8 @@ export function advance<Context, Machine extends AnyStateMachine>(
 }
 
 /**
- * A transition depends on nothing but snapshot and event, and neither it nor they ever change. Hundreds of groups make the same
- * few, and a move makes those that were rehearsed.
+ * A cache of transitions, which depend only on the immutable snapshot and event. Hundreds of groups make the same few
+ * transitions, and the warm-up fills the cache before a failover.
  */
 const advancesOf = derived((_: AnyStateMachine) => new Map<string, Advance<unknown>>());
 const advancesMax = 512;
@@ -82,8 +82,8 @@ type Scope = Parameters<AnyStateMachine['transition']>[2];
 const scopes = new WeakMap<AnyStateMachine, Scope>();
 
 /**
- * What xstate's own `transition()` makes anew for every call: an actor that never runs, for a machine to refer to. Ours
- * neither spawn nor send nor emit, so one for each machine is enough. A transition then takes 5 µs instead of 24.
+ * Returns the actor scope that xstate's `transition()` would create for every call. Our machines never spawn, send or
+ * emit, so one scope for each is enough. A transition then takes 5 µs instead of 24.
  */
 function scopeOf(machine: AnyStateMachine): Scope {
   const known = scopes.get(machine);

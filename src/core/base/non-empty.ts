@@ -1,3 +1,7 @@
+/**
+ * A type for lists with at least one item, and functions that create and preserve it. The core uses it where an empty
+ * list would be invalid, such as the resources of a group.
+ */
 import { assert } from './assert.ts';
 
 /** A list with at least one item: its first item can be read without a check. */
@@ -7,7 +11,7 @@ export const isNonEmpty = <Item>(list: readonly Item[]): list is NonEmpty<Item> 
 
 /** For a list that the caller has built with at least one item, where the compiler cannot see that. */
 export function nonEmpty<Item>(list: readonly Item[]): NonEmpty<Item> {
-  assert(isNonEmpty(list), 'the list has an item');
+  assert(isNonEmpty(list), 'the list must not be empty');
   return list;
 }
 

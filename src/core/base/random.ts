@@ -1,6 +1,7 @@
 /**
- * A small seeded generator (sfc32). The core draws all its randomness from one of these kept in its state, so that
- * the same seed gives the same decisions in production, in a replay and in the simulator.
+ * A small seeded pseudo-random generator (sfc32), which is not suitable for cryptography. The core keeps its state as
+ * plain data and takes all randomness from it, such as retransmission delays. So the same seed gives the same decisions
+ * in production and in the simulator.
  */
 export interface RandomState {
   a: number;
@@ -25,7 +26,7 @@ export function nextUint32(state: RandomState): number {
   return sum >>> 0;
 }
 
-/** Integer in [low, high], both included. */
+/** Returns an integer from `low` to `high`, both included. */
 export function randomBetween(state: RandomState, low: number, high: number): number {
   return low + (nextUint32(state) % (high - low + 1));
 }

@@ -1,9 +1,10 @@
 /**
- * Expected failures are values. A `Problem` carries a stable code and the facts; its words live in one catalogue
- * (`src/messages/catalogue.ts`), so that the same failure reads the same in the log, on the terminal and in JSON.
+ * The types for expected failures, which Pairbeat returns as values instead of throwing. A `Problem` has a stable code
+ * and fields. Its text is in the catalogue (src/messages), so that it reads the same in the log, on the terminal and in
+ * JSON.
  */
 export interface Problem {
-  /** Stable, kebab-case, documented in docs/reference/problems.md. */
+  /** A stable kebab-case code, documented in docs/reference/problems.md. */
   readonly code: string;
   readonly fields: Readonly<Record<string, string | number | boolean>>;
 }

@@ -1,4 +1,8 @@
-/** Named timers as data: a machine's state holds them, the driver only asks for the earliest. Re-arming replaces. */
+/**
+ * Named timers as plain data in the node machine's state. A rule arms a timer by name, which replaces any earlier one
+ * of that name. The driver sleeps until the earliest and then sends a `timer` event, so the core needs no clock. The
+ * names are stored in journal checkpoints.
+ */
 import type { Microseconds } from './types.ts';
 import { compareText } from './types.ts';
 
@@ -22,7 +26,7 @@ export function earliest(timers: Timers): Microseconds | undefined {
   return first;
 }
 
-/** Removes and returns the timers that are due, earliest first, equal times in order of their names. */
+/** Removes and returns the timers that are due, ordered by time and then by name. */
 export function takeDue(timers: Timers, nowUs: Microseconds): string[] {
   const due = [...timers.armed].filter(([, atUs]) => atUs <= nowUs);
   due.sort((left, right) => left[1] - right[1] || compareText(left[0], right[0]));

@@ -1,8 +1,10 @@
 /**
- * What the journal holds: one record per thing that happened, in order, each with the boot-time clock of the machine
- * that wrote it. Additive only: an older reader skips kinds and fields it does not know. Secrets are never in it.
+ * The record types of the journal, the flight recorder's log of everything that the core received and decided. The
+ * daemon writes them as lines of JSON, and `pairbeat replay` and `pairbeat timeline` read them. The format is only ever
+ * extended, and a reader skips unknown kinds and fields. It never contains secrets.
  *
- * The clock starts anew at every boot; `segment` records name the boot, and carry the wall clock for display.
+ * Times are on the boot-time clock, which restarts with every boot. `segment` records identify the boot and give the
+ * wall clock.
  */
 
 import { type LinkId, type Microseconds, usPerSecond } from '../base/types.ts';
@@ -17,34 +19,34 @@ export type JournalRecord =
   | StepRecord
   | QuietStepsRecord
   | DigestRecord
-  /** What went into the transport machine and came out of it, but for packets. */
+  /** An event or effect of the transport machine, other than a packet. */
   | { readonly kind: 'event' | 'effect'; readonly us: Microseconds; readonly [field: string]: unknown };
 
-/** First line of every segment. */
+/** The first line of every segment. */
 export interface SegmentRecord {
   readonly kind: 'segment';
   readonly us: Microseconds;
   readonly format: 1;
   readonly number: number;
-  /** /proc/sys/kernel/random/boot_id: times of different boots cannot be compared. */
+  /** The content of /proc/sys/kernel/random/boot_id. Times of different boots cannot be compared. */
   readonly bootId: string;
   readonly wallSeconds: number;
-  /** Of Pairbeat that wrote it. */
+  /** The Pairbeat version that wrote the segment. */
   readonly version?: string;
 }
 
-/** Second line of every segment: the whole state at this point, from which a replay can begin. */
+/** The second line of every segment: the whole state, from which a replay can start. */
 export interface CheckpointRecord {
   readonly kind: 'checkpoint';
   readonly us: Microseconds;
   readonly state: unknown;
-  /** Steps of the node machine that this daemon had made; 0: it has just begun. */
+  /** The number of steps that the node machine had made. 0 means that the daemon has just started. */
   readonly step?: number;
-  /** Of the node machine's state. */
+  /** The digest of the node machine's state. */
   readonly digest?: string;
 }
 
-/** One step of the node machine: what went in, what came out. The steps of a daemon are numbered from 1. */
+/** One step of the node machine, with its event and effects. A daemon's steps are numbered from 1. */
 export interface StepRecord {
   readonly kind: 'event';
   readonly us: Microseconds;
@@ -52,15 +54,17 @@ export interface StepRecord {
   readonly step: number;
   readonly event: unknown;
   readonly effects?: readonly unknown[];
-  /** What the node says of itself after the step. Without it or a digest the daemon has ended within the step. */
+  /**
+   * The state summary after the step (`summaryOf`). If this and `digest` are absent, the daemon ended during the step.
+   */
   readonly said?: string;
-  /** In journals of earlier releases: of that and the effects. */
+  /** Older releases wrote a digest of the effects and the summary instead. */
   readonly digest?: string;
 }
 
 /**
- * Steps of which nothing followed but a question (status call, ping), a second or so of them together. `us` is the time
- * of the last, `step` its number.
+ * About a second of quiet steps, whose only effects are pings and status operations. `us` and `step` are those of the
+ * last.
  */
 export interface QuietStepsRecord {
   readonly kind: 'steps';
@@ -71,12 +75,12 @@ export interface QuietStepsRecord {
 }
 
 /**
- * Microseconds since `fromUs`; the event without its time (0: a timer), or for a keepalive in what it differs from the one
- * before it in this segment; the digest, if anything was asked.
+ * The microseconds since `fromUs`, the packed event, and the digest of the effects if there were any. The packed event
+ * is 0 for a timer, the changed fields for a keepalive, and otherwise the event without its time.
  */
 export type QuietStep = readonly [Microseconds, unknown, string?];
 
-/** The node machine's whole state after that step. */
+/** The digest of the node machine's whole state after that step. */
 export interface DigestRecord {
   readonly kind: 'digest';
   readonly us: Microseconds;
@@ -84,22 +88,22 @@ export interface DigestRecord {
   readonly digest: string;
 }
 
-/** Records were given up here because the disk did not take them (full, or hung) or because they were too large. */
+/** Records were dropped here, because the disk was full or hung, or they were too large. */
 export interface LostRecord {
   readonly kind: 'lost';
   readonly us: Microseconds;
   readonly records: number;
 }
 
-/** Keepalives and all other datagrams of about a second: never one by one. */
+/** The counts of the datagrams of about a second. Packets are never recorded individually. */
 export interface PacketsRecord {
   readonly kind: 'packets';
   readonly us: Microseconds;
   readonly periodUs: Microseconds;
   readonly links: readonly PacketCount[];
-  /** What became of packets in this time, by reason, but for those that did what they were meant to. */
+  /** The number of rejected or ignored packets in this period, by reason. */
   readonly verdicts?: Readonly<Record<string, number>>;
-  /** The newest numbered message of this node and when it went out: by that the clocks of two journals are compared. */
+  /** This node's newest numbered message and its send time, by which the clocks of two journals are compared. */
   readonly said?: { readonly generation: number; readonly sequence: number; readonly us: Microseconds };
 }
 
@@ -109,24 +113,24 @@ export interface PacketCount {
   readonly sentBytes: number;
   readonly received: number;
   readonly receivedBytes: number;
-  /** Longest time between two, also across the borders of periods; 0 with fewer than two so far. */
+  /** The longest interval between two packets, also across periods. It is 0 until there have been two. */
   readonly longestSendGapUs: Microseconds;
   readonly longestReceiveGapUs: Microseconds;
 }
 
 export type JournalRecordKind = JournalRecord['kind'];
 
-/** What a reader of a journal meets, in order. */
+/** The items that a journal reader yields, in order. */
 export type JournalEntry =
   | { readonly type: 'record'; readonly record: JournalRecord }
   | { readonly type: 'damage'; readonly segment: number; readonly line: number; readonly what: JournalDamage };
 
 export type JournalDamage =
-  /** The last line has no end: the machine stopped while it was written, or it is being written right now. */
+  /** The last line is incomplete: the machine stopped while it was written, or it is being written now. */
   | 'torn'
-  /** A line does not verify; what follows it in this segment is not believed. */
+  /** A line fails its checksum. The rest of the segment is ignored. */
   | 'changed'
-  /** One or more segments before this one are gone although older ones exist. */
+  /** Segments before this one are missing, although older ones exist. */
   | 'missing-segment'
   | 'unreadable';
 
@@ -134,7 +138,7 @@ export function isStep(record: JournalRecord): record is StepRecord {
   return record.kind === 'event' && 'to' in record && record.to === 'node' && 'step' in record;
 }
 
-/** The monotonic clock begins anew with every boot; the segment says what the wall clock was. */
+/** Converts a boot-time clock value to the wall clock, using the segment's header. */
 export function wallSecondsOf({ us: beganUs, wallSeconds }: SegmentRecord, us: Microseconds): number {
   return wallSeconds + (us - beganUs) / usPerSecond;
 }

@@ -1,16 +1,17 @@
 /**
- * The failover waterfall: where the time of a takeover went, from the records of the node that took over (for a
- * handover also from those of the node that gave). Six phases that follow one another without a gap:
+ * Computes the failover waterfall, which shows where the time of a takeover went, from the milestones in the journal.
+ * The flight recorder feeds it for `pairbeat status`, and `pairbeat timeline` uses it too. There are six consecutive
+ * phases:
  *
- *   detect    last keepalive heard ... silence established      (zero in a handover: somebody said so)
- *   decide    ... the first fencing or start that follows from it
- *   fence     ... the fence device confirmed                    (zero without one)
- *   stop      request ... the giver has let go                  (handover only)
- *   start     ... every started resource serves
- *   announce  ... the last address was announced                (zero when it was announced while its start went on)
+ *  detect    from the last keepalive until silence is declared (zero in a handover)
+ *  decide    until the first fence attempt or start
+ *  fence     until the fence device confirms (zero without fencing)
+ *  stop      until the giving node has stopped the groups (only in a handover)
+ *  start     until every started resource serves
+ *  announce  until the last address is announced (zero if that happened during its start)
  *
- * A resource that announces itself (an address) serves from its announcement on, although its agent may take a moment
- * longer to report; any other serves when its agent says so.
+ * An address serves from its first announcement, even if its agent finishes later. Any other resource serves from the
+ * end of its start.
  */
 
 import type { Microseconds } from '../base/types.ts';
@@ -19,12 +20,12 @@ import { decodeOwnership } from '../node/ownership/state-letters.ts';
 import type { JournalRecord } from './records.ts';
 
 export interface FailoverReport {
-  /** `failure`: the other node had failed with a group, and this one took it over. */
+  /** `failure`: a group failed on the peer, and this node took it over. */
   readonly kind: 'crash' | 'standby' | 'stop' | 'start' | 'failure';
   readonly from: string;
   readonly agoMs: number;
   readonly groups: readonly string[];
-  /** Last keepalive heard (or request received, or daemon up) is 0; milliseconds since then. */
+  /** The times in milliseconds since the last keepalive, the handover request or the daemon's start. */
   readonly phases: readonly { readonly name: PhaseName; readonly startMs: number; readonly endMs: number }[];
   readonly protection: string;
   readonly totalMs: number;
@@ -33,7 +34,7 @@ export interface FailoverReport {
 export const phaseNames = ['detect', 'decide', 'fence', 'stop', 'start', 'announce'] as const;
 export type PhaseName = (typeof phaseNames)[number];
 
-/** One failover while its records come in. `observe` returns the next one, which takes its `starts` along. */
+/** One failover while its records are read. `observe` returns updated copies, which share the `starts` map. */
 export interface Episode {
   readonly kind: FailoverReport['kind'];
   readonly from: string;
@@ -42,13 +43,13 @@ export interface Episode {
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };
   readonly releasedUs?: Microseconds;
   readonly firstStartUs?: Microseconds;
-  /** Of every start in it, by `group/index`; finished ones have their times. */
+  /** The episode's starts, by `group/index`. Finished ones have their times. */
   readonly starts: Map<string, Start>;
   readonly unprotected: boolean;
   readonly lastUs: Microseconds;
-  /** A start of the node that had nothing to start: what came with a later configuration has kept nobody waiting. */
+  /** The node started with nothing to run. Starts that a later configuration causes do not belong to this episode. */
   readonly isOver?: true;
-  /** The node that the records are of, once it has said so. */
+  /** The name of the recording node, once a `boot` record has been read. */
   readonly self?: string;
 }
 
@@ -59,14 +60,14 @@ interface Start {
   readonly failed?: boolean;
 }
 
-/** Older episodes are forgotten: the journal still has them. */
+/** Older episodes are dropped from memory, but remain in the journal. */
 const episodesMax = 20;
-/** A start that begins later than this after the last thing that happened is no part of that failover any more. */
+/** A record that comes this long after an episode's last one does not belong to it. */
 const quietUs = 60_000_000;
-/** Nor one that begins so long after all starts of it have ended: then it has a reason of its own. */
+/** Neither does a start that comes this long after all of the episode's starts have finished. */
 const pauseUs = 2_000_000;
 
-/** Episodes so far and one more record; the newest is last. Records of other kinds change nothing. */
+/** Returns the episodes, newest last, updated with one record. Records other than milestones change nothing. */
 export function observe(episodes: readonly Episode[], record: JournalRecord): readonly Episode[] {
   const opened = openedBy(record as FailoverRecord, episodes.at(-1));
   if (opened !== undefined) return [...episodes, opened].slice(-episodesMax);
@@ -76,7 +77,9 @@ export function observe(episodes: readonly Episode[], record: JournalRecord): re
   return next === current ? episodes : [...episodes.slice(0, -1), next];
 }
 
-/** Every failover in the records that led to a start or, on a giver, to a release. Oldest first. */
+/**
+ * Returns every failover in the records that led to a start or, on the giving node, to a release. The oldest is first.
+ */
 export function failovers(records: readonly JournalRecord[], nowUs: Microseconds): FailoverReport[] {
   return reports(records.reduce<readonly Episode[]>(observe, []), nowUs);
 }
@@ -85,7 +88,7 @@ export function reports(episodes: readonly Episode[], nowUs: Microseconds): Fail
   return episodes.filter(happened).map((episode) => report(episode, nowUs));
 }
 
-/** Silence after which nothing was started (nothing to take over), or a boot into a standing cluster, is no failover. */
+/** A silence or a boot after which nothing was started is not a failover. */
 function happened(episode: Episode): boolean {
   return episode.firstStartUs !== undefined || episode.releasedUs !== undefined;
 }
@@ -106,7 +109,8 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
       return { ...opened, kind: 'crash', from: record.node, zeroUs: record.lastHeardUs, silentUs: record.us };
     case 'handoverRequested': {
       const kind = record.reason === 'stop' ? 'stop' : 'standby';
-      // Asked again before anything was released: the same handover, and the user waits since the first request.
+      // A request that is repeated before anything was released belongs to the same handover, which is measured from
+      // the first.
       const repeated = current?.kind === kind && current.from === record.from && !happened(current);
       return repeated ? undefined : { ...opened, kind, from: record.from, zeroUs: record.us };
     }
@@ -115,17 +119,17 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
   }
 }
 
-/** The other node offers the group because it has failed there. */
+/** Returns whether the peer has given up the group because it failed there. */
 function isAfterFailure({ evidence }: Extract<FailoverRecord, { kind: 'start' }>): boolean {
   return evidence.kind === 'peerConfirmedStopped' && decodeOwnership(evidence.letter) === 'startFailed';
 }
 
-/** The next resource of a group that is being taken over already, or another group beside it. */
+/** Returns whether the start continues a takeover after a failure, with the next resource or another group. */
 function continues(current: Episode | undefined, record: Extract<FailoverRecord, { kind: 'start' }>): boolean {
   return current?.kind === 'failure' && record.us - current.lastUs < pauseUs;
 }
 
-/** What this node starts after it has given, or long after everything had started, has another reason. */
+/** A start does not belong to the episode if this node was the giver, or if all its starts finished long ago. */
 function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { kind: 'start' }>): boolean {
   if (episode.isOver === true) return false;
   const isHandover = episode.kind === 'standby' || episode.kind === 'stop';
@@ -170,7 +174,7 @@ function withResult(
 ): Episode {
   const start = episode.starts.get(key(record));
   if (record.action !== 'start' || start === undefined) return episode;
-  // The result of a restart in place, which was not counted as a start: what this failover took is known already.
+  // This is the result of a restart in place. The episode already has the result of its own start.
   if (start.finishedUs !== undefined || start.failed === true) return episode;
   const { finishedUs, announcedUs } = record;
   const finished =
@@ -201,7 +205,7 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
   };
 }
 
-/** Each at least as late as the one before, so that phases never overlap whatever order the records had. */
+/** Returns the end of each phase. None is earlier than the previous one, whatever the order of the records. */
 function phaseEnds(episode: Episode, starts: readonly Start[]): Readonly<Record<PhaseName, Microseconds>> {
   const { zeroUs, silentUs, fence, releasedUs, firstStartUs } = episode;
   const handover = episode.kind === 'standby' || episode.kind === 'stop';

@@ -1,17 +1,18 @@
 /**
- * Does a cable carry this device? A port of a bridge, a part of a bond and a VLAN hang on cables of other devices, and a
- * bridge goes on having a carrier while only the virtual machines behind it are there.
+ * Determines whether a network device has a working physical connection, for reachability.ts. Its own carrier flag is
+ * not enough: a VLAN, bond or bridge depends on the devices below it, and a bridge keeps its carrier while only virtual
+ * machines are attached.
  */
 import type { NetworkDevice, NetworkView } from './view.ts';
 
-/** `none`: a device without a cable, which cannot lose one. */
+/** `none`: the device has no cable, so it cannot lose one. */
 export type Cable = 'connected' | 'lost' | 'none';
 
-/** Devices of software that have a carrier of their own, because there is another end. */
+/** Virtual devices whose own carrier is meaningful, because they have another end. */
 const linkedKinds: ReadonlySet<string> = new Set(['veth', 'ipoib', 'ppp', 'wwan']);
 const partKinds: ReadonlySet<string> = new Set(['vlan', 'macvlan', 'macvtap', 'ipvlan', 'ipvtap']);
 const bundleKinds: ReadonlySet<string> = new Set(['bridge', 'bond', 'team']);
-/** Devices on top of others: more levels than anybody builds. */
+/** The limit of the recursion through stacked devices. */
 const levelsMax = 8;
 
 export function cableOf(view: NetworkView, device: NetworkDevice, level = 0): Cable {
@@ -25,7 +26,10 @@ export function cableOf(view: NetworkView, device: NetworkDevice, level = 0): Ca
   return device.kind === '' || linkedKinds.has(device.kind) ? ownCable(device) : 'none';
 }
 
-/** Ports of hardware lead out of the machine. Only where there are none do those of software count. */
+/**
+ * Judges a bridge, bond or team by its ports. veth ports count only if there are no others, since they do not leave the
+ * machine.
+ */
 function cableOfBundle(view: NetworkView, bundle: NetworkDevice, level: number): Cable {
   const ports = view.devices
     .filter(({ master }) => master === bundle.index)

@@ -1,7 +1,13 @@
-/** The addresses of this machine, whoever they belong to: the core knows which of them are those of services. */
+/**
+ * Lists this machine's IP addresses from the kernel's view of the network. The daemon sends them to the node machine,
+ * which removes the service addresses and advertises the rest for the detour (node/own-addresses.ts).
+ */
 import type { NetworkView } from './view.ts';
 
-/** Without loopback. One of each device first: where only some can be told, each network should be among them. */
+/**
+ * Returns all addresses except those of loopback devices. The first address of each device comes first, so that every
+ * network is represented if the list is truncated.
+ */
 export function ownAddresses({ devices, addresses }: NetworkView): readonly string[] {
   const loopbacks = new Set(devices.filter(({ loopback }) => loopback).map(({ index }) => index));
   const seen = new Map<number, number>();

@@ -1,7 +1,7 @@
 /**
- * What the network of this machine means for the groups: could a client reach their addresses here? Derived from what the
- * kernel says and from the configuration, small enough for the journal, and new only when something that counts has
- * changed.
+ * Determines whether clients could reach each group's address on this machine, from the kernel's view of the network
+ * and the configuration. The daemon calls `reachabilityOf` when devices or addresses change, and sends a changed result
+ * to the node machine as a `network` event. The result is small, because the journal records it.
  */
 import type { GroupConfiguration, LinkConfiguration, ResourceConfiguration } from '../config/configuration.ts';
 import { type CrmConfiguration, crmResource } from '../config/crm-configuration.ts';
@@ -11,18 +11,20 @@ import { addressIn, isAddressResource, type NetworkDevice, type NetworkView } fr
 
 export interface GroupReachability {
   readonly key: string;
-  /** The device that carries the group's address here, or would; of several the one without a cable in it. */
+  /**
+   * The device that has the group's address, or would get it. With several addresses, it is the one in the worst state.
+   */
   readonly device: string;
-  /** `unknown`: nothing says where the address would go. */
+  /** `unknown`: neither the configuration nor a route determines the device. */
   readonly cable: Cable | 'unknown';
-  /** Positions of its address resources that are configured nowhere on this machine. */
+  /** The indexes of the group's address resources that are not configured on any device. */
   readonly missing: readonly number[];
 }
 
 export interface NetworkReachability {
-  /** Groups with an address. */
+  /** The groups that have an address. */
   readonly groups: readonly GroupReachability[];
-  /** Devices of links and addresses, if none of them has a carrier: nobody reaches this node, and it reaches nobody. */
+  /** The devices of the heartbeat links and the addresses, if all have lost their carrier. Otherwise it is empty. */
   readonly cutOff: readonly string[];
 }
 
@@ -54,7 +56,10 @@ function groupReachability(view: NetworkView, { key, resources }: GroupConfigura
   return { key, device: worst.device, cable: worst.cable, missing };
 }
 
-/** Whether the address of a stock agent is configured is for its monitor to find out, so none counts as missing. */
+/**
+ * Handles an address that an installed OCF agent manages. Its monitor checks whether it is configured, so it never
+ * counts as missing.
+ */
 function watchedAddressReachability(
   view: NetworkView,
   { key }: GroupConfiguration,
@@ -72,7 +77,9 @@ interface AddressPlace {
   readonly isThere: boolean;
 }
 
-/** Where the agent has put the address or would put it: the written device, else by the connected routes. */
+/**
+ * Finds the device of an address: the configured one, else the one that has it, else the one that the routes select.
+ */
 function placeOf(view: NetworkView, resource: ResourceConfiguration): AddressPlace {
   const address = addressIn(resource);
   const written = deviceIn(resource);
@@ -84,7 +91,7 @@ function placeOf(view: NetworkView, resource: ResourceConfiguration): AddressPla
       ? (holder ?? deviceAt(view, routeTo(view, resource, address)))
       : view.devices.find(({ name }) => name === written);
   if (device !== undefined) return { device: device.name, cable: cableOf(view, device), isThere };
-  // A device that was pulled out, cable and all.
+  // A configured device that does not exist, such as an unplugged adapter, counts as lost.
   return written === undefined
     ? { device: '', cable: 'unknown', isThere }
     : { device: written, cable: 'lost', isThere };
@@ -93,7 +100,10 @@ function placeOf(view: NetworkView, resource: ResourceConfiguration): AddressPla
 const deviceAt = (view: NetworkView, at: number | undefined): NetworkDevice | undefined =>
   view.devices.find(({ index }) => index === at);
 
-/** `ip/prefix/device[:label][/broadcast]`; a third part that begins with a digit is a broadcast address. */
+/**
+ * Returns the device in `ip/prefix/device[:label][/broadcast]`. A third part that starts with a digit is a broadcast
+ * address.
+ */
 function deviceIn({ args }: ResourceConfiguration): string | undefined {
   const third = args.join('::').split('/')[2] ?? '';
   return third === '' || /^\d/.test(third) ? undefined : third.split(':')[0];
@@ -107,7 +117,7 @@ function routeTo(view: NetworkView, { args }: ResourceConfiguration, address: st
     .toSorted((left, right) => right.prefixLength - left.prefixLength || left.metric - right.metric)[0]?.index;
 }
 
-/** Two nodes on one machine talk over a device without a cable, and lose nothing with one. */
+/** A link over a device without a cable, as between two nodes on one machine, never counts as lost. */
 function cutOff(
   view: NetworkView,
   groups: readonly GroupReachability[],

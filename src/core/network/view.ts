@@ -1,4 +1,8 @@
-/** What the kernel says of this machine's network: devices, addresses and routes, as plain data. */
+/**
+ * The kernel's view of this machine's network, as plain data: devices, addresses and routes. The daemon reads it over
+ * netlink, and reachability.ts derives from it whether the service addresses are reachable. The two functions at the
+ * end recognize an address resource and extract its address.
+ */
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import { addressTypes } from '../config/parse/resource.ts';
 import { printIPv6, readIPv6 } from '../config/syntax/ipv6.ts';
@@ -6,20 +10,20 @@ import { printIPv6, readIPv6 } from '../config/syntax/ipv6.ts';
 export interface NetworkDevice {
   readonly index: number;
   readonly name: string;
-  /** The kernel's word for a device that is made by software (`veth`, `bridge`, `vlan`); empty for hardware. */
+  /** The kernel's kind of a virtual device (`veth`, `bridge`, `vlan`). It is empty for hardware. */
   readonly kind: string;
   readonly loopback: boolean;
-  /** Switched on, and something answers at the other end of its cable. */
+  /** The device is up and has a link. */
   readonly carrier: boolean;
-  /** The bridge or bond that this device is a port of. */
+  /** The index of the bridge or bond of which this device is a port. */
   readonly master?: number;
-  /** The device that this one is a part of (`eth0` below `eth0.5`), where both are in one network namespace. */
+  /** The index of the underlying device (`eth0` for `eth0.5`), if both are in one network namespace. */
   readonly lower?: number;
 }
 
 export interface DeviceAddress {
   readonly index: number;
-  /** As Pairbeat writes addresses: RFC 5952 for IPv6, without a zone. */
+  /** The address in canonical form: RFC 5952 for IPv6, without a zone. */
   readonly address: string;
   readonly prefixLength: number;
 }
@@ -35,7 +39,7 @@ export interface DeviceRoute {
 export interface NetworkView {
   readonly devices: readonly NetworkDevice[];
   readonly addresses: readonly DeviceAddress[];
-  /** Unicast routes of the main table; none of them where there are more than a host of this kind needs. */
+  /** The unicast routes of the main table. The list is empty if there are too many, as on a router. */
   readonly routes: readonly DeviceRoute[];
 }
 
@@ -44,7 +48,7 @@ export const emptyView: NetworkView = { devices: [], addresses: [], routes: [] }
 export const isAddressResource = ({ kind, type }: ResourceConfiguration): boolean =>
   kind === 'script' && addressTypes.includes(type);
 
-/** Of an address resource, spelled as the view spells it. */
+/** Returns the address of an address resource, in the canonical form of the view. */
 export function addressIn({ args }: Pick<ResourceConfiguration, 'args'>): string {
   const text = args.join('::').split('/')[0] ?? '';
   const groups = text.includes(':') ? readIPv6(text) : undefined;

@@ -1,4 +1,8 @@
-/** What even an unauthenticated packet may change: counters, log limits, the flood limiter, signs of somebody refused as old. */
+/**
+ * The only part of the transport's state that an unauthenticated packet may change: counters, log rate limits and the
+ * flood limiter. It also holds what verified but unaccepted packets leave behind, such as incomplete messages and signs
+ * of a stale incarnation. Keeping it apart lets tests check S15 (authenticate first) for the rest.
+ */
 import type { Problem } from '../base/result.ts';
 import type { Microseconds } from '../base/types.ts';
 import type { Admission } from './auth/admission.ts';
@@ -8,17 +12,17 @@ import { createPacketMemo } from './auth/packet.ts';
 import type { UnconfirmedGuardianReport } from './liveness/guardian-state.ts';
 import type { Reassembly } from './reliability/reassembly.ts';
 
-/** Every counter there is, in the order in which status shows them. */
+/** All packet counters, in the order in which the status shows them. */
 // biome-ignore format: groups read better than one name a line
 export const counterNames = [
   'received', 'accepted', 'transmitted', 'keepalives', 'acknowledgements', 'retransmit-requests', 'retransmitted',
   'detours', 'send-delayed',
-  // refused before anything in the packet was believed
+  // Rejected before authentication:
   'rate-limited', 'oversized', 'truncated', 'malformed', 'too-many-fields', 'unknown-key', 'bad-mac',
-  // verified, but without effect
+  // Authenticated, but without effect:
   'reflection', 'cloned-machine', 'unknown-node', 'stale-generation', 'generation-waiting', 'stale-incarnation',
   'unconfirmed', 'unheard', 'duplicate', 'replay', 'superseded', 'while-paused',
-  // lost
+  // Lost or late:
   'lost-track', 'given-up', 'not-sent', 'late',
 ] as const;
 
@@ -26,19 +30,22 @@ export type CounterName = (typeof counterNames)[number];
 
 export interface Accounts {
   readonly counters: Partial<Record<CounterName, number>>;
-  /** `seenUs`: when it happened last, logged or not. */
+  /** The rate limit of each log key. `seenUs` is the last occurrence, logged or not. */
   readonly logged: Map<string, { lastUs: Microseconds; seenUs: Microseconds; suppressed: number; problem: Problem }>;
   readonly admission: Admission;
-  /** As its bytes were read. Only there to save work. */
+  /** A cache of the last status packet, which saves decoding. */
   readonly lastStatus: PacketMemo;
-  /** Authenticated parts of messages that are not complete yet, and so have had no effect. */
+  /** Authenticated parts of incomplete messages, which have had no effect yet. */
   readonly parts: Reassembly;
-  /** Who calls himself the peer and is refused as old, and where the peer says so of us. */
+  /** A peer that this node rejects as outdated, and (`refusal`) the peer's rejection of this node. */
   staleIncarnation: StaleIncarnation | undefined;
   refusal: Refusal | undefined;
-  /** Last verified status of the peer that was not meant for our present incarnation: it lives but does not hear us. */
+  /**
+   * The last verified status that was not addressed to our current incarnation. Its sender is alive but does not
+   * receive our packets.
+   */
   oneWayStatus: { readonly generation: number; readonly sequence: number; readonly atUs: Microseconds | undefined };
-  /** The last word of a guardian that this incarnation cannot take for certain. */
+  /** The last report of the peer's guardian that may have been a replay. */
   unconfirmedGuardianReport: UnconfirmedGuardianReport;
 }
 
@@ -56,19 +63,19 @@ export function createAccounts(): Accounts {
   };
 }
 
-/** Of the peer: who is refused here. */
+/** An incarnation of the peer that this node rejects as outdated (liveness/stale-incarnation.ts). */
 export interface StaleIncarnation {
   readonly uuid: string;
   readonly generation: number;
   readonly incarnationId: string;
   readonly firstUs: Microseconds;
   lastUs: Microseconds;
-  /** What it must have read, to be alive, is numbered higher than this. */
+  /** To prove that it is alive, it must echo one of our sequence numbers above this. */
   sequenceBeforeChallenge: number;
   aliveUs: Microseconds | undefined;
 }
 
-/** Of this node: what the peer has said of our refusal. */
+/** The status in which the peer last announced that it rejects this node. */
 export interface Refusal {
   readonly generation: number;
   readonly sequence: number;

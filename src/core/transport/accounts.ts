@@ -1,6 +1,6 @@
 /**
- * Bookkeeping that even a packet without a valid MAC may change: how many of what arrived, what was logged when, and
- * how much work each source may still cause. All bounded: reasons are a fixed list, sources are few.
+ * Counts packets and logs rejected ones at a limited rate, for all parts of the transport. Even a packet without a
+ * valid MAC may cause these changes. Memory stays bounded because counter names and log keys come from fixed sets.
  */
 
 import type { LogLevel } from '../base/log-level.ts';
@@ -17,8 +17,8 @@ export function count(context: StepContext, name: CounterName): void {
 const logIntervalUs = 60 * usPerSecond;
 
 /**
- * At most one line per key and minute; the line says how many were left out since the one before. `key` must come
- * from a fixed set, never from a packet.
+ * Logs at most one line per key and minute, with the number of lines suppressed since the last. `key` must come from a
+ * fixed set, never from a packet.
  */
 export function logLimited(
   context: StepContext,
@@ -39,7 +39,10 @@ export function logLimited(
   context.effects.push({ type: 'log', level, message });
 }
 
-/** Ordinary while two nodes meet: each has said something before it knew the other, and each link brings its own copy. */
+/**
+ * Rejections that are normal at first contact: each node has sent packets before it knew the other, and each link
+ * delivers a copy.
+ */
 const expectedAtFirstContact: ReadonlySet<CounterName> = new Set(['stale-incarnation', 'unconfirmed', 'replay']);
 const firstContactUs = 2 * usPerSecond;
 
@@ -47,7 +50,7 @@ function isFirstContact({ state, nowUs }: StepContext): boolean {
   return nowUs - Math.max(state.startedUs, state.peer?.contactSinceUs ?? 0) < firstContactUs;
 }
 
-/** Counts a packet that has no effect, and says so now and then. */
+/** Counts a rejected packet, and logs it within the rate limit. */
 export function refuse(context: StepContext, reason: CounterName, link: string, source = ''): void {
   count(context, reason);
   if (expectedAtFirstContact.has(reason) && isFirstContact(context)) return;

@@ -1,16 +1,19 @@
-/** What the transport keeps while it talks to the peer's own addresses instead of over the links (detour.ts). */
+/**
+ * The transport's state for the detour. While no configured heartbeat link works, packets are also sent by unicast to
+ * the peer's other addresses, so that a cut cable is not mistaken for a dead peer. liveness/detour.ts has the rules.
+ */
 import type { LinkId } from '../base/types.ts';
 import { linkId } from '../base/types.ts';
 
-/** What comes and goes on the detour names this as its link. No line of ha.cf makes a link of that name. */
+/** The link name of packets on the detour. No line of ha.cf can produce this name. */
 export const detourLink: LinkId = linkId('detour');
 
 export interface Detour {
-  /** No configured link carries: everything goes to the peer's addresses as well. */
+  /** No configured link works, so everything is also sent to the peer's addresses. */
   active: boolean;
-  /** What the node was told last: the peer is heard on the detour alone. */
+  /** The node machine was last told that the peer is heard only on the detour. */
   isReported: boolean;
-  /** The last question that was answered, so that each one is answered once. */
+  /** The last request that was answered, so that none is answered twice. */
   answered: { readonly uuid: string; readonly generation: number; readonly sequence: number };
 }
 

@@ -1,15 +1,19 @@
-/** Everything the transport machine can ask for, as data. The driver carries effects out in the order given. */
+/**
+ * The output of the transport machine (machine.ts): every action that it can request, as data. The engine passes
+ * `toNode` effects to the node machine, and the daemon's driver executes the rest in order. Effects other than packets
+ * are recorded in the journal, so their names must stay.
+ */
 import type { LogEffect } from '../base/log-level.ts';
 import type { LinkId, NodeName } from '../base/types.ts';
 import type { PeerEvent } from './events.ts';
 import type { GuardianIdentity } from './liveness/guardian-state.ts';
 
 export type TransportEffect =
-  /** `to`: by unicast to this `address:port`, over whatever route there is; `link` is then the detour. */
+  /** Sends a datagram. With `to`, it goes by unicast to that `address:port`, and `link` is the detour. */
   | { readonly type: 'transmit'; readonly link: LinkId; readonly bytes: Uint8Array; readonly to?: string }
-  /** Read the sockets empty, then answer `socketsDrained` with the token. */
+  /** Reads the sockets until they are empty, then sends `socketsDrained` with the token. */
   | { readonly type: 'drainSockets'; readonly token: number }
-  /** Make the peer's generation durable, then answer `peerGenerationPersisted`. */
+  /** Writes the peer's generation and incarnation ID (`life`) to disk, then sends `peerGenerationPersisted`. */
   | {
       readonly type: 'persistPeerGeneration';
       readonly requestId: number;
@@ -17,15 +21,20 @@ export type TransportEffect =
       readonly uuid: string;
       readonly generation: number;
       readonly life?: string;
-      /** Answer without writing: a number so high would lock the peer out for good if it was not the peer's. */
+      /**
+       * Replies without writing. The generation is implausibly high, and would lock the real peer out forever if it
+       * were stored.
+       */
       readonly unwritten?: true;
     }
-  /** A keepalive has just been handed to `transmit`: tell the guardian. */
+  /** Tells the guardian that a keepalive has been sent. */
   | { readonly type: 'keepaliveSent'; readonly sentUs: number }
-  /** The silence after which the peer takes over has changed: the guardian must count by this from now on. */
+  /** Gives the guardian the new deadtime, after which the peer takes over. */
   | { readonly type: 'ownDeadtime'; readonly deadtimeMs: number }
-  /** What the guardian needs to speak for this incarnation; the driver adds the key and the links. */
+  /**
+   * Gives the guardian the identity under which it reports for this incarnation. The driver adds the key and the links.
+   */
   | { readonly type: 'guardianVoice'; readonly voice: GuardianIdentity }
-  /** For the node machine. */
+  /** An event for the node machine. */
   | { readonly type: 'toNode'; readonly event: PeerEvent }
   | LogEffect;

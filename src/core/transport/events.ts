@@ -1,6 +1,8 @@
 /**
- * Everything that can happen to the transport machine (keepalives, keys, windows, silence), and what it tells the node
- * machine, as data. `nowUs` is boot-time clock; the core reads no clock itself.
+ * The input of the transport machine (`TransportEvent`), and the events that it produces for the node machine
+ * (`PeerEvent`). The transport turns datagrams into verified messages, sends keepalives and detects silence. `nowUs` is
+ * the boot-time clock, since the core reads no clock itself. Events are recorded in the journal, so their names must
+ * stay.
  */
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
 import type { Authentication } from '../config/configuration.ts';
@@ -11,9 +13,9 @@ import type { TransportSettings } from './settings.ts';
 export type NodeStatus = 'init' | 'up' | 'active' | 'dead';
 
 export type TransportEvent =
-  /** Begin: open windows, send the first status. */
+  /** Starts the transport, which sends its first status. */
   | { readonly type: 'start'; readonly nowUs: Microseconds }
-  /** A datagram came in on a link. Nothing in it is believed before its MAC verifies. */
+  /** A datagram has arrived on a link. It is untrusted until its MAC is verified. */
   | {
       readonly type: 'datagram';
       readonly nowUs: Microseconds;
@@ -21,13 +23,13 @@ export type TransportEvent =
       readonly bytes: Uint8Array;
       readonly source: string;
     }
-  /** `transportDeadline(state)` has passed. */
+  /** The time returned by `transportDeadline` has passed. */
   | { readonly type: 'timer'; readonly nowUs: Microseconds }
-  /** The sockets have been read empty since `drainSockets` with this token: silence may be declared now. */
+  /** The sockets have been drained since the `drainSockets` effect with this token, so silence may now be declared. */
   | { readonly type: 'socketsDrained'; readonly nowUs: Microseconds; readonly token: number }
-  /** The node wants this said. Stamped, signed, kept for retransmission, sent on every link. */
+  /** Sends a message of the node machine. It is numbered, signed, kept for retransmission, and sent on every link. */
   | { readonly type: 'send'; readonly nowUs: Microseconds; readonly message: Message; readonly dest?: NodeName }
-  /** What the keepalive says from now on. `immediately`: send one now. */
+  /** Sets the content of future keepalives. With `immediately`, one is sent now. */
   | {
       readonly type: 'advertise';
       readonly nowUs: Microseconds;
@@ -36,22 +38,25 @@ export type TransportEvent =
       readonly fields: readonly Field[];
       readonly immediately: boolean;
     }
-  /** An operator asks how good each link is: probe them for this long. */
+  /** Starts a link test of the given duration, at an administrator's request. */
   | { readonly type: 'linkTest'; readonly nowUs: Microseconds; readonly durationMs: number }
   /** The peer's new generation is on disk and may be accepted. */
   | { readonly type: 'peerGenerationPersisted'; readonly nowUs: Microseconds; readonly requestId: number }
-  /** Wall clock and load average for the `ts` and `ld` fields, about once a second. Decides nothing (S22). */
+  /**
+   * The wall clock and the load average for the `ts` and `ld` fields, about once a second. No decision uses them: S22
+   * (no wall clock).
+   */
   | { readonly type: 'environment'; readonly wallSeconds: number; readonly loadAverage: string }
-  /** Be a new incarnation from here on: after an own pause, with the new generation already on disk. */
+  /** Starts a new incarnation, usually after a stall. The new generation is already on disk. */
   | { readonly type: 'rejoin'; readonly nowUs: Microseconds; readonly generation: number }
-  /** A reload: go on with these, from now on. Before `start`: with them from the beginning. */
+  /** Applies reloaded settings. This may also come before `start`. */
   | { readonly type: 'reconfigure'; readonly nowUs: Microseconds; readonly settings: TransportSettings }
-  /** authkeys was read again: sign with its sending key and accept all keys that it lists, from now on. */
+  /** authkeys has been reloaded. From now on, its sending key signs and all its keys are accepted. */
   | { readonly type: 'keysChanged'; readonly authentication: Authentication };
 
-/** What the transport tells the node. */
+/** The transport's events for the node machine. */
 export type PeerEvent =
-  /** First status of a generation, or the first one after silence (`returning`). */
+  /** The first status of a generation, or the first after a silence (`returning`). */
   | {
       readonly type: 'peerHeard';
       readonly nowUs: Microseconds;
@@ -61,7 +66,7 @@ export type PeerEvent =
       readonly returning: boolean;
       readonly linkViewVersion: number;
     }
-  /** No status for the deadtime the peer advertised, and the sockets were empty. */
+  /** No status has arrived for the peer's advertised deadtime, and the sockets were empty. */
   | {
       readonly type: 'peerSilent';
       readonly nowUs: Microseconds;
@@ -70,7 +75,7 @@ export type PeerEvent =
       readonly deadtimeMs: number;
       readonly linkViewVersion: number;
     }
-  /** A verified, fresh, not yet seen message of the peer (status messages included). */
+  /** A verified, fresh message of the peer that is no duplicate. Statuses are included. */
   | {
       readonly type: 'message';
       readonly nowUs: Microseconds;
@@ -80,13 +85,14 @@ export type PeerEvent =
       readonly linkViewVersion: number;
     }
   /**
-   * Verified keepalives of the peer come in that were meant for an earlier life of ours: it lives (or somebody plays a
-   * recording), but does not hear us. Nothing that it says is believed, but nothing is started beside it either.
+   * Verified keepalives arrive that are addressed to an earlier incarnation of this node. The peer is alive but does
+   * not receive our packets, or they are replays. Their content is ignored, but they keep this node from taking over.
    */
   | { readonly type: 'peerDoesNotHearUs'; readonly nowUs: Microseconds; readonly node: NodeName }
   /**
-   * The peer's daemon is gone, and its guardian says what it has not let go of yet. `certain`: said to this incarnation, of
-   * the one that it believed in; otherwise it may be a recording, and can only make this node wait.
+   * The peer's daemon is gone, and its guardian reports the groups that it has not released yet. `certain`: the report
+   * is addressed to our incarnation and names the accepted one of the peer. Otherwise it may be a replay, and can only
+   * make this node wait.
    */
   | {
       readonly type: 'guardianSaid';
@@ -100,7 +106,9 @@ export type PeerEvent =
       /** Unmanaged resources that the guardian leaves running. They are not among `holds`. */
       readonly unmanaged?: readonly string[];
     }
-  /** This node did not send for longer than its own deadtime: release before anything else is believed. */
+  /**
+   * This node has stalled for longer than its deadtime. It must release its groups before it processes anything else.
+   */
   | { readonly type: 'ownPause'; readonly nowUs: Microseconds; readonly gapUs: Microseconds }
   | {
       readonly type: 'lateHeartbeat';
@@ -115,7 +123,7 @@ export type PeerEvent =
       readonly link: LinkId;
       readonly up: boolean;
     }
-  /** `alone`: the peer is heard, but over none of the configured links: by unicast to its own addresses only. */
+  /** `alone`: the peer is heard only on the detour (unicast to its other addresses), and on no configured link. */
   | {
       readonly type: 'detour';
       readonly nowUs: Microseconds;
@@ -124,8 +132,8 @@ export type PeerEvent =
       readonly alone: boolean;
     }
   /**
-   * Somebody who calls himself the peer is refused as old and has read that he is: he lives. `twin`: while the incarnation
-   * that is believed goes on talking, so two machines use one identity.
+   * An incarnation of the peer that is rejected as outdated has proved that it is alive. `twin`: the accepted
+   * incarnation is sending too, so two machines share one identity.
    */
   | {
       readonly type: 'refusedPeer';
@@ -134,7 +142,10 @@ export type PeerEvent =
       readonly generation: number;
       readonly twin: boolean;
     }
-  /** The peer refuses this node as old, or (`twin`) for another machine; it may have invited it to a newer generation. */
+  /**
+   * The peer rejects this node as outdated, or (`twin`) as a duplicate machine. `invited` is the newer generation that
+   * it proposes.
+   */
   | {
       readonly type: 'refusedHere';
       readonly nowUs: Microseconds;

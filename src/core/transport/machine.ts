@@ -1,6 +1,7 @@
 /**
- * The transport: keeps saying that this node is alive, and knows whether the peer is. `step` is the whole interface:
- * an event in, what is to be done out, synchronous, the state changed in place.
+ * The entry point of the transport machine, which sends this node's keepalives, turns datagrams into verified messages,
+ * and detects the peer's silence. engine.ts calls `step` with one event; it changes the state in place and returns
+ * effects. The transport also detects stalls, in which this node has sent no keepalive for longer than its deadtime.
  */
 import { unreachable } from '../base/assert.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
@@ -75,7 +76,7 @@ export function step(state: TransportState, event: TransportEvent): TransportEff
   return context.effects;
 }
 
-/** When `timer` is wanted next; `undefined` while nothing is to be done. */
+/** Returns when the next `timer` event is due, or `undefined` before the start and after a stall. */
 export function transportDeadline(state: TransportState): Microseconds | undefined {
   if (!state.started || state.paused) return undefined;
   let deadline = state.nextKeepaliveUs;
@@ -93,15 +94,15 @@ export function transportDeadline(state: TransportState): Microseconds | undefin
   return request !== undefined && request < deadline ? request : deadline;
 }
 
-/** Time never runs backwards, whatever order events of different threads arrive in. */
+/** Creates the context of a step. Time never runs backwards, even if events arrive out of order. */
 function beginStep(state: TransportState, event: TransportEvent): StepContext {
   if ('nowUs' in event && event.nowUs > state.nowUs) state.nowUs = event.nowUs;
   return { state, nowUs: state.nowUs, effects: [] };
 }
 
 /**
- * Nothing is done before `start` and after an own pause. The pause is noticed here, before anything that waited in a
- * queue is believed: whoever was silent for its own deadtime must assume that the peer has taken over (design 4).
+ * Returns false before `start` and after a stall. A stall is detected here, before any queued event is processed,
+ * because the peer may have taken over in the meantime.
  */
 function isActive(context: StepContext): boolean {
   const { state } = context;
@@ -111,7 +112,9 @@ function isActive(context: StepContext): boolean {
   return !state.paused;
 }
 
-/** Own pause: no keepalive left for longer than the peer was told to wait, and nobody has noticed yet. */
+/**
+ * Returns whether there is an undetected stall: no keepalive was sent for longer than the deadtime that the peer knows.
+ */
 export function hasStalled(state: TransportState, nowUs: Microseconds): boolean {
   if (!state.started || state.paused) return false;
   return nowUs - state.lastKeepaliveUs > state.ownDeadtime.deadtimeMs * usPerMs;
@@ -125,7 +128,7 @@ function enterStall(context: StepContext): void {
   context.effects.push({ type: 'toNode', event: { type: 'ownPause', nowUs, gapUs } });
 }
 
-/** The pause is judged by the deadtime that the peer was told, not by the one that it is about to be told. */
+/** A stall is judged by the deadtime that the peer already knows, not by the new one. */
 function advertise(context: StepContext, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
   const active = isActive(context);
   advertiseDeadtime(context, event.deadtimeMs);
@@ -143,7 +146,7 @@ function start(context: StepContext): void {
   beginKeepalives(context);
 }
 
-/** A new incarnation: numbers from 1, nothing to repeat, and the peer must be heard afresh. */
+/** Starts a new incarnation: sequence numbers restart at 1, the history is empty, and the peer must be heard again. */
 function rejoin(context: StepContext, generation: number): void {
   const { state, nowUs } = context;
   state.generation = generation;
@@ -164,8 +167,8 @@ function rejoin(context: StepContext, generation: number): void {
   if (peer !== undefined) {
     markAllLinksDown(context, peer);
     peer.heard = 'never';
-    // Nothing is accepted any more, and that is what we say: a peer that became a new incarnation at the same time
-    // refuses whatever names its earlier one, and two that do so would never hear each other again.
+    // Our packets must no longer name an accepted generation. A peer that also became a new incarnation rejects packets
+    // that name its former one, so the two would never connect.
     peer.confirmationRequired = peer.confirmationRequired || peer.accepted;
     peer.accepted = false;
     peer.pending = undefined;

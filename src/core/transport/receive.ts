@@ -1,6 +1,7 @@
 /**
- * The way of a datagram: admitted, verified, read, sender known, meant for us, of the incarnation that is believed,
- * not acted on before. Whatever fails on the way is counted and has no other effect.
+ * The receive path of the transport, which machine.ts calls for each datagram. The checks run in this order: flood
+ * limit, MAC, header, sender, our incarnation, the sender's incarnation, and sequence number. A packet that passes all
+ * of them goes to the node machine as a `message` event. One that fails is counted and is not delivered.
  */
 import { type LinkId, usPerMs, usPerSecond } from '../base/types.ts';
 import { count, logLimited, refuse } from './accounts.ts';
@@ -47,7 +48,7 @@ export function receiveDatagram(context: StepContext, link: LinkId, bytes: Uint8
     refuse(context, 'rate-limited', link, source);
     return;
   }
-  // S15: up to here and on failure only `accounts` changes.
+  // S15 (authenticate first): up to here, and on failure, only `accounts` changes.
   const opened = openPacket(bytes, state.authentication, state.options.hashes, state.accounts.lastStatus);
   if (!opened.ok) {
     chargeUseless(admission, source, bytes, context.nowUs);
@@ -64,11 +65,11 @@ export function receiveDatagram(context: StepContext, link: LinkId, bytes: Uint8
 interface Datagram {
   readonly source: string;
   readonly bytes: number;
-  /** It was put together from parts, and so must not be a part itself. */
+  /** The message was reassembled from parts, so it must not be a part itself. */
   readonly isReassembled?: true;
 }
 
-/** Returns whether it said something new. */
+/** Processes an authenticated message. Returns whether it was new. */
 function receiveOpened(
   context: StepContext,
   link: LinkId,
@@ -94,13 +95,13 @@ function receiveOpened(
   const isAccepted =
     isForUs && isCurrentIncarnation(context, peer, packet) && !isEndedByGuardian(context, peer, packet);
   const isNew = isAccepted && receivePacket(context, peer, packet);
-  // The first time at once: the peer may be about to take over.
+  // The first rejection is answered at once, because the peer may be about to take over.
   if (readRefusal(context, peer, packet)) sendKeepalive(context);
   answerDetourRequest(context, packet, source, bytes);
   return isNew;
 }
 
-/** What every packet must say, and what the last status said of it need not be read again. */
+/** Reads the header, or reuses that of the last status if only the sequence number differs. */
 function readPacket(
   context: StepContext,
   link: LinkId,
@@ -121,7 +122,7 @@ function expanded({ state }: StepContext, message: Message): Message | undefined
   return zlib === undefined ? message : expandMessage(message, zlib);
 }
 
-/** A packet of the incarnation that is believed. Returns whether it was news from its link, or for this node. */
+/** Processes a packet of the accepted incarnation. Returns whether it was new, for its link or for this node. */
 export function receivePacket(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   if (!isFresh(context, peer, packet)) return false;
   if (isTransportType(packet.type)) {
@@ -136,10 +137,10 @@ export function receivePacket(context: StepContext, peer: TransportPeer, packet:
   if (isNewOnLink && packet.type === 'status' && !isShortStatus(packet.message))
     noteCompleteStatus(context, packet.link);
   reportDetour(context, peer);
-  // S16
+  // S16 (no replay): each sequence number takes effect once.
   const verdict = takeSequence(peer.window, packet.sequence, () => firstRequestUs(context, peer));
   if (verdict === 'duplicate') {
-    // Each link brings a copy of what was repeated, and so does each address of the peer.
+    // A retransmission arrives once on each link, and once for each address on the detour.
     if (isNewOnLink || packet.link === detourLink || peer.window.filled.has(packet.sequence))
       count(context, 'duplicate');
     else refuse(context, 'replay', packet.link);
@@ -165,7 +166,7 @@ function deliver(context: StepContext, peer: TransportPeer, { message, generatio
   });
 }
 
-/** Messages for somebody else arrive here too; `destuuid` outranks `dest`. */
+/** Messages for other nodes arrive here too. `destuuid` takes precedence over `dest`. */
 function isAddressedToUs(context: StepContext, { message }: VerifiedPacket): boolean {
   const { options } = context.state;
   const uuid = bytesOf(message, 'destuuid');
@@ -175,9 +176,8 @@ function isAddressedToUs(context: StepContext, { message }: VerifiedPacket): boo
 }
 
 /**
- * A peer that was not heard becomes heard by a status that is news, and by nothing else. Messages that came just
- * before that status were refused; they are asked for again. Older ones are not: what was said during a silence of
- * unknown length is better not acted on.
+ * Marks an unheard or silent peer as up, which only a new status can do. Messages that were rejected just before that
+ * status are requested again. Older ones are not, since they may be outdated.
  */
 function establishContact(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   if (packet.sequence <= peer.window.last) {
@@ -201,7 +201,7 @@ function establishContact(context: StepContext, peer: TransportPeer, packet: Ver
   peer.pairbeat = packet.forPairbeat !== undefined;
   peer.incarnationId = packet.forPairbeat?.incarnationId;
   peer.readsParts = supportsParts(textOf(packet.message, 'pbcaps'));
-  // The answer goes out below already in the form that the peer can check.
+  // Set now, so that the keepalive below uses a format that the peer can verify.
   peer.signsWith = packet.keyIndex;
   context.state.accounts.oneWayStatus = { ...context.state.accounts.oneWayStatus, atUs: undefined };
   peer.lastStatusUs = context.nowUs;
@@ -210,7 +210,7 @@ function establishContact(context: StepContext, peer: TransportPeer, packet: Ver
   return true;
 }
 
-/** The peer is told first that it is heard, so that what the node says next is not refused over there. */
+/** Sends a keepalive before notifying the node machine, so that the peer does not reject the node's next messages. */
 function announcePeer(context: StepContext, peer: TransportPeer, returning: boolean): void {
   const { nowUs, state } = context;
   sendKeepalive(context);
@@ -232,7 +232,9 @@ function recent<Refused extends { readonly atUs: number }>(
 
 const longestDeadtimeMs = 24 * 60 * 60 * 1000;
 
-/** Only a status that is newer than the last one refreshes the peer's life. Returns whether the node is to read it. */
+/**
+ * Refreshes the peer's liveness, if the status is newer than the last. Returns whether the node machine should get it.
+ */
 function applyStatus(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   if (packet.sequence <= peer.lastStatusSequence) {
     count(context, 'superseded');
@@ -254,7 +256,7 @@ function applyStatus(context: StepContext, peer: TransportPeer, packet: Verified
   peer.capabilities = textOf(packet.message, 'pbcaps') ?? '';
   peer.hearsUs = textOf(packet.message, 'pbsees') === 'up';
   noteIncarnation(peer, packet);
-  // A short status reaches the node only to tell it that the last report is older than a deadtime.
+  // A short status goes to the node machine only to signal that the last report is older than a deadtime.
   if (isShortStatus(packet.message)) return context.nowUs - peer.completeStatusUs >= peer.deadtimeMs * usPerMs;
   peer.completeStatusUs = context.nowUs;
   return true;

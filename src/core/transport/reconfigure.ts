@@ -1,6 +1,7 @@
 /**
- * A reload: the transport goes on with other options. No keepalive is missed: the next one comes at the earlier of the
- * old and the new time, and links that both configurations have keep what is known of them.
+ * Applies reloaded settings to the transport, for the `reconfigure` event of machine.ts. No keepalive is missed,
+ * because the next one is sent at the earlier of the old and the new time. Links that are in both configurations keep
+ * their state.
  */
 import type { LinkId } from '../base/types.ts';
 import { markLinkGone } from './liveness/link-state.ts';
@@ -15,7 +16,7 @@ export function reconfigure(context: StepContext, settings: TransportSettings): 
   const { deadtimeMs } = settings.timing;
   if (state.started)
     state.nextKeepaliveUs = Math.min(state.nextKeepaliveUs, context.nowUs + keepaliveIntervalUs(state));
-  // Before the first keepalive the peer has been told nothing.
+  // Before the first keepalive, the peer knows no deadtime, so the new one applies at once.
   else advertiseDeadtime(context, deadtimeMs);
   if (!state.started) state.advertised = { ...state.advertised, deadtimeMs };
   for (const link of state.paths.keys()) if (!settings.links.includes(link)) state.paths.delete(link);

@@ -1,6 +1,8 @@
 /**
- * Everything this node puts on the wire. A message gets its sender, number, generation and time here, is signed, kept
- * for retransmission, and leaves on every link at once. docs/internals/wire-protocol.md has the order of the fields.
+ * The send path of the transport, for keepalives, the node machine's messages and control messages. It adds the sender,
+ * sequence number, generation and time, signs or encrypts the message, keeps it for retransmission, and emits
+ * `transmit` effects for every link. Large messages are split into parts. docs/internals/wire-protocol.md has the order
+ * of the fields.
  */
 
 import { success } from '../base/result.ts';
@@ -39,12 +41,12 @@ import {
 import { splitIntoParts } from './reliability/parts.ts';
 import { historyLength, type KeepaliveHead, type StepContext, type TransportState } from './state.ts';
 
-/** Says that this node is alive. The only message that keeps the peer from declaring it dead. */
+/** Sends a status, the only message that keeps the peer from declaring this node dead. */
 export function sendKeepalive(context: StepContext): void {
   sendStatus(context, true);
 }
 
-/** A status ahead of schedule. It is sent for the sake of its report, so it needs no short status. */
+/** Sends a status ahead of schedule. Its purpose is the changed report, so no short status precedes it. */
 export function sendChangedStatus(context: StepContext): void {
   sendStatus(context, false);
 }
@@ -56,7 +58,7 @@ function sendStatus(context: StepContext, isKeepalive: boolean): void {
   const isWithheld = bytes > wireLimits.datagramBytes && largeMessages(state) === 'withheld';
   const isShortSent =
     (isKeepalive || isWithheld) && needsShortStatus(state, bytes) && sendNumbered(context, shortened(head.fields));
-  // Whatever the node wants to add, a keepalive that does not fit must not be missing.
+  // If the node machine's fields make the keepalive too large, it is sent without them.
   const isSent =
     !isWithheld &&
     (sendRenumbered(context, head) || sendHead(context, head) || sendNumbered(context, keepaliveFields(state, [])));
@@ -68,10 +70,10 @@ function sendStatus(context: StepContext, isKeepalive: boolean): void {
   context.effects.push({ type: 'keepaliveSent', sentUs: context.nowUs });
 }
 
-/** An upper bound of the size of `stamp`, whose fields but `ld` have at most 12 digits. */
+/** Returns an upper bound of the size of `stamp`, whose fields other than `ld` have at most 12 digits. */
 const stampBytes = ({ state }: StepContext): number => 90 + state.environment.loadAverage.length;
 
-/** It says what the last one said. */
+/** Sends the previous keepalive with a new sequence number. Returns false if more than that has changed. */
 function sendRenumbered(context: StepContext, head: KeepaliveHead): boolean {
   const { state } = context;
   const again = formatFor(state) === 'netstring' ? renumberKeepalive(state, head, state.sequence + 1) : undefined;
@@ -89,7 +91,10 @@ function sendHead(context: StepContext, head: KeepaliveHead): boolean {
   return true;
 }
 
-/** When the keepalive is due: sends one and sets the next on the grid, however many were missed. Returns whether it was due. */
+/**
+ * Sends the keepalive if it is due, and schedules the next on the same grid, skipping missed ones. Returns whether it
+ * was due.
+ */
 export function sendDueKeepalive(context: StepContext): boolean {
   const { state } = context;
   if (context.nowUs < state.nextKeepaliveUs) return false;
@@ -100,18 +105,20 @@ export function sendDueKeepalive(context: StepContext): boolean {
   return true;
 }
 
-/** As long as the peer counts by a shorter deadtime than the configured one, keepalives are as frequent as that needs. */
+/**
+ * Returns the keepalive interval. It is shortened while the peer still uses a shorter deadtime than the configured one.
+ */
 export function keepaliveIntervalUs({ options, ownDeadtime }: TransportState): number {
   const { keepaliveMs, deadtimeMs } = options.timing;
   const mostMs = ownDeadtime.deadtimeMs < deadtimeMs ? Math.floor(ownDeadtime.deadtimeMs / 3) : keepaliveMs;
   return Math.max(1, Math.min(keepaliveMs, mostMs)) * usPerMs;
 }
 
-/** A message of the node. Names of fields that belong to the transport are dropped from it. */
+/** Sends a message of the node machine, without any fields that are reserved for the transport. */
 export function sendMessage(context: StepContext, message: Message, dest: NodeName | undefined): void {
   const [first, ...rest] = message.fields;
   const type = first?.name === 't' && typeof first.value === 'string' ? first.value : undefined;
-  // A status is what keeps this node alive in the peer's eyes: it comes from `advertise` and the schedule alone.
+  // A status proves that this node is alive, so only `advertise` and the schedule may send one.
   if (type === undefined || type === 'status' || isTransportType(type)) {
     notSent(context, type ?? '', 'not-a-message-of-the-node');
     return;
@@ -127,7 +134,7 @@ export function sendMessage(context: StepContext, message: Message, dest: NodeNa
   sendNumbered(context, [...own, ...senderFields(context.state)]);
 }
 
-/** A message of the transport itself: never numbered, never kept. */
+/** Sends a control message, which is neither numbered nor kept for retransmission. */
 export function sendControl(
   context: StepContext,
   type: string,
@@ -138,7 +145,9 @@ export function sendControl(
   transmit(context, controlMessage(context, type, dest, fields), undefined, links);
 }
 
-/** A control message in one datagram of `bytes` bytes, neither compressed nor cut: it tests whether a link carries that size. */
+/**
+ * Sends a control message padded to `bytes`, neither compressed nor split, to test whether a link carries that size.
+ */
 export function sendPadded(
   context: StepContext,
   type: string,
@@ -174,7 +183,7 @@ function controlMessage(context: StepContext, type: string, dest: NodeName, fiel
   return { fields: [...own, ...stamp(context, undefined)] };
 }
 
-/** Signs again, because the key may have changed since, and sends on every link (or those given). */
+/** Signs the message and sends it on the links. A retransmission is signed again, because the key may have changed. */
 export function transmit(
   context: StepContext,
   plain: Message,
@@ -199,7 +208,7 @@ export function transmit(
   return true;
 }
 
-/** `message`: as it was signed, `plain` before it was compressed. */
+/** Emits the datagrams of a packet. `message` is the signed form, and `plain` the form before compression. */
 function emitPacket(
   context: StepContext,
   plain: Message,
@@ -224,7 +233,7 @@ function emitPacket(
   count(context, 'transmitted');
 }
 
-/** A signed message, and its parts once they were cut for some link. */
+/** A signed message, with its parts cached once they have been computed for a link. */
 interface Outgoing {
   readonly plain: Message;
   readonly message: Message;
@@ -256,8 +265,8 @@ function datagramsOf(
 }
 
 /**
- * Long names, long MACs or several keys make even a short status too large for the smallest path. The nodes need it to meet, so it
- * is repeated in small parts until they hear each other.
+ * Long names, long MACs or several keys can make even a short status too large for the smallest MTU. First contact
+ * depends on it, so it is also sent in small parts until the nodes hear each other.
  */
 function smallCopyOf(context: StepContext, outgoing: Outgoing, limitBytes: number): readonly Uint8Array[] {
   const { smallDatagramBytes } = wireLimits;
@@ -266,7 +275,7 @@ function smallCopyOf(context: StepContext, outgoing: Outgoing, limitBytes: numbe
   return datagramsOf(context, outgoing, smallDatagramBytes, 'parts');
 }
 
-/** What every link carries goes to the peer's own addresses too, while no link brings anything back. */
+/** Also sends the message to the peer's own addresses while the detour is active. */
 function transmitByDetour(context: StepContext, message: Message, linkBytes: number): void {
   const addresses = detourAddresses(context.state);
   if (addresses.length === 0) return;
@@ -278,7 +287,10 @@ function transmitByDetour(context: StepContext, message: Message, linkBytes: num
     for (const bytes of datagrams) context.effects.push({ type: 'transmit', link: detourLink, bytes, to });
 }
 
-/** One status to one address, as large as allowed: what the node wants to add is left out where it does not fit. */
+/**
+ * Replies to a detour request with a status of at most `maxBytes`. If the full status is too large, a short one is
+ * sent.
+ */
 export function answerKeepalive(context: StepContext, to: string, maxBytes: number, readsParts: boolean): void {
   const { state } = context;
   const { fields } = state.advertised;
@@ -304,7 +316,10 @@ function tryEncode({ state }: StepContext, message: Message, format = formatFor(
   return done.ok ? done.value : undefined;
 }
 
-/** Only for a peer that can read it: a Pairbeat node says so, a Heartbeat node has the same ha.cf. */
+/**
+ * Compresses only for a peer that can read it. A Pairbeat peer lists its algorithms, and a Heartbeat peer has the same
+ * ha.cf.
+ */
 function compressed({ state }: StepContext, message: Message): Message {
   const { options, peer } = state;
   const { compression, zlib } = options;
@@ -313,10 +328,10 @@ function compressed({ state }: StepContext, message: Message): Message {
   return reads ? compressMessage(message, compression, zlib) : message;
 }
 
-/** What is too long for the classic form goes without: the other links have it. */
+/** Sends on serial links. A message that is too long for the classic format is left to the other links. */
 function transmitSerially(context: StepContext, message: Message, packet: Uint8Array, links: readonly LinkId[]): void {
   const { authentication, options } = context.state;
-  // A nonce is used once: what is sealed goes out as it is.
+  // An encrypted packet is sent as it is, because its nonce may be used only once.
   const isEncrypted = hasTextAt(packet, 0, encryptedStart);
   const serialPacket = isEncrypted ? success(packet) : encodePacket(message, authentication, options.hashes, 'classic');
   if (!serialPacket.ok) return;
@@ -324,11 +339,11 @@ function transmitSerially(context: StepContext, message: Message, packet: Uint8A
 }
 
 /**
- * A real Heartbeat checks a netstring packet with the secret of its own sending key, whatever number the packet bears,
- * but a classic one with the right key (heartbeat.md 2.2). So while it signs with another key than this node, it is
- * spoken to in the classic form, and keys can be exchanged one node at a time.
+ * Chooses the packet format. Heartbeat 3 verifies a netstring packet with its own sending key, whatever index the
+ * packet has, but a classic packet with the right key. So it gets the classic format while its key differs from ours,
+ * which allows rotating keys one node at a time.
  *
- * A Pairbeat peer looks at the outer MAC alone, whatever `msgfmt` is: the inner one would be a second for each keepalive.
+ * A Pairbeat peer checks only the outer MAC, whatever `msgfmt` is, so the inner one is saved.
  */
 function formatFor({ peer, authentication, options }: TransportState): PacketFormat {
   if (peer?.accepted === true && peer.pairbeat) return 'netstring';
@@ -351,7 +366,7 @@ function sendNumbered(context: StepContext, own: readonly Field[], head?: Encode
   return true;
 }
 
-/** It has left under the next number. */
+/** Assigns the next sequence number to a sent message, and keeps it for retransmission. */
 function noteSent(state: TransportState, message: Message): void {
   const sequence = ++state.sequence;
   state.history[sequence % historyLength] = { sequence, message, resentUs: undefined };

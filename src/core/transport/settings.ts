@@ -1,4 +1,8 @@
-/** What the transport is told to be, at the start and by a reload. */
+/**
+ * The configuration of the transport machine, which the daemon passes to `createTransport`. `TransportOptions` adds
+ * this node's identity, its keys, the stored peer generations and the cryptographic functions to the settings that a
+ * reload may change.
+ */
 import type { LinkId, NodeName } from '../base/types.ts';
 import type { Authentication, CompressionConfiguration, Timing } from '../config/configuration.ts';
 import type { Hashes } from './auth/mac.ts';
@@ -8,40 +12,43 @@ export interface TransportOptions extends TransportSettings {
   readonly localNode: NodeName;
   /** 32 lower-case hexadecimal digits. */
   readonly localUuid: string;
-  /** Already durable, and higher than in any earlier life of this node. */
+  /** Already on disk, and higher than any generation that this node has used. */
   readonly generation: number;
-  /** The other node; absent when the configuration names only this one. */
+  /** The peer's name. It is absent if the configuration names only this node. */
   readonly peer?: NodeName;
   readonly authentication: Authentication;
   readonly seed: number;
-  /** Highest generation on disk per uuid, oldest record first: the last one of the peer's name is its present uuid. */
+  /**
+   * The highest stored generation of each UUID, oldest record first. The last record with the peer's name has its
+   * current UUID.
+   */
   readonly persistedPeers: readonly PersistedPeer[];
   readonly hashes: Hashes;
-  /** Random text of at least 128 bits, new in each process: sealed packets must never repeat a nonce. */
+  /** Random text of at least 128 bits, new in each process, so that encrypted packets never repeat a nonce. */
   readonly entropy: string;
-  /** Absent: compressed messages are refused as malformed. */
+  /** If absent, compressed messages are rejected as malformed. */
   readonly zlib?: Zlib;
-  /** Absent: nothing is compressed on its way out. */
+  /** If absent, outgoing messages are not compressed. */
   readonly compression?: CompressionConfiguration;
-  /** What this version can do beyond Heartbeat, for the `pbcaps` field. */
+  /** The features of this release beyond Heartbeat's, for the `pbcaps` field. */
   readonly capabilities: readonly string[];
-  /** For `ts` and `ld` until the first `environment` event. */
+  /** The values of `ts` and `ld` until the first `environment` event. */
   readonly wallSeconds: number;
   readonly loadAverage: string;
 }
 
-/** What a reload may change while the transport runs. */
+/** The settings that a reload may change. */
 export interface TransportSettings {
   readonly links: readonly LinkId[];
-  /** Those of them that carry the classic form alone. */
+  /** The links that are serial lines, which carry only the classic format. */
   readonly serialLinks?: readonly LinkId[];
   readonly timing: Timing;
   readonly messageFormat: 'classic' | 'netstring';
   readonly hopfudge: number;
-  /** How many ping nodes there are: Heartbeat counts them among the nodes when it sets a packet's hop limit. */
+  /** The number of ping nodes. Heartbeat counts them as nodes when it sets a packet's hop limit. */
   readonly pingNodes?: number;
   readonly maxRexmitDelayMs: number;
-  /** While no configured link carries, talk by unicast to the peer's own addresses, and answer a peer that does. */
+  /** Enables the detour: while no configured link works, packets also go by unicast to the peer's own addresses. */
   readonly detour?: boolean;
 }
 
@@ -49,6 +56,6 @@ export interface PersistedPeer {
   readonly node: NodeName;
   readonly uuid: string;
   readonly generation: number;
-  /** Which use of that generation was believed; a second one counts as old. */
+  /** The accepted incarnation ID. The same generation with another ID counts as outdated. */
   readonly life?: string;
 }

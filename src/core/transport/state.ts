@@ -1,7 +1,8 @@
 /**
- * What the transport knows. One object, changed in place by `step`; every other file of this folder works on a part
- * of it. `accounts` holds what even an unauthenticated packet may change: counters, log limits, the flood limiter.
- * Nothing else may change before a MAC verifies (S15).
+ * The complete state of the transport machine, which `step` (machine.ts) changes in place: this node's incarnation and
+ * send history, and its knowledge of the peer and the links. An incarnation is one run of the daemon, or the time since
+ * its last stall, and is numbered by its generation. An unauthenticated packet may change only `accounts`: S15
+ * (authenticate first).
  */
 
 import { createRandom, nextUint32, type RandomState } from '../base/random.ts';
@@ -26,68 +27,71 @@ import type { TransportOptions } from './settings.ts';
 
 export interface TransportState {
   options: TransportOptions;
-  /** `options.localUuid` as it goes on the wire. */
+  /** `options.localUuid` as the bytes on the wire. */
   readonly localUuid: Uint8Array;
   authentication: Authentication;
-  /** The last `pbkeys` and what it was made from. */
+  /** The cached `pbkeys` field and its inputs. */
   ownKeyStatement: OwnKeyStatement | undefined;
-  /** Present incarnation of this node, and the first one of this process: both name packets that are our own. */
+  /** The current generation, and the first one of this process. Packets within that range are our own. */
   generation: number;
   readonly firstGeneration: number;
-  /** Random, another one for each incarnation: two machines with one state directory have the same generation. */
+  /**
+   * A random name for each incarnation. It distinguishes two machines that have the same generation from a copied state
+   * directory.
+   */
   incarnation: string;
-  /** Its beginning. */
+  /** The first eight digits of `incarnation`, for `pblife`. */
   incarnationId: string;
   started: boolean;
-  /** After an own pause, until `rejoin`: silent and deaf. */
+  /** True from a stall until `rejoin`. Nothing is sent or received. */
   paused: boolean;
   nowUs: Microseconds;
-  /** Sequence number of the last message sent in this generation. */
+  /** The sequence number of the last message sent in this generation. */
   sequence: number;
-  /** Salt and numbers of sealed packets; of this generation as well. */
+  /** The salt and counter for encrypted packets, renewed with each generation. */
   nonces: NonceSequence;
   advertised: Advertised;
-  /** What the last keepalive said and the next one says again; only there to save work. */
+  /** Caches of the last keepalive, which save encoding. */
   keepaliveHead: KeepaliveHead | undefined;
   lastKeepalive: SentKeepalive | undefined;
-  /** By which this node judges its own silence. */
+  /** The deadtime by which this node judges its own stalls. */
   ownDeadtime: OwnDeadtime;
   environment: { readonly wallSeconds: number; readonly loadAverage: string };
   startedUs: Microseconds;
   lastKeepaliveUs: Microseconds;
   nextKeepaliveUs: Microseconds;
-  /** Ring of the last messages sent; the place of a message is its sequence number modulo the length. */
+  /** A ring buffer of the last sent messages, indexed by sequence number modulo its length. */
   history: (SentMessage | undefined)[];
   sendBudget: SendBudget;
   outbox: Outbox;
   readonly paths: Map<LinkId, Path>;
   readonly peer: TransportPeer | undefined;
   readonly detour: Detour;
-  /** The last test of the links that this node was asked for; it stays when it is over. */
+  /** The current or last link test that was requested on this node. */
   linkTest: LinkTest | undefined;
   readonly persistedGenerations: Map<string, number>;
-  /** What the guardian was last given to speak with. */
+  /** The inputs of the identity that the guardian was last given. */
   guardianCredentials: IdentityInputs | undefined;
-  /** Sockets are being read empty before silence is judged. */
+  /** Set while the driver drains the sockets before silence is declared. */
   drain: { readonly token: number; readonly askedUs: Microseconds } | undefined;
   lastToken: number;
   lastRequestId: number;
-  /** Grows whenever the peer or one of its links goes up or down. */
+  /** Increases whenever the peer or a link goes up or down, so that the node machine can ignore outdated events. */
   linkViewVersion: number;
   readonly random: RandomState;
-  /** Last decimal digit of the sequence numbers that this node acknowledges. */
+  /** This node acknowledges the sequence numbers that end in this decimal digit. */
   readonly acknowledgedDigit: number;
   readonly accounts: Accounts;
 }
 
-/** What the node wants every keepalive to say. */
+/** The node machine's content for every keepalive. */
 export interface Advertised {
   readonly status: NodeStatus;
   readonly deadtimeMs: number;
   readonly fields: readonly Field[];
 }
 
-/** Waits for the send budget (outbox.ts). */
+/** The output that waits for the send budget (reliability/outbox.ts). */
 export interface Outbox {
   isStatusDue: boolean;
   /** The last status was sent ahead of waiting messages, so a message is next. */
@@ -111,7 +115,7 @@ export const emptyOutbox = (): Outbox => ({
 export interface SentMessage {
   readonly sequence: number;
   readonly message: Message;
-  /** When it last left as a repetition. */
+  /** When it was last retransmitted. */
   resentUs: Microseconds | undefined;
   /** How often it was retransmitted; absent until the first time. */
   resends?: number;
@@ -119,27 +123,27 @@ export interface SentMessage {
 
 export interface TransportPeer {
   readonly name: NodeName;
-  /** `never`: not since this node became the present incarnation. */
+  /** `never`: not heard since this node's current incarnation began. */
   heard: 'never' | 'up' | 'silent';
   uuid: string | undefined;
   generation: number;
-  /** Of the incarnation that is believed; unknown until a status of it was, and of a peer that does not say. */
+  /** The accepted incarnation's ID. It is unknown before its first status, and if the peer sends none. */
   incarnationId: string | undefined;
-  /** When it was last heard anew. */
+  /** When contact was last established. */
   contactSinceUs: Microseconds;
-  /** A status of this generation has been believed in this process: what `pbto` tells the peer. */
+  /** This process has accepted a status of this generation, so `pbto` names it. */
   accepted: boolean;
-  /** Only a status that names our present generation proves that the peer is not a recording. */
+  /** A status may be a replay unless it names our current generation. */
   confirmationRequired: boolean;
   /** The peer sent `pbver` in this generation. */
   pairbeat: boolean;
-  /** Number of the key that its last status carried, in this process. */
+  /** The key index of its last status. */
   signsWith: number | undefined;
-  /** What it said of the keys that it accepts. */
+  /** Its statement of the keys that it accepts. */
   keys: PeerKeyStatement | undefined;
   /** Its `pbcaps`, as sent. */
   capabilities: string;
-  /** Whether `pbcaps` of the last believed status had `parts`; `undefined` until there was one in this process. */
+  /** Whether `pbcaps` had `parts` when contact was established. It is `undefined` before that. */
   readsParts: boolean | undefined;
   /** Its last status had `pbsees=up`. */
   hearsUs: boolean;
@@ -150,25 +154,25 @@ export interface TransportPeer {
   /** When the last status arrived that was not a short one. */
   completeStatusUs: Microseconds;
   window: SequenceWindow;
-  /** Lowest message refused because no status had been heard yet; asked for again once one is. */
+  /** The lowest message that was rejected because no status had arrived yet. It is requested again after one has. */
   refused: RefusedMessage | undefined;
   acknowledgementDue: boolean;
-  /** When this node acknowledged something last. */
+  /** When this node last sent an acknowledgement. */
   acknowledgedHereUs: Microseconds;
-  /** What has arrived of the peer's test of the links. */
+  /** The probes received in the peer's link test. */
   probes: ProbeCount | undefined;
-  /** Highest of our sequence numbers that the peer has acknowledged. */
+  /** The highest of our sequence numbers that the peer has acknowledged. */
   acknowledged: number;
   readonly links: Map<LinkId, PeerLink>;
-  /** Never up: it is no link. */
+  /** The detour's sequence tracking. It is not a real link, and never counts as up. */
   readonly detour: PeerLink;
-  /** Its own addresses as it says them (`pbaddr`), and as `address:port`. */
+  /** Its `pbaddr` field, and the addresses in it as `address:port`. */
   addressesText: string;
   addresses: readonly string[];
-  /** How large its last status was, without padding. */
+  /** The size of its last status, without padding. */
   statusBytes: number;
   pending: PendingGeneration | undefined;
-  /** Of the generation that is believed, and whether its guardian has ended it. */
+  /** The accepted incarnation's name, and whether its guardian has reported its end. */
   incarnation: PeerIncarnation | undefined;
 }
 
@@ -181,27 +185,27 @@ export interface PeerLink {
   readonly link: LinkId;
   up: boolean;
   lastHeardUs: Microseconds;
-  /** Only a sequence number above this is news from this link: a recording keeps no link up. */
+  /** Only a higher sequence number is new for this link, so a replay cannot keep the link up. */
   highestSequence: number;
-  /** Of the last sealed packet that was news from this link. */
+  /** The nonce of the last new encrypted packet on this link. */
   lastNonce?: { readonly salt: Uint8Array; readonly counter: number };
 }
 
-/** A higher generation waits here until it is durable. */
+/** A higher generation of the peer that waits until it is on disk. */
 export interface PendingGeneration {
   readonly requestId: number;
   readonly uuid: string;
   readonly generation: number;
-  /** Latest status of it. */
+  /** Its latest status. */
   held: VerifiedPacket;
   readonly sinceUs: Microseconds;
-  /** When the disk was last asked; not before the incarnation that is believed has ended. */
+  /** When the write was last requested. That happens only after the accepted incarnation has ended. */
   askedUs: Microseconds | undefined;
   heardUs: Microseconds;
   refused: RefusedMessage | undefined;
 }
 
-/** One call of `step`: the state, the time, and what is to be done. */
+/** The context of one call of `step`: the state, the time, and the effects collected so far. */
 export interface StepContext {
   readonly state: TransportState;
   readonly nowUs: Microseconds;
@@ -260,7 +264,7 @@ export function createTransport(options: TransportOptions): TransportState {
   };
 }
 
-/** The beginning of its name is enough to tell two lives with one generation apart. */
+/** Returns the incarnation's name and its ID. The ID is a prefix that is long enough to tell two incarnations apart. */
 export function incarnationNames(
   node: Parameters<typeof incarnationOf>[0],
 ): Pick<TransportState, 'incarnation' | 'incarnationId'> {
@@ -308,7 +312,7 @@ function createPeer(options: TransportOptions, name: NodeName, persisted: Readon
 
 export interface KeepaliveHead {
   readonly fields: readonly Field[];
-  /** Once it has been said twice: what is said once need not be kept. */
+  /** Encoded only when the head is sent a second time. */
   encoded: EncodedHead | undefined;
   /** Size of the fields in netstring form. */
   readonly bytes: number;
@@ -323,16 +327,16 @@ export interface KeepaliveHead {
   };
 }
 
-/** What this node has heard of the peer, for `pbsees`. */
+/** This node's view of the peer, for the `pbsees` field. */
 export type PeerVisibility = 'init' | 'up' | 'dead';
 
 export interface OwnDeadtime {
   readonly deadtimeMs: number;
-  /** Said, or about to be, and not yet known to have arrived. */
+  /** A longer deadtime that the peer has not acknowledged yet. */
   readonly longer: { readonly deadtimeMs: number; readonly sinceSequence: number | undefined } | undefined;
 }
 
-/** What the peer said last, with what its fingerprints are bound to. */
+/** The peer's last `pbkeys`, with the generations to which its fingerprints are bound. */
 export interface PeerKeyStatement {
   readonly text: string;
   readonly statement: KeyStatement;
@@ -346,11 +350,11 @@ export interface OwnKeyStatement {
   readonly text: string;
 }
 
-/** What the last keepalive was made from, and what it said. */
+/** The fields of the last keepalive, and its inputs. */
 export interface SentKeepalive {
   readonly head: KeepaliveHead;
   readonly environment: TransportState['environment'];
   readonly fields: readonly Field[];
-  /** As they are signed, once they are said again. */
+  /** The encoded body, cached once the keepalive is repeated. */
   body: Uint8Array | undefined;
 }

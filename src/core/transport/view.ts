@@ -1,4 +1,7 @@
-/** What `status` shows of the transport: pure, and cheap enough to be asked for at any time. */
+/**
+ * A read-only summary of the transport's state: the peer, the links and the packet counters. The daemon builds
+ * `pairbeat status` and `cl_status` replies from it. It changes nothing and is cheap enough for every request.
+ */
 import type { Problem } from '../base/result.ts';
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
 import type { CounterName } from './accounts-state.ts';
@@ -15,7 +18,7 @@ export interface TransportView {
   readonly counters: Readonly<Partial<Record<CounterName, number>>>;
 }
 
-/** What the log says of packets that keep the nodes from meeting, as long as they come in. */
+/** The logged problems with packets that can keep the nodes from connecting. The status shows them while they recur. */
 const obstacleCodes: ReadonlySet<string> = new Set([
   ...['packet-refused', 'unknown-node', 'cloned-machine', 'peer-does-not-hear-us'],
   ...['peer-cannot-read-us', 'peer-generation-not-durable'],
@@ -38,10 +41,10 @@ export interface PeerView {
   readonly product: 'pairbeat' | 'heartbeat' | 'unknown';
   readonly deadtimeMs: number;
   readonly lastStatusUs: Microseconds | undefined;
-  /** Last status of a peer that does not answer to our present incarnation: it lives but does not hear us. */
+  /** The time of the last status that did not acknowledge our current incarnation, which indicates a one-way link. */
   readonly lastDeafStatusUs: Microseconds | undefined;
   readonly missingMessages: number;
-  /** Absent until a status of the peer was believed. */
+  /** Absent until a status of the peer has been accepted. */
   readonly keys?: PeerKeysView;
 }
 

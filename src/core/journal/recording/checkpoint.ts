@@ -1,6 +1,7 @@
 /**
- * The node machine's state at one moment, from which it can be resumed: restored, it behaves as the original would have.
- * Taken between two steps only.
+ * Converts the node machine's state to a checkpoint and back, and computes its digest. Each journal segment begins with
+ * a checkpoint, from which replay.ts resumes; the restored state behaves exactly like the original. A checkpoint of an
+ * older release is translated with former-names.ts, and gets defaults for the fields that it lacks.
  */
 
 import { createCrm } from '../../node/crm/crm-state.ts';
@@ -14,12 +15,12 @@ import { formerNames } from './former-names.ts';
 import { dumpGraph, restoreGraph } from './graph.ts';
 import { applyRenames, revertRenames } from './renaming.ts';
 
-/** Plain JSON without secrets. */
+/** Returns the state as plain JSON data, without secrets. */
 export function dumpNode(state: NodeState): unknown {
   return dumpGraph(recorded(state));
 }
 
-/** What an earlier release did not know yet is as at the start of a node. */
+/** Restores a state. Fields that an older release did not have get their initial values. */
 export function restoreNode(plain: unknown): NodeState {
   const graph = restoreGraph(plain);
   applyRenames(graph, formerNames.slice(namesVersionOf(plain)));
@@ -43,10 +44,10 @@ const parts = [
   'persisted',
 ] as const;
 
-/** As the one who wrote the checkpoint digested it, whatever its state was made of. */
+/** Returns the digest that the checkpoint's writer computed, whichever fields its state had. */
 export const digestOfCheckpoint = (plain: unknown): string => digestOf(restoreGraph(plain));
 
-/** Two states with the same digest are the same state, as far as accidents go. */
+/** Returns a digest that detects accidental differences between states. */
 export function digestOfNode(state: NodeState): string {
   return digestOf(recorded(state));
 }
@@ -75,7 +76,7 @@ export function settingsInPresentNames(settings: NodeSettings, namesVersion: num
 type RecordedNode = Omit<NodeState, 'effects' | 'groups'> & { groups: RecordedGroup[]; namesVersion: number };
 type RecordedGroup = Omit<GroupState, 'key' | 'owner' | 'ownership'>;
 
-/** What follows from the rest stays out of it, as in every journal that was ever written. */
+/** Leaves out the effects and the derived fields of groups, as every release has done. */
 function recorded({ effects: _ofTheLastStep, groups, ...state }: NodeState): RecordedNode {
   return {
     ...state,
@@ -94,7 +95,9 @@ function withHolding(group: RecordedGroup): GroupState {
   };
 }
 
-/** Earlier releases recorded a pending group with an empty list. One that is no longer configured has nothing to restore. */
+/**
+ * Older releases recorded a pending group with an empty resource list. If it is no longer configured, it is dropped.
+ */
 function withResources(group: GroupState): GroupState[] {
   group.isPending ??= false;
   if (group.configuration.resources.length > 0) return [group];

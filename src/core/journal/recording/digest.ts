@@ -1,12 +1,12 @@
 /**
- * A short digest of plain data, the same on every machine: names in order, whatever order they were set in, and a field
- * that is `undefined` counts as absent. Against accidents, not against an enemy: it is compared with what this same
- * program wrote down.
+ * Computes a short digest of plain data, by which a replay compares states and effects with the recorded ones. It is
+ * the same on every machine: fields are taken in order of their names, and an `undefined` field counts as absent. It
+ * detects accidental differences, and is not cryptographic.
  */
 import { compareText } from '../../base/types.ts';
 import { secret } from './graph.ts';
 
-/** 16 hexadecimal digits. */
+/** Returns 16 hexadecimal digits. */
 export function digestOf(value: unknown): string {
   const lanes = { a: 0x811c9dc5 | 0, b: 0x9747b28c | 0 };
   mix(lanes, value);
@@ -48,7 +48,7 @@ function mixFields(lanes: Lanes, fields: Readonly<Record<string, unknown>>): voi
   }
 }
 
-/** `mixUnit` for each character, in place: with many groups most of a step's digest is the text of one report. */
+/** `mixUnit` for each character, inlined because the text of a large report dominates the cost of a digest. */
 function mixText(lanes: Lanes, text: string): void {
   let { a, b } = lanes;
   for (let at = 0; at < text.length; at++) {

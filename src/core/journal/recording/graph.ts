@@ -1,13 +1,13 @@
 /**
- * The state of the node machine as JSON and back, exactly: maps, sets, `undefined`, numbers that JSON does not know, and
- * which places hold the very same object, because some rules compare by identity. Anything but plain data (a function,
- * an instance of a class) is a mistake in the state, and is refused loudly.
+ * Converts an object graph to JSON data and back without loss, for the checkpoints of the node machine (checkpoint.ts).
+ * It preserves maps, sets, `undefined`, non-finite numbers, and shared references, because some rules compare objects
+ * by identity. A function or a class instance in the state is a programming error, and fails an assertion.
  */
 import { assert } from '../../base/assert.ts';
 
-/** `{"~": kind, "v": content}` stands for what JSON cannot say; no name in the state is `~`. */
+/** `{"~": kind, "v": content}` encodes a value that JSON lacks. No field of the state is named `~`. */
 const tag = '~';
-/** A field of that name holds a secret: it stays out of every record. */
+/** A field with this name is left out of every record. */
 export const secret = 'secret';
 
 export function dumpGraph(value: unknown): unknown {
@@ -16,10 +16,10 @@ export function dumpGraph(value: unknown): unknown {
     if (part === undefined) return { [tag]: 'undefined' };
     if (typeof part === 'number' && !Number.isFinite(part)) return { [tag]: 'number', v: String(part) };
     if (typeof part !== 'object' || part === null) {
-      assert(typeof part !== 'function' && typeof part !== 'symbol', 'the state is plain data');
+      assert(typeof part !== 'function' && typeof part !== 'symbol', 'the state must be plain data');
       return part;
     }
-    // Bytes are never changed in place, so it does not matter who shares them; the journal's line knows how to write them.
+    // Byte arrays are never changed in place, so sharing does not matter. The journal's line encoder writes them.
     if (part instanceof Uint8Array) return part;
     const known = seen.get(part);
     if (known !== undefined) return { [tag]: 'same', v: known };
@@ -27,7 +27,7 @@ export function dumpGraph(value: unknown): unknown {
     if (Array.isArray(part)) return part.map(dump);
     if (part instanceof Map) return { [tag]: 'map', v: [...part].map(([key, held]) => [dump(key), dump(held)]) };
     if (part instanceof Set) return { [tag]: 'set', v: [...part].map(dump) };
-    assert(isPlain(part), 'the state is plain data');
+    assert(isPlain(part), 'the state must be plain data');
     const fields: Record<string, unknown> = {};
     for (const [name, held] of Object.entries(part)) if (name !== secret) fields[name] = dump(held);
     return fields;
@@ -35,7 +35,7 @@ export function dumpGraph(value: unknown): unknown {
   return dump(value);
 }
 
-/** What `dumpGraph` made, also after a trip through JSON. Nothing of `plain` is shared with the result but bytes. */
+/** Rebuilds the graph from the result of `dumpGraph`. Only byte arrays are shared with `plain`. */
 export function restoreGraph(plain: unknown): unknown {
   const made: object[] = [];
   const remember = <Made extends object>(one: Made): Made => {
@@ -64,7 +64,7 @@ export function restoreGraph(plain: unknown): unknown {
       for (const held of v as unknown[]) set.add(restore(held));
       return set;
     }
-    assert(kind === 'map', 'a checkpoint of a kind that is known');
+    assert(kind === 'map', 'the checkpoint must contain only known tags');
     const map = remember(new Map<unknown, unknown>());
     for (const [key, held] of v as [unknown, unknown][]) map.set(restore(key), restore(held));
     return map;

@@ -1,7 +1,7 @@
 /**
- * Most steps of a node are keepalives of the peer, timers, and answers that say "still running". They are kept exactly,
- * each with its time, but in little space: a second or so of them on one line, and of a keepalive only what differs from
- * the one before.
+ * Packs and unpacks quiet steps for the journal (step-writer.ts, replay.ts). A step is quiet if it decides nothing:
+ * most keepalives, timers and successful monitors. They are recorded exactly but compactly, with about a second of them
+ * on one line, and each keepalive as its differences from the previous one.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -12,7 +12,7 @@ import type { QuietStep } from '../records.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
-/** The last keepalive that is in the segment; both writer and reader keep it. */
+/** The last keepalive of the segment. The writer and the reader both track it. */
 export interface LastStatus {
   event: MessageEvent | undefined;
 }
@@ -22,7 +22,7 @@ export function mayBeQuiet(event: NodeEvent): boolean {
   return event.type === 'timer' || event.type === 'pingAnswer' || isStatus(event);
 }
 
-/** Nothing was done or said; at most somebody was asked how he is. */
+/** Returns whether the effects are only pings and status operations. */
 export function areQuiet(effects: readonly NodeEffect[]): boolean {
   return effects.every(
     (effect) => effect.type === 'ping' || (effect.type === 'operation' && effect.operation.action === 'status'),
@@ -33,7 +33,7 @@ export function noteStatus(last: LastStatus, event: NodeEvent): void {
   if (isStatus(event)) last.event = event;
 }
 
-/** Also notes the keepalive. */
+/** Packs a step, and updates `last` if it is a keepalive. */
 export function packQuiet(last: LastStatus, event: NodeEvent, fromUs: Microseconds, digest?: string): QuietStep {
   const changes = isStatus(event) ? changesSince(last.event, event) : undefined;
   noteStatus(last, event);
@@ -42,7 +42,7 @@ export function packQuiet(last: LastStatus, event: NodeEvent, fromUs: Microsecon
   return digest === undefined ? [nowUs - fromUs, packed] : [nowUs - fromUs, packed, digest];
 }
 
-/** The event again; `undefined` when the record makes no sense. Also notes the keepalive. */
+/** Restores the event, and updates `last` if it is a keepalive. Returns `undefined` for an invalid record. */
 export function unpackQuiet(
   last: LastStatus,
   [sinceUs, packed]: QuietStep,
@@ -62,10 +62,10 @@ export function unpackQuiet(
   return event;
 }
 
-/** The commonest event of all. */
+/** The packed form of a timer, the most common event. */
 const timer = 0;
 
-/** Place of the field in the message, and its new value. */
+/** The index of a changed field in the message, and its new value. */
 type Change = readonly [number, string];
 
 function changesSince(before: MessageEvent | undefined, { message, ...event }: MessageEvent): Change[] | undefined {
@@ -78,7 +78,7 @@ function changesSince(before: MessageEvent | undefined, { message, ...event }: M
   for (let at = 0; at < fields.length; at++) {
     const field = fields[at]!;
     const former = formerFields[at]!;
-    // What the sender says again is the same object (core/transport/codec/netstring.ts).
+    // The decoder returns an unchanged field as the same object (transport/codec/netstring.ts).
     if (field === former) continue;
     if (field.name !== former.name || field.opaqueType !== former.opaqueType) return undefined;
     if (typeof field.value !== 'string') {

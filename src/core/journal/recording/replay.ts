@@ -1,7 +1,7 @@
 /**
- * Makes the recorded steps of a node machine again and compares what comes out: of every step the effects and what the
- * node says of itself, now and then its whole state. Beginning at a checkpoint; across segments of one daemon the state
- * that was reached is compared with the next checkpoint. After a gap it begins anew at the next checkpoint.
+ * Replays a journal through the node machine, for `pairbeat replay`. It starts from a checkpoint, applies each recorded
+ * event, and compares the effects and the state summary with the recorded ones. The whole state is compared at digests
+ * and at later checkpoints. After a gap it resumes at the next checkpoint, and it stops at the first divergence.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -24,11 +24,11 @@ import { unpackReconfigure } from './shared-groups.ts';
 import { summaryOf } from './step-writer.ts';
 
 export interface ReplayOptions {
-  /** The core under test; another one only in tests of the replay itself. */
+  /** Replaces `stepNode`, in tests. */
   readonly step?: typeof stepNode;
-  /** By the wall clock: nothing after this is made again. */
+  /** The replay stops at this wall-clock time. */
   readonly untilWallSeconds?: number;
-  /** Every step of which something followed, as this core decides it. */
+  /** Called for every replayed step that has effects. */
   readonly onStep?: (step: ReplayedStep) => void;
 }
 
@@ -44,19 +44,19 @@ export interface ReplayReport {
   readonly segments: number;
   readonly daemons: number;
   readonly events: number;
-  /** Starts, stops, releases, records for the disk, ends of the daemon: effects of which something came about. */
+  /** The number of effects that change something: starts, stops, releases, fencing, writes, rejoins and exits. */
   readonly decisions: number;
-  /** Comparisons that agreed: of steps, and of the whole state. */
+  /** The number of steps, and of whole states, that matched the journal. */
   readonly stepsCompared: number;
   readonly statesCompared: number;
-  /** Of the first and the last event that was made again, by the wall clock of the machine. */
+  /** The wall-clock times of the first and the last replayed event. */
   readonly fromWallSeconds: number | undefined;
   readonly untilWallSeconds: number | undefined;
-  /** Of Pairbeat that wrote the segments. */
+  /** The Pairbeat versions that wrote the segments. */
   readonly versions: readonly string[];
-  /** What it knew was made of other parts than here, whatever its version calls itself. */
+  /** The recorded state has other fields than this release's, whatever its version number is. */
   readonly otherRelease: boolean;
-  /** What could not be replayed, in order. */
+  /** The parts that could not be replayed, in order. */
   readonly gaps: readonly Gap[];
   readonly divergence: Divergence | undefined;
 }
@@ -64,8 +64,8 @@ export interface ReplayReport {
 export interface Gap {
   readonly wallSeconds: number;
   /**
-   * `lost`: the disk did not take records; `damage`: changed lines or missing segments; `ended`: the last line has no
-   * end, the writer was killed; `headless`: nothing to begin from.
+   * `lost`: records were not written. `damage`: lines were altered or segments are missing. `ended`: the last line is
+   * incomplete, because the writer was killed. `headless`: there is no checkpoint to start from.
    */
   readonly what: 'lost' | 'damage' | 'ended' | 'headless';
   readonly records: number;
@@ -77,24 +77,23 @@ export interface Divergence {
   readonly wallSeconds: number;
   readonly event: NodeEvent | undefined;
   /**
-   * `effects`: something else was decided; `quiet`: something else was asked, or anything was done where nothing was;
-   * `state`: the effects agree, and yet the state is another one; `fault`: this core breaks where the recorded one did
-   * not, or the other way round.
+   * `effects`: the step decided differently. `quiet`: a quiet step had other effects. `state`: the effects match, but
+   * the state differs. `fault`: only one of the recorded and the replayed step threw.
    */
   readonly what: 'effects' | 'quiet' | 'state' | 'fault';
-  /** `undefined`: not kept (a question, or only the digest). */
+  /** The recorded effects, or `undefined` if the journal has only their digest. */
   readonly recorded: readonly unknown[] | undefined;
   readonly replayed: readonly unknown[];
-  /** Steps ago that the whole state was last seen to agree. */
+  /** The last step at which the whole state matched. */
   readonly agreedAtStep: number;
   readonly fault?: string;
 }
 
 export interface Replay {
   take(record: JournalRecord): void;
-  /** The reader met lines that it does not believe; what follows is another segment. `torn`: a last line without an end. */
+  /** Reports damaged lines, after which the next segment follows. `torn` means an incomplete last line. */
   damage(torn: boolean): void;
-  /** Nothing more is compared: the first divergence is known, or the time is reached. */
+  /** True once a divergence is found or the time limit is reached. */
   readonly done: boolean;
   report(): ReplayReport;
 }
@@ -111,7 +110,9 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   let agreedAtStep = 0;
   let divergence: Divergence | undefined;
   let ended = false;
-  /** Of another release, whose state has other parts: only what it decided can be compared. */
+  /**
+   * False if another release wrote the segment and its state has other fields. Only the decisions can be compared then.
+   */
   let isOwnShape = true;
   let otherRelease = false;
   /** The version of the property names in the current segment (former-names.ts). */
@@ -134,7 +135,10 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     divergence = { ...found, wallSeconds: wallSecondsAt(found.us), agreedAtStep };
   }
 
-  /** The effects; none when the core broke. A step without an end in the journal is one in which the recorded core broke. */
+  /**
+   * Runs one step and returns its effects, or `undefined` if it threw or should have. `unfinished` means that the
+   * recorded step threw.
+   */
   function replayStep(
     event: NodeEvent,
     recorded: readonly unknown[] | undefined,
@@ -192,7 +196,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
 
   function takeStep(record: StepRecord): void {
     if (state === undefined) return gap('headless', record.us, 1);
-    // In the state that the segment begins with.
+    // The segment's checkpoint already includes this step.
     if (record.step === stepNumber && agreedAtStep === stepNumber) return;
     if (record.step !== stepNumber + 1) return gap('lost', record.us, Math.max(1, record.step - stepNumber - 1));
     const event = unpackEvent(state, record.event as NodeEvent, namesVersion);
@@ -291,7 +295,7 @@ export function isDecision(effect: NodeEffect): boolean {
   );
 }
 
-/** `undefined`: not what its digest says, or not the state of a node. */
+/** Returns `undefined` if the checkpoint does not match its digest or is not a node state. */
 function tryRestore(plain: unknown, digest: string): NodeState | undefined {
   try {
     return digestOfCheckpoint(plain) === digest ? restoreNode(plain) : undefined;

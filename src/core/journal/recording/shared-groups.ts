@@ -1,13 +1,14 @@
 /**
- * A reload may bring groups and resources that are the very objects which the node already has, and some rules look at
- * that. In the record they are named by their place among those objects, so that a replay meets the same identities.
+ * Packs and unpacks a `reconfigure` event for the journal. A reload may pass groups and resources that are the same
+ * objects as those in the node's state, and some rules compare them by identity. The record refers to such objects by
+ * index, so that a replay sees the same identities.
  */
 import type { NodeEvent } from '../../node/events.ts';
 import type { NodeState } from '../../node/state.ts';
 
 type Reconfigure = Extract<NodeEvent, { type: 'reconfigure' }>;
 
-/** `{"$known": n}` stands for the n-th of the objects that the node has. */
+/** `{"$known": n}` refers to the n-th object of `knownObjects`. */
 const known = '$known';
 
 export function packReconfigure(state: NodeState, event: Reconfigure): unknown {
@@ -23,7 +24,7 @@ export function packReconfigure(state: NodeState, event: Reconfigure): unknown {
   return { ...event, settings: { ...settings, groups: groups.map(pack) } };
 }
 
-/** `state` as it was before the step, in which this event was recorded. */
+/** `state` must be the state before the step of this event. */
 export function unpackReconfigure(state: NodeState, event: Reconfigure): Reconfigure {
   const objects = knownObjects(state);
   const unpack = (value: unknown): unknown => {

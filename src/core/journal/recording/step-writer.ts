@@ -1,7 +1,7 @@
 /**
- * Writes down every step of the node machine so that it can be made again: `before` and `after` are called around each
- * by `stepEngine`, `settled` when the driver has carried everything out and nothing hurries. Quiet steps are held back
- * for up to a second (quiet-steps.ts). What is written between two checkpoints is all that a replay needs.
+ * Records every step of the node machine in the journal, so that replay.ts can repeat it. The engine calls `before` and
+ * `after` around each step, and the driver calls `settled` when it is idle. Steps that decide nothing are buffered for
+ * up to a second (quiet-steps.ts). A checkpoint and the records after it are all that a replay needs.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -20,9 +20,9 @@ export interface StepWriter {
   before(state: NodeState, event: NodeEvent): void;
   after(state: NodeState, event: NodeEvent, effects: readonly NodeEffect[]): void;
   settled(state: NodeState, nowUs: Microseconds): void;
-  /** What is held back is written, also the event of a step that did not come to its end. */
+  /** Writes the buffered steps, and the event of a step that did not finish. */
   flush(): void;
-  /** For the beginning of a segment: what a replay starts from. Not while the core is at work on a step. */
+  /** Returns the checkpoint for a new segment. It must not be called while `stepNode` runs. */
   checkpoint(state: NodeState): NodeCheckpoint;
 }
 
@@ -34,19 +34,22 @@ export interface NodeCheckpoint {
 
 export interface StepSink {
   append(record: JournalRecord): void;
-  /** Asked between two steps. */
+  /** Called between two steps. */
   isSegmentDue(): boolean;
   beginSegment(): void;
 }
 
-/** Quiet steps on one line, and how long the first of them waits. */
+/** The most quiet steps on one line, and the longest time that they are buffered. */
 const quietMax = 64;
 const quietUs = usPerSecond;
-/** The state is digested this often, and sooner, but never more often than the last, after something was decided. */
+/**
+ * The state is digested after this many steps or this much time. After a decision it is digested sooner, after
+ * `digestPauseUs`.
+ */
 const digestSteps = 2048;
 const digestUs = 10 * usPerSecond;
 const digestPauseUs = 500 * usPerMs;
-/** Of more groups a digest takes longer than a keepalive may be late; the checkpoints have theirs all the same. */
+/** With more groups, a digest would delay keepalives. Checkpoints still have theirs. */
 const digestGroupsMax = 32;
 
 export function createStepWriter(sink: StepSink): StepWriter {
@@ -82,7 +85,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
 
   function isDigestDue(state: NodeState, nowUs: Microseconds): boolean {
     if (step === digested.step || state.groups.length > digestGroupsMax) return false;
-    // While something is being started, stopped or handed over nothing waits for a digest.
+    // An early digest must not delay a start, a stop or a handover.
     const isSoon =
       decided && state.handover === undefined && state.groups.every(({ inFlight }) => inFlight === undefined);
     const pauseUs = isSoon ? digestPauseUs : digestUs;
@@ -98,7 +101,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
     after(state, event, effects) {
       const packed = underWay?.packed ?? event;
       underWay = undefined;
-      // The same rest as before: the event was dealt with at a glance (idle.ts), and nothing is different.
+      // The idle fast path (node/idle.ts) has handled the event, so nothing has changed.
       if (rest !== undefined && state.idle === rest && effects.length === 0) return hold(event, undefined);
       const now = summaryOf(state);
       if (now === said && mayBeQuiet(event) && areQuiet(effects)) {
@@ -139,13 +142,13 @@ export function createStepWriter(sink: StepSink): StepWriter {
     },
     checkpoint(state) {
       last.event = undefined;
-      // The step that is being carried out has changed the state, and is written down behind it.
+      // A step whose effects are being executed has already changed the state. Its record follows the checkpoint.
       return { step: underWay === undefined ? step : step + 1, digest: digestOfNode(state), node: dumpNode(state) };
     },
   };
 }
 
-/** Effects that say: something was decided. */
+/** The effects that count as a decision. */
 const decisive: ReadonlySet<NodeEffect['type']> = new Set([
   'operation',
   'releaseAddresses',
@@ -155,7 +158,10 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
   'rejoin',
 ]);
 
-/** What a node would say of itself, short: any decision shows here or in the effects. */
+/**
+ * Returns a short summary of the state, in which every decision without an effect shows. It is recorded as `said`, so
+ * its text must stay.
+ */
 export function summaryOf(state: NodeState): string {
   const letters = state.groups
     .map((group) => encodeOwnership(group.ownership) + (group.takenUnfenced ? '*' : ''))

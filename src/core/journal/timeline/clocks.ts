@@ -1,39 +1,40 @@
 /**
- * How far apart the clocks of two nodes are, from the messages that both journals tell of. A message cannot come in
- * before it went out: each one bounds the difference from one side, and those of both directions from both. The truth lies
- * between the tightest bounds; how far they are apart is the uncertainty, and it is stated.
+ * Estimates the offset between the two nodes' clocks from their journals, so that merged.ts can put both on one
+ * timeline. A message cannot arrive before it was sent, so each message that both journals mention bounds the offset
+ * from one side. The estimate is the middle of the tightest bounds from both directions, and their distance gives its
+ * uncertainty.
  */
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import type { Epoch, MessageTime } from './epochs.ts';
 
 export interface ClockDifference {
-  /** Add to a time of the other node to get a time of ours. */
+  /** Adding this to a time of the peer gives the time on our clock. */
   readonly offsetUs: Microseconds;
-  /** The truth is no farther away than this. */
+  /** The largest possible error of `offsetUs`. */
   readonly uncertaintyUs: Microseconds;
-  /** `messages`: bounded from both sides. `wall`: by the wall clocks of both nodes, whose own error nobody knows. */
+  /** `messages`: bounded by messages in both directions. `wall`: taken from the wall clocks, whose error is unknown. */
   readonly by: 'messages' | 'wall';
-  /** Messages that were compared. */
+  /** The number of messages compared. */
   readonly messages: number;
 }
 
-/** Two clocks run apart by no more than this; a bound from long ago counts the less. */
+/** The assumed maximum drift of two clocks. It widens a bound according to its age. */
 const driftRate = 50 / usPerSecond;
-/** The time that is written down for a message is this much off at most: it is taken before the message leaves. */
+/** The largest error of a recorded send time, which is taken before the message leaves. */
 const slackUs = 100;
 
-/** Clocks drift: the nearer in time the messages, the better the answer. One answer for so long. */
+/** Because clocks drift, the offset is estimated separately for each period of this length. */
 const periodUs = 10 * usPerSecond;
 
 export interface ClockComparison {
-  /** For a time of ours. */
+  /** Returns the offset at a time on our clock. */
   at(ourUs: Microseconds): ClockDifference;
-  /** A time of theirs in our clock. */
+  /** Converts a time of the peer to our clock. */
   ours(theirUs: Microseconds): Microseconds;
 }
 
 export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
-  // Theirs went out and came in here: our time is later than theirs at least by nothing.
+  // A message from the peer gives an upper bound of the offset, and one to the peer a lower bound.
   const upper = matches(theirs.sent, ours.received).map(({ saidUs: sentUs, heardUs }) => ({
     us: heardUs,
     bound: heardUs - sentUs,

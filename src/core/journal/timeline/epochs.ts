@@ -1,7 +1,7 @@
 /**
- * What one journal tells, for a person: moments (who did what, when, why), which resource ran from when to when, and by
- * which messages its clock can be compared with the other node's. Reads records one by one, of any version, and never
- * needs the core to make them again.
+ * Reads one node's journal for `pairbeat timeline`, and summarizes each boot of the machine as an epoch. An epoch has
+ * the notable moments, the periods in which resources ran, and the message times by which its clock is compared with
+ * the peer's. It reads the recorded events and effects without replaying them, so it works for journals of any release.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
@@ -20,14 +20,14 @@ export interface Moment {
   readonly us: Microseconds;
   readonly node: string;
   readonly phase: Phase;
-  /** `moment-...` in the catalogue. */
+  /** A `moment-...` code of the message catalogue. */
   readonly code: string;
   readonly fields: Readonly<Record<string, string | number | boolean>>;
-  /** Of a start: what made it permissible. */
+  /** For a start, the evidence that permitted it. */
   readonly evidence?: { readonly kind: string };
 }
 
-/** One boot of the machine: times within it can be compared with one another, and with nothing else. */
+/** One boot of the machine. Its times can be compared only with each other. */
 export interface Epoch {
   readonly bootId: string;
   readonly node: string;
@@ -37,13 +37,13 @@ export interface Epoch {
   readonly held: RunSpan[];
   readonly sent: MessageTime[];
   readonly received: MessageTime[];
-  /** For the phases of each failover. */
+  /** The failovers, for their phases (waterfall.ts). */
   readonly episodes: Episode[];
-  /** Of the last record. */
+  /** The time of the last record. */
   lastUs: Microseconds;
 }
 
-/** A numbered message went out or came in. */
+/** The time at which a numbered message was sent or received. */
 export interface MessageTime {
   readonly generation: number;
   readonly sequence: number;
@@ -57,7 +57,7 @@ interface MutableEpoch extends Epoch {
 
 export interface EpochReader {
   take(record: JournalRecord): void;
-  /** Ends what is open: the journal ends here. */
+  /** Closes the last epoch at the end of the journal, and returns all. */
   end(): readonly Epoch[];
 }
 
@@ -66,7 +66,7 @@ export function createEpochReader(): EpochReader {
   let runSpans = new RunSpans();
   const operations = new Map<number, Operation>();
   let last: LastStatus = { event: undefined };
-  /** The daemon whose steps are read has begun and has not said that it ends. */
+  /** True while the daemon whose steps are read has started and has not recorded its exit. */
   let isDaemonRunning = false;
 
   function epochOf(segment: SegmentRecord): void {
@@ -95,7 +95,7 @@ export function createEpochReader(): EpochReader {
     epoch.held.push(...runSpans.end(epoch.lastUs));
   }
 
-  /** Nothing more is written by it, and it did not say goodbye: killed, or its machine died. */
+  /** Notes that the daemon's records end without an exit: it was killed, or its machine died. */
   function daemonGone(epoch: MutableEpoch): void {
     if (isDaemonRunning) note(epoch, epoch.lastUs, '', 'moment-journal-ends', {});
     isDaemonRunning = false;
@@ -275,7 +275,7 @@ export function createEpochReader(): EpochReader {
         ?.options;
       if (names?.self !== undefined) epoch.node = names.self;
       if (names?.peer !== undefined) epoch.peer = names.peer;
-      // A daemon begins: whoever wrote before it is gone.
+      // Step 0 is the start of a new daemon, so the previous one is gone.
       if (record.step === 0) daemonGone(epoch);
       else isDaemonRunning = true;
     } else if (record.kind === 'packets' && record.said !== undefined) {
@@ -298,7 +298,7 @@ export function createEpochReader(): EpochReader {
       if (isStep(record)) takeStep(epoch, record);
       else takeOther(epoch, record);
       epoch.episodes.push(...observe(epoch.episodes.splice(-1), record));
-      // A daemon that begins is told from the end of the one before it by the time of its own first record.
+      // A new daemon's segment header must not move `lastUs`, which marks the end of the previous daemon.
       if (record.kind !== 'segment' && record.kind !== 'checkpoint') epoch.lastUs = Math.max(epoch.lastUs, record.us);
     },
     end() {

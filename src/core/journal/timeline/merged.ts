@@ -1,6 +1,7 @@
 /**
- * The stories of both nodes on one clock, ours: cut into incidents (a failover, a handover, a start), and for each
- * resource the times at which both nodes owned it.
+ * Merges the journals of both nodes into one timeline on this node's clock, for `pairbeat timeline`. The input is one
+ * epoch per boot (epochs.ts). The moments are grouped into incidents, such as a failover or a handover, and the periods
+ * in which a resource ran on both nodes are listed.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -12,7 +13,7 @@ import type { RunSpan } from './run-spans.ts';
 
 export interface MergedTimeline {
   readonly nodes: readonly string[];
-  /** Absent: only one journal. */
+  /** Absent if there is only one journal. */
   readonly clocks?: ClockDifference;
   /** Oldest first. */
   readonly incidents: readonly Incident[];
@@ -21,18 +22,18 @@ export interface MergedTimeline {
 
 export interface Incident {
   readonly fromWallSeconds: number;
-  /** The gravest of what began it. `split`: each node took the other for dead. */
+  /** The most serious of its causes. `split`: each node declared the other silent. */
   readonly kind: 'split' | 'crash' | 'handover' | 'stop' | 'start' | 'pause' | 'other';
-  /** The node that it came from. */
+  /** The node on which the incident originated. */
   readonly from: string;
   readonly totalMs: number;
-  /** Where the time went, by the journal of the node that took over. */
+  /** The duration of each phase, from the journal of the node that took over. */
   readonly failover?: Omit<FailoverReport, 'agoMs'>;
   readonly moments: readonly TimedMoment[];
 }
 
 export interface TimedMoment extends Omit<Moment, 'us'> {
-  /** Since the beginning of the incident. */
+  /** The time since the start of the incident. */
   readonly atMs: number;
 }
 
@@ -40,21 +41,21 @@ export interface OwnedByBoth {
   readonly resource: string;
   readonly fromWallSeconds: number;
   readonly ms: number;
-  /** The truth is no farther away than this; less than nothing is nothing. */
+  /** The largest possible error of `ms`. A shorter overlap may not have happened. */
   readonly uncertaintyMs: number;
-  /** How the shorter of the two came to its end. */
+  /** The node on which the resource ended first, and how it ended. */
   readonly endedOn: string;
   readonly end: RunSpan['end'];
 }
 
 interface Placed extends Moment {
-  /** In our clock. */
+  /** The time on this node's clock. */
   readonly atUs: Microseconds;
 }
 
-/** Nothing has happened for so long and nothing is under way: what comes next is another story. */
+/** After a pause of this length with nothing in progress, the next moment begins a new incident. */
 const quietUs = 5 * usPerSecond;
-/** The same, before something that begins a story by itself. */
+/** The shorter pause that suffices before a moment of a kind that begins incidents. */
 const shortPauseUs = usPerSecond / 2;
 const begins: ReadonlySet<string> = new Set([
   'moment-last-heard',
@@ -66,7 +67,7 @@ const begins: ReadonlySet<string> = new Set([
   'moment-boot-adopts',
 ]);
 
-/** `ours`: the epoch that is told, with whatever of the other node's falls into its time. */
+/** Merges the epoch `ours` with those of the peer's epochs that overlap it. */
 export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeline {
   const pairs = theirs.map((epoch) => ({ epoch, clocks: compareClocks(ours, epoch) }));
   const overlapping = pairs.filter(({ epoch, clocks }) => overlaps(ours, epoch, clocks.at(ours.lastUs)));
@@ -75,7 +76,7 @@ export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeli
     for (const moment of epoch.moments) placed.push({ ...moment, atUs: clocks.ours(moment.us) });
   placed.sort((left, right) => left.atUs - right.atUs);
   const newestUs = Math.max(...placed.map(({ atUs }) => atUs));
-  // The end of what was written so far says nothing, unless the other node goes on.
+  // The end of a journal is shown only if the other journal continues.
   const told = placed.filter(({ code, atUs }) => code !== 'moment-journal-ends' || newestUs - atUs > shortPauseUs);
   const episodes = [
     ...ours.episodes.map((episode) => ({ episode, zeroUs: episode.zeroUs })),
@@ -100,7 +101,7 @@ function overlaps(ours: Epoch, theirs: Epoch, { offsetUs, by, messages }: ClockD
   return theirs.segment.us + offsetUs <= ours.lastUs && theirs.lastUs + offsetUs >= ours.segment.us;
 }
 
-/** What goes on without a pause, or while something that was begun has not ended. */
+/** Splits the moments into incidents, at pauses in which no operation is in progress. */
 function cut(moments: readonly Placed[]): Placed[][] {
   const incidents: Placed[][] = [];
   const underWay = new Set<string>();
@@ -141,7 +142,9 @@ interface PlacedEpisode {
   readonly zeroUs: Microseconds;
 }
 
-/** A last word and the silence that follows it belong together; the clocks of two nodes agree only so far. */
+/**
+ * A margin for the error of the clock offset, so that a failover is matched with the incident of its last keepalive.
+ */
 const marginUs = 10 * usPerMs;
 
 function failoverOf(moments: readonly Placed[], episodes: readonly PlacedEpisode[]): Incident['failover'] {
@@ -170,7 +173,7 @@ function incidentOf(ours: Epoch, moments: readonly Placed[], episodes: readonly 
   };
 }
 
-/** The gravest first. */
+/** The causes of an incident, most serious first. */
 const causes: readonly { readonly code: string; readonly kind: Incident['kind'] }[] = [
   { code: 'moment-peer-silent', kind: 'crash' },
   { code: 'moment-fences', kind: 'crash' },

@@ -1,4 +1,8 @@
-/** From when to when a resource ran on a node, by the answers of its agents. */
+/**
+ * Collects the periods in which each resource ran on one node, from the agent results in its journal. epochs.ts feeds
+ * it, and merged.ts compares the periods of both nodes to show in `pairbeat timeline` whether a resource ever ran on
+ * both.
+ */
 
 import type { Microseconds } from '../../base/types.ts';
 import type { InventoryEntry } from '../../node/agents.ts';
@@ -8,11 +12,11 @@ export interface RunSpan {
   readonly fromUs: Microseconds;
   readonly toUs: Microseconds;
   /**
-   * `stopped`: its agent said so. `guardian`: the guardian let go of it, at the latest then. `ends`: the journal knows no
-   * more (the daemon or the machine died, or it runs now).
+   * `stopped`: its agent stopped it. `guardian`: the guardian had stopped it by this time. `ends`: the journal ends,
+   * because the daemon or the machine died or the resource is still running.
    */
   readonly end: 'stopped' | 'guardian' | 'ends';
-  /** It may run on both nodes at once. */
+  /** The resource is allowed to run on both nodes at once. */
   readonly isShared?: true;
 }
 
@@ -21,13 +25,13 @@ export class RunSpans {
   readonly #spans: RunSpan[] = [];
   readonly #shared = new Set<string>();
 
-  /** By what permitted its start: an instance of a clone, until the configuration makes something else of it. */
+  /** Notes from the evidence of a start whether the resource is a clone instance, which may run on both nodes. */
   permitted(resource: string, isShared: boolean): void {
     if (isShared) this.#shared.add(resource);
     else this.#shared.delete(resource);
   }
 
-  /** Serves from then on: a resource that announces itself from its announcement, any other when its agent says so. */
+  /** Opens a span. An address serves from its first announcement, and any other resource from the end of its start. */
   started(resource: string, us: Microseconds): void {
     if (!this.#open.has(resource)) this.#open.set(resource, us);
   }
@@ -36,7 +40,10 @@ export class RunSpans {
     this.#close(resource, us, 'stopped');
   }
 
-  /** A daemon begins and finds these running. What it does not find has been let go of at some time before. */
+  /**
+   * Applies the inventory that a new daemon finds. A resource that is missing from it was stopped earlier by the
+   * guardian.
+   */
   adopt(running: readonly string[], us: Microseconds): void {
     for (const resource of [...this.#open.keys()])
       if (!running.includes(resource)) this.#close(resource, us, 'guardian');

@@ -1,7 +1,7 @@
 /**
- * The address is where clients can reach it. A group whose device has had no carrier for two seconds is given to the peer
- * if that has said for as long that clients could reach it there: given, never taken, so that a mistake on one side moves
- * nothing. Home by the rule of ipfail.
+ * Haresources mode: moves a group whose address clients cannot reach. If its device has had no carrier for two seconds,
+ * and the peer has reported for as long that it could serve the group, this node hands it over. The peer never takes it
+ * on its own, so a mistake on one side moves nothing. failback.ts decides when it returns.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
@@ -20,7 +20,7 @@ import { askStandby } from './handover.ts';
 
 const askAgainUs = 10 * usPerSecond;
 
-/** Called after every event. */
+/** Hands over unreachable groups, or raises an alarm for them. Called in every settle round. */
 export function settleCarrier(state: NodeState): void {
   const { carrier } = state;
   if (carrier.reachability === undefined) return;
@@ -49,7 +49,7 @@ function note(since: Map<string, Microseconds>, key: string, isSo: boolean, nowU
   else if (!since.has(key)) since.set(key, nowUs);
 }
 
-/** A member that hears us and has said so to us as we are now. */
+/** Returns whether both nodes are members, and the peer receives our packets and has sent a fresh report. */
 function isReady(state: NodeState): boolean {
   const { peer } = state;
   return (
@@ -62,7 +62,7 @@ function isReady(state: NodeState): boolean {
   );
 }
 
-/** When the group may go: both have lasted then, and nothing speaks against it. */
+/** Returns the earliest time at which the group may be handed over, or infinity. */
 function dueUsOf(state: NodeState, group: GroupState): Microseconds {
   const { lostSinceUs, servedThereSinceUs, askAgainUs: againUs } = state.carrier;
   const hereUs = lostSinceUs.get(keyOf(group)) ?? Number.POSITIVE_INFINITY;
@@ -71,7 +71,7 @@ function dueUsOf(state: NodeState, group: GroupState): Microseconds {
   return Math.max(hereUs + lostForUs, thereUs + lostForUs, againUs);
 }
 
-/** For the next group that may go, or that has to be called out of reach. */
+/** Arms the timer for the next handover or alarm. */
 function armNext(state: NodeState, lost: readonly GroupState[]): void {
   const times = lost.flatMap((group) => [
     dueUsOf(state, group),
@@ -82,7 +82,7 @@ function armNext(state: NodeState, lost: readonly GroupState[]): void {
   else arm(state.timers, 'carrier', nextUs);
 }
 
-/** ipfail would send it straight back. */
+/** Returns false if ipfail would send the group straight back. */
 function mayStayThere(state: NodeState): boolean {
   const theirs = peerReach(state);
   return !state.options.reach.ipfail || theirs === undefined || theirs >= livePingNodes(state.reach.nodes);
@@ -98,7 +98,7 @@ function give(state: NodeState, groups: readonly GroupState[]): void {
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'carrier-gives', fields } });
 }
 
-/** It runs here, no client reaches it, and it goes nowhere. */
+/** Maintains the alarm for a group that runs here, is unreachable, and cannot move. */
 function updateUnreachableAlarm(state: NodeState, group: GroupState, isLost: boolean): void {
   const key = keyOf(group);
   const sinceUs = state.carrier.lostSinceUs.get(key);
@@ -107,7 +107,7 @@ function updateUnreachableAlarm(state: NodeState, group: GroupState, isLost: boo
     if (!isLost) endAlarm(state, 'address-unreachable', key);
     return;
   }
-  // About to go: the peer has not said for long enough that it can serve it.
+  // No alarm is raised if the handover is about to become due.
   const dueUs = dueUsOf(state, group);
   if (state.nowUs < dueUs && dueUs <= state.nowUs + lostForUs) return;
   if (hasAlarm(state, 'address-unreachable', key)) return;

@@ -1,5 +1,7 @@
 /**
- * ipfail and the way home: to which node auto_failback may give groups, and how long a better view must have lasted.
+ * Decides whether auto_failback may return groups to the peer now. handover.ts asks before it starts a failback. Groups
+ * that moved here because the peer lost its ping nodes or its carrier return only after the peer's connectivity has
+ * been good for a while, so that they do not move back and forth.
  */
 
 import { setOf } from '../../base/derived.ts';
@@ -11,8 +13,8 @@ import { peerReach } from '../ping/reach.ts';
 import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
 
 /**
- * Groups do not go to a node that reaches fewer ping nodes (auto_failback would send them straight back); those that
- * came here for that reason wait until it has been as good as this node for a while, and reaches anything at all.
+ * Returns false if the peer reaches fewer ping nodes, since ipfail would send the groups straight back. Groups that
+ * came here for that reason wait until the peer has reached at least as many, and more than none, for a while.
  */
 export function mayFailBack(state: NodeState): boolean {
   const { reach, options } = state;
@@ -29,10 +31,7 @@ export function mayFailBack(state: NodeState): boolean {
   return false;
 }
 
-/**
- * This node takes what the peer gives: is it because the peer reaches less, or nobody reaches the groups there? Then they
- * go home one day.
- */
+/** Called when this node accepts a handover. If the cause is the peer's connectivity, it schedules a later failback. */
 export function noteFetched(state: NodeState, keys: readonly string[]): void {
   const theirs = peerReach(state);
   const isLess = state.options.reach.ipfail && theirs !== undefined && theirs < livePingNodes(state.reach.nodes);
@@ -43,7 +42,7 @@ export function noteFetched(state: NodeState, keys: readonly string[]): void {
   if (isLess || isOutOfReach) state.peer.failbackDue = true;
 }
 
-/** Not to a node where nobody could reach the groups, and after a lost carrier only once the cable has held for a while. */
+/** Returns false while the groups would be unreachable on the peer, or until its restored carrier has been stable. */
 function carrierAllowsFailback(state: NodeState): boolean {
   const { carrier } = state;
   const theirs = state.groups.filter((group) => group.ownership === 'running' && !isOwnerOf(state, group));
@@ -57,7 +56,10 @@ function carrierAllowsFailback(state: NodeState): boolean {
   return false;
 }
 
-/** What the boot has started there is stopped first: given away meanwhile, it would run nowhere for as long as that takes. */
+/**
+ * Returns whether the peer is still stopping a copy that its init system started. A group handed over now would be down
+ * for that long.
+ */
 function isStillStoppedThere(state: NodeState): boolean {
   if (isHeartbeat3Peer(state)) return false;
   return state.groups.some((group) => {

@@ -1,23 +1,25 @@
 /**
- * The R1 standby handshake, as a diagram (docs/diagrams/handover.md is generated from it; docs/internals/wire-protocol.md lists
- * the messages). The giver asks `me`, the taker answers `other`, the giver stops and says `done`, the taker starts and
- * says `done`. Between two Pairbeat nodes the groups' letters carry the offer itself; the handshake makes sure that
- * nothing is stopped before the other side has agreed.
+ * The state machine of Heartbeat's standby handshake, by which one node hands groups to the other. handover.ts drives
+ * it, and docs/diagrams/handover.md is generated from it.
+ *
+ * The giver sends `me`, the taker replies `other`, the giver stops the groups and sends `done`, and the taker starts
+ * them and sends `done`. Between Pairbeat nodes, the offer in the report permits the start; the handshake ensures that
+ * nothing stops before the taker has agreed.
  */
 import { setup } from 'xstate';
 
 export type HandoverEvent =
-  /** An operator, or auto_failback, wants groups to go to the peer. */
+  /** An administrator or an automatic rule wants to hand groups to the peer. */
   | { readonly type: 'ask' }
-  /** The peer asks us to take groups. */
+  /** The peer asks this node to take groups. */
   | { readonly type: 'asked' }
   | { readonly type: 'agreed' }
   | { readonly type: 'refused' }
-  /** Everything asked for is stopped here. */
+  /** All groups of the handover have stopped here. */
   | { readonly type: 'released' }
-  /** A stop failed here, or the peer could not start. */
+  /** A stop or a start of the handover has failed. */
   | { readonly type: 'failed' }
-  /** The peer runs what it was given / we run what we were given. */
+  /** The taker runs the groups. */
   | { readonly type: 'taken' }
   | { readonly type: 'timeout' }
   | { readonly type: 'peerGone' };

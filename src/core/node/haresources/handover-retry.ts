@@ -1,6 +1,7 @@
 /**
- * Repeats a handover request that the peer has not answered. A real Heartbeat never refuses a request: it ignores one that comes while
- * it is busy with another handover, or while it waits for a `done` that an earlier daemon of this node never sent.
+ * Repeats a handover request that the peer has not answered, for handover.ts. A Heartbeat 3 peer never refuses a
+ * request. It ignores one that arrives while it is busy with another handover, or while it waits for a `done` that a
+ * previous daemon of this node never sent.
  */
 
 import { pauseAfterWaiting } from '../../base/back-off.ts';
@@ -12,7 +13,7 @@ import { sendUnblockingDone } from './heartbeat3/unfinished.ts';
 /** A request that has no answer after this time has failed, as in Heartbeat. */
 export const askGiveUpUs = 10 * usPerSecond;
 const askAgainUs = 200 * usPerMs;
-/** A real Heartbeat counts each repetition as a new request, and asks for lost messages itself. */
+/** Heartbeat 3 treats each repetition as a new request, and requests lost messages itself. */
 const askHeartbeatAgainUs = 2 * usPerSecond;
 const askHeartbeatForUs = 60 * usPerSecond;
 
@@ -22,14 +23,14 @@ export function armAskAgain(state: NodeState): void {
   arm(state.timers, 'handover again', state.nowUs + pauseUs);
 }
 
-/** Called before each repetition to a real Heartbeat; logs the first one. */
+/** Called before each repetition to a Heartbeat 3 peer. Logs a warning for the first one. */
 export function warnOfIgnoredRequest({ handover, nowUs, options, effects }: NodeState): void {
   if (handover === undefined || nowUs >= handover.startedUs + 2 * askHeartbeatAgainUs) return;
   const fields = { peer: options.peer, scope: handover.scope, forMs: askHeartbeatForUs / usPerMs };
   effects.push({ type: 'log', level: 'warning', message: { code: 'handover-ignored', fields } });
 }
 
-/** Called when a request to a real Heartbeat times out. Returns true if it gets more time. */
+/** Called when a request to a Heartbeat 3 peer times out. Returns true if it gets more time. */
 export function extendRequest(state: NodeState): boolean {
   const { handover, nowUs } = state;
   if (handover === undefined || state.handoverPhase.value !== 'asking') return false;

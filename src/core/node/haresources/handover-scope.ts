@@ -1,4 +1,8 @@
-/** Which groups a handover is about: those of a node, all, or some by name. */
+/**
+ * Determines which groups a handover covers, for `hb_standby` and `hb_takeover`. The scope is `local` (the groups that
+ * haresources assigns to this node), `foreign` (the peer's) or `all`. Between Pairbeat nodes, a list of names can
+ * narrow it.
+ */
 
 import type { Problem } from '../../base/result.ts';
 import { type Message, textOf } from '../../transport/codec/message.ts';
@@ -7,7 +11,7 @@ import type { GroupState } from '../groups/group-state.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
 import { isOwnerOf, type NodeState } from '../state.ts';
 
-/** Groups of the scope, seen from this node; of these only the ones named, where any are. */
+/** Returns the groups of the scope, as seen from this node, restricted to `only` if that is given. */
 export function groupsInScope(state: NodeState, scope: StandbyScope, only?: readonly string[]): GroupState[] {
   return state.groups.filter(
     (group) =>
@@ -16,7 +20,7 @@ export function groupsInScope(state: NodeState, scope: StandbyScope, only?: read
   );
 }
 
-/** The groups that a message of the peer names; `undefined` when it means the whole scope. */
+/** Returns the groups that a message names in `pbask`, or `undefined` for the whole scope. */
 export function askedGroups(message: Message): readonly string[] | undefined {
   return textOf(message, 'pbask')
     ?.split(' ')
@@ -24,8 +28,8 @@ export function askedGroups(message: Message): readonly string[] | undefined {
 }
 
 /**
- * Why a handover of single groups is impossible: one of them does not exist, or the peer is a real Heartbeat, which
- * counts what it holds by class. There, all groups of the class or none.
+ * Returns why the handover cannot be narrowed to these groups: one does not exist, or the peer runs Heartbeat 3, which
+ * hands over only whole classes.
  */
 export function cannotNarrow(
   state: NodeState,

@@ -1,7 +1,10 @@
 /**
- * Handing groups over on purpose: `hb_standby`, `hb_takeover`, auto_failback. The handshake of heartbeat's R1 protocol
- * (`ask_resources`), with the groups named in `pbask`; the offer that permits the peer's start is the letter in the
- * report, so a lost `done` loses nothing.
+ * Implements planned handovers in haresources mode, for both the giving and the taking node: `hb_standby`,
+ * `hb_takeover`, auto_failback, ipfail and lost carriers. It uses Heartbeat's `ask_resources` handshake
+ * (handover-machine.ts), with the groups named in `pbask`.
+ *
+ * A Pairbeat peer starts a group when the report shows it as offered, so a lost `done` does no harm. For a Heartbeat 3
+ * peer, `done` is the permission (heartbeat3/handover.ts).
  */
 
 import { advance } from '../../base/machine.ts';
@@ -39,14 +42,14 @@ import {
 import { noteUnfinished, settleUnfinished } from './heartbeat3/unfinished.ts';
 import { holdsEmptyClass } from './held-classes.ts';
 
-/** Scripts may take long; heartbeat allows an hour as well. */
+/** Stops and starts may take long. Heartbeat also allows an hour. */
 const handingGiveUpUs = 3600 * usPerSecond;
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
 /**
- * Gives this node's groups of that scope to the peer, or only those of them that `only` names. Answers the request at
- * once if it cannot be done.
+ * Begins to hand this node's groups of the scope to the peer, restricted to `only` if that is given. If that is
+ * impossible, the request fails at once.
  */
 export function askStandby(
   state: NodeState,
@@ -69,7 +72,7 @@ export function askStandby(
   recordRequest(state, reason === 'failback' ? reason : 'standby', state.options.self, state.options.peer);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'handover-asked', fields } });
   if (requestId !== undefined) state.effects.push({ type: 'reply', requestId, ok: true, final: false });
-  // It has agreed to an earlier one, and still waits to hear that something is its own.
+  // The peer agreed to an earlier handover and still waits for its `done`, so it is not asked again.
   if (isHeartbeat3Peer(state) && state.peer.heartbeat3.waitsForDone) {
     state.peer.heartbeat3.waitsForDone = false;
     return peerAgrees(state);
@@ -79,7 +82,7 @@ export function askStandby(
   arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
 }
 
-/** `ask_resources` of the peer. */
+/** Handles an `ask_resources` message of the peer. */
 export function handoverMessage(state: NodeState, event: MessageEvent): void {
   const info = textOf(event.message, 'info');
   const keys = askedGroups(event.message) ?? [];
@@ -101,7 +104,7 @@ export function handoverTimer(state: NodeState, name: string): void {
     finish(state, { type: 'timeout' }, { code: 'handover-timeout', fields: { peer: state.options.peer } });
 }
 
-/** Called after every event: has the handshake come to its next phase? */
+/** Advances the handshake when its phase is complete. Called in every settle round. */
 export function settleHandover(state: NodeState): void {
   resumeStandby(state, ({ scope, requestId, only }) => askStandby(state, scope, 'standby', requestId, only));
   const { handover } = state;
@@ -116,7 +119,10 @@ export function settleHandover(state: NodeState): void {
   if (state.handoverPhase.value === 'taking') settleTaking(state, groups);
 }
 
-/** auto_failback on: the peer is back and well, and we hold what is its own. Once for each time it comes back. */
+/**
+ * With auto_failback on, returns the peer's groups once it is a healthy member again. This happens once for each
+ * return.
+ */
 export function settleFailback(state: NodeState): void {
   const { peer } = state;
   if (!peer.failbackDue || peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return;
@@ -137,7 +143,7 @@ function givableGroups(state: NodeState, scope: StandbyScope, only?: readonly st
   );
 }
 
-/** A group that its haresources does not name it would never start, and we might not be allowed to again. */
+/** The peer would never start a group that its haresources lacks, and this node might not be allowed to restart it. */
 function peerCanRun(state: NodeState, group: GroupState): boolean {
   const theirs = peerStatementOf(state, group);
   return theirs === undefined ? state.peer.product !== 'pairbeat' : theirs.ownership !== 'startFailed';
@@ -163,7 +169,10 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   return { code: 'peer-does-not-name', fields: { ...fields, groups: held.map(({ key }) => key).join(' ') } };
 }
 
-/** Both asked at once: the lower node name goes on, the other takes. A real Heartbeat always goes on. */
+/**
+ * Handles the peer's request. If both nodes ask at once, the one with the lower name proceeds; a Heartbeat 3 peer
+ * always does.
+ */
 function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[]): void {
   const scope = scopeOf(event);
   const keys = isHeartbeat3Peer(state) ? groupsToTake(state, scope).map((group) => group.configuration.key) : named;
@@ -172,7 +181,7 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
     : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
   const peerFirst = isHeartbeat3Peer(state) || compareText(state.options.self, state.options.peer) > 0;
   const crossing = state.handoverPhase.value === 'asking' && peerFirst;
-  // Nothing moves in the peer's handover, so an operator's request follows it and does not fail.
+  // Nothing moves in the peer's handover, so the administrator's request is postponed instead of failing.
   const postponed = crossing && fresh && keys.length === 0 && isHeartbeat3Peer(state) ? takeRequest(state) : undefined;
   if (crossing) finish(state, { type: 'refused' }, { code: 'peer-asked-first', fields: { peer: state.options.peer } });
   if (state.handoverPhase.value === 'asking' || state.handoverPhase.value === 'releasing') return;
@@ -187,7 +196,7 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
   }
   if (postponed !== undefined) askStandby(state, postponed.scope, 'standby', postponed.requestId);
   if (willing || !isHeartbeat3Peer(state)) return sendAskResources(state, willing ? 'other' : 'no');
-  // It keeps everything when nobody answers.
+  // A Heartbeat 3 peer keeps its groups if it gets no reply.
   const fields = { peer: state.options.peer, scope };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'handover-not-taken', fields } });
 }
@@ -207,10 +216,13 @@ function peerAgrees(state: NodeState): void {
   );
 }
 
-/** As many as a step holds. Each once: what the peer could not start may run here again before the last one has stopped. */
+/**
+ * Stops as many groups as fit in a step. Each is stopped only once, because one that the peer failed to start may run
+ * here again before the last has stopped.
+ */
 function stopToGive(state: NodeState, keys: readonly string[]): void {
   let at = 0;
-  // With nothing on its way the peer would take the handover for given up.
+  // At least one stop must be in progress, or the peer would consider the handover abandoned.
   const mayWait = (): boolean => isStepFull(state) && state.groups.some(({ ownership }) => ownership === 'stopping');
   for (; at < keys.length && !mayWait(); at++) {
     const group = findGroup(state, keys[at]);
@@ -249,7 +261,7 @@ function settleReleasing(state: NodeState, groups: readonly GroupState[]): void 
 
 function settleHanding(state: NodeState, groups: readonly GroupState[]): void {
   if (isHeartbeat3Peer(state)) return settleHeartbeat3Handing(state, groups);
-  // Start-failed here: it has come back already, and did not start here either.
+  // Waits until the peer has acknowledged every offer.
   if (groups.some((group) => group.ownership === 'offered')) return;
   const states = groups.map((group) => peerStatementOf(state, group)?.ownership ?? 'stopped');
   if (states.some((ownership) => ownership === 'starting')) return;
@@ -295,12 +307,15 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
     handover.moving = true;
     arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);
   }
-  // The giver has given up when nothing is on its way any more, neither there nor here.
+  // If no group is in transition on either node, the giver has abandoned the handover.
   const underWay = groups.some((group, index) => isMoving(states[index]!) || isInTransition(group.ownership));
   if (handover.moving && !underWay) finish(state, { type: 'failed' }, { code: 'peer-refused', fields: { peer } });
 }
 
-/** A real Heartbeat is not stable while it gives; stable again without having said `done`, it has given up. */
+/**
+ * A Heartbeat 3 peer is unstable while it gives. If it becomes stable again without `done`, it has abandoned the
+ * handover.
+ */
 function settleHeartbeat3Taking(state: NodeState, handover: Handover, groups: readonly GroupState[]): void {
   const isStable = state.peer.report?.stage === 'member';
   if (!isStable && !handover.moving) {
@@ -315,14 +330,14 @@ function settleHeartbeat3Taking(state: NodeState, handover: Handover, groups: re
     handover.stableSinceUs = undefined;
     return;
   }
-  // A script of its own that ends meanwhile may say so as well: only a peer that remains stable has given up.
+  // One of its scripts may also report stability when it ends, so the peer must stay stable for a while.
   handover.stableSinceUs ??= state.nowUs;
   const dueUs = handover.stableSinceUs + askGiveUpUs;
   if (state.nowUs < dueUs) arm(state.timers, 'handover doubt', dueUs);
   else finish(state, { type: 'failed' }, { code: 'peer-refused', fields: { peer } });
 }
 
-/** Being stopped there, or stopped for us to start. */
+/** Returns whether the peer is stopping the group or offers it. */
 function isMoving(ownership: OwnershipState): boolean {
   return ownership === 'stopping' || ownership === 'unknown' || isOffered(ownership);
 }
@@ -335,7 +350,7 @@ function finish(state: NodeState, event: HandoverEvent, problem: Problem | undef
   noteTakingEnded(state);
   disarm(state.timers, 'handover again');
   disarm(state.timers, 'handover limit');
-  // The groups are still to go home.
+  // The failback is tried again.
   if (handover.reason === 'failback' && event.type === 'timeout') state.peer.failbackDue = true;
   const tookMs = (state.nowUs - handover.startedUs) / usPerMs;
   const fields = { scope: handover.scope, reason: handover.reason, tookMs, problem: problem?.code ?? '' };

@@ -1,7 +1,10 @@
 /**
- * The `resource` message: what this node claims by class, with `isstable` once nothing is on its way. Between Pairbeat
- * nodes it only accompanies the report; for a real Heartbeat it is all that there is, so it says less than nothing is
- * held while a class is being given away, and more where a start failed: the class is still this node's to give.
+ * Computes the content of Heartbeat's `resource` message for publish.ts: which classes this node holds (`local`: its
+ * own groups, `foreign`: the peer's), and whether that is stable.
+ *
+ * A Pairbeat peer reads the report instead, but a Heartbeat 3 peer has nothing else. For it, a class that is being
+ * handed over is no longer claimed. A class whose start failed is still claimed, because it is this node's to hand
+ * over.
  */
 
 import type { StandbyScope } from '../groups/command-types.ts';
@@ -19,7 +22,10 @@ export interface HeldClasses {
   readonly info: 'standby' | 'shutdown' | undefined;
 }
 
-/** `undefined`: a real Heartbeat has not been greeted yet, nothing is claimed before that. */
+/**
+ * Returns `undefined` if nothing may be claimed: before `starting` has been exchanged with a Heartbeat 3 peer, or with
+ * legacy failback.
+ */
 export function heldClassesOf(state: NodeState): HeldClasses | undefined {
   const stage = stageOf(state);
   if (!isHeartbeat3Peer(state)) return { hold: heldClass(state), stable: isStable(state), info: undefined };
@@ -35,8 +41,8 @@ export function heldClassesOf(state: NodeState): HeldClasses | undefined {
 }
 
 /**
- * R1 counts by class, not by group. A class to which haresources gives no group is held by somebody all the same, as
- * with a real Heartbeat, so that two claims add up to everything: by its owner, unless the other one has taken it.
+ * Returns the held classes. As in Heartbeat, a class without groups is held too, so that the two claims add up to
+ * everything: by its owner, unless the other node has taken it.
  */
 export function heldClass(state: NodeState): HeldClasses['hold'] {
   const local = holdsClass(state, 'ours');
@@ -44,7 +50,7 @@ export function heldClass(state: NodeState): HeldClasses['hold'] {
   return local && foreign ? 'all' : local ? 'local' : foreign ? 'foreign' : 'none';
 }
 
-/** An empty class is held here: it can be given away like any other. */
+/** Returns whether this node holds a class without groups, which can be handed over like any other. */
 export function holdsEmptyClass(state: NodeState, resourceClass: ResourceClass): boolean {
   return groupsOf(state, resourceClass).length === 0 && holdsClass(state, resourceClass);
 }
@@ -73,7 +79,7 @@ function isGivingClass(state: NodeState, resourceClass: ResourceClass): boolean 
 
 function countsAsHeld(state: NodeState, group: NodeState['groups'][number]): boolean {
   const ownership = group.ownership;
-  // Nobody knows yet whether any of it runs here.
+  // The probe has not shown yet whether the group runs here.
   if (group.probe !== undefined && !group.probe.isReported) return false;
   if (!isHeartbeat3Peer(state)) return isHeld(ownership);
   if (isGivingAway(state, group)) return false;

@@ -1,8 +1,7 @@
 /**
- * ipfail, built in: a node that reaches fewer ping nodes than its peer gives its resources to it. Decided from levels in
- * every step, so nothing is lost with a message, and dampened twice: a ping node counts as dead only after deadping, and
- * the difference must last for two keepalives. Way home: only after the peer's view has been as good as ours for
- * deadping and two keepalives more, so that a ping node that answers once in a while moves nothing to and fro.
+ * The built-in replacement of Heartbeat's ipfail, for haresources mode. A node that reaches fewer ping nodes than its
+ * peer hands all its groups to the peer. A ping node counts as dead only after deadping, and the difference must then
+ * last for two keepalives, so that a lost reply moves nothing. failback.ts decides when the groups return.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
@@ -14,10 +13,10 @@ import { peerReach } from '../ping/reach.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { askStandby } from './handover.ts';
 
-/** A peer that refused, or could not, is not asked again at once. */
+/** The pause before another handover request, in case the last one failed. */
 const askAgainUs = 10 * usPerSecond;
 
-/** Called after every event. */
+/** Called by the haresources manager in every settle round. */
 export function settleIpfail(state: NodeState): void {
   const { reach, options } = state;
   if (!options.reach.ipfail) return;
@@ -43,7 +42,7 @@ function compare(state: NodeState): void {
   const { reach } = state;
   const theirs = stageOf(state) === 'member' ? peerReach(state) : undefined;
   const ours = livePingNodes(reach.nodes);
-  // A node that has just begun to ask does not know yet what it reaches.
+  // A node that has just begun to ping does not know its count yet.
   const known = reach.nodes.every((node) => !node.options.listed || node.status !== 'init');
   const less = theirs !== undefined && known && ours < theirs;
   const even = theirs !== undefined && theirs >= ours;

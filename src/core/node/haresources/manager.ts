@@ -1,4 +1,8 @@
-/** The haresources manager: each group has an owner, runs there when it can, and goes from node to node by a handover. */
+/**
+ * The resource manager of haresources mode, which step.ts calls through the `Manager` interface. Each line of
+ * haresources is a group with a preferred owner. A node starts a stopped group whenever the ownership gate has evidence
+ * for it, and running groups move only by a handover (handover.ts). There is no scheduler.
+ */
 
 import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';
 import type { GroupState } from '../groups/group-state.ts';
@@ -49,7 +53,7 @@ export const haresources: Manager = {
   handleMonitorFailure: () => false,
   seenRunning: () => {},
   isTimeoutFailure: false,
-  /** Each group is offered to the peer the moment it is stopped, so that its outage is its own stop and start and nothing else. */
+  /** Offers each group to the peer as soon as it has stopped, so that its outage is only its own stop and start. */
   leave(state) {
     for (const group of state.groups) {
       const { ownership } = group;
@@ -66,17 +70,24 @@ export const haresources: Manager = {
   crmReport: () => undefined,
 };
 
-/** An offer ends when it has been read, an operator's word with the next report, and a real Heartbeat counts by classes. */
+/**
+ * Returns whether the start cannot wait for the next step. An offer ends once it is acknowledged, a manual confirmation
+ * ends with the next report, and Heartbeat 3 needs whole classes.
+ */
 function mustStartNow(state: NodeState, group: GroupState): boolean {
   if (isHeartbeat3Peer(state) || group.confirmedStoppedBy !== undefined) return true;
   return state.peer.presence === 'up' && isOffered(peerStatementOf(state, group)?.ownership ?? 'stopped');
 }
 
-/** What is on its way to a real Heartbeat is not started again here while it is: its permission is our `done`. */
+/**
+ * A group that is being handed to a Heartbeat 3 peer must not restart here, because our `done` permits its start there.
+ */
 const isPromised = (state: NodeState, group: GroupState): boolean =>
   isHeartbeat3Peer(state) && isGivingAway(state, group);
 
-/** An offer ends when the peer has read it: it runs the group now, or it did not want it. */
+/**
+ * Withdraws an offer once the peer has acknowledged it. By then the peer has either started the group or declined it.
+ */
 function settleOffer(state: NodeState, group: GroupState): void {
   if (stageOf(state) === 'leaving' || isPromised(state, group)) return;
   const { peer } = state;

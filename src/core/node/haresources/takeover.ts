@@ -1,4 +1,8 @@
-/** An operator asks the other node for its groups (`hb_takeover`): it is asked to give them, and answered when they run here. */
+/**
+ * Implements `hb_takeover` on the requesting node, in haresources mode. It sends the peer an `hb_takeover` message,
+ * which makes the peer start an ordinary handover (handover.ts). The administrator's request is answered when the
+ * groups run here, or when the handover fails or times out.
+ */
 
 import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { setOf } from '../../base/derived.ts';
@@ -15,12 +19,12 @@ import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { cannotNarrow, groupsInScope } from './handover-scope.ts';
 export const takeoverLimitUs = 3600 * usPerSecond;
-/** A peer that is busy with something else does not answer. A real Heartbeat takes its time over each request. */
+/** A busy peer does not reply, so the request is repeated. Heartbeat 3 takes longer for each. */
 const askAgainUs = usPerSecond;
 const askHeartbeatAgainUs = 10 * usPerSecond;
 const askedForUs = 60 * usPerSecond;
 
-/** The groups asked for run here now, or the peer is gone. */
+/** Answers the pending request if it has an outcome, and otherwise repeats it when due. */
 export function settleTakeoverRequest(state: NodeState): void {
   const pending = state.pendingTakeover;
   if (pending === undefined) return;

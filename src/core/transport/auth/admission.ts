@@ -1,12 +1,12 @@
 /**
- * Whether a datagram is worth a MAC computation at all (L5: a flood must not make this node late). Only packets that are
- * of no use cost anything: garbage, and what is genuine but has been here before. Each source has a budget of them; all
- * sources that never sent anything useful share a second one, because addresses are easily forged.
+ * Decides whether a datagram is worth a MAC computation, so that a flood cannot delay keepalives: L5 (flood
+ * resistance). receive.ts asks before it verifies anything. Only useless packets, which are invalid or duplicates, are
+ * charged. Each source has a token bucket, and all sources that never sent anything useful share another, because
+ * addresses are easy to forge.
  *
- * Beyond its budget a source is not silenced, or anyone who forges the peer's address could silence the peer: of its
- * packets those are opened that claim to be news (`unverified-header.ts`). What cannot be checked against anything known, such as
- * the first word of a peer that has been restarted, has a budget of its own, and so have large packets that claim to be
- * news: a peer with many groups sends no others, and nothing but their size makes a forged one costly.
+ * A source over its budget is not blocked, or forging the peer's address would silence the peer. Its packets are still
+ * verified if their unverified header claims to be new (unverified-header.ts). Two more buckets limit packets whose age
+ * cannot be judged, such as the first of a restarted peer, and large packets that claim to be new.
  */
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import { hasTextAt } from '../codec/bytes.ts';
@@ -16,7 +16,7 @@ export interface Admission {
   readonly sources: Map<string, SourceAccount>;
   readonly untrusted: Bucket;
   readonly unknown: Bucket;
-  /** In bytes. */
+  /** Its tokens are bytes. */
   readonly largeNew: Bucket;
 }
 
@@ -26,18 +26,21 @@ interface Bucket {
 }
 
 interface SourceAccount extends Bucket {
-  /** When this source last said something new that verified. */
+  /** When this source last sent a new, verified packet. */
   trustedUs: Microseconds | undefined;
 }
 
-/** At keepalive 10 ms a broadcast link brings a node a hundred of its own packets back. One costs up to 0.1 ms. */
+/**
+ * With keepalive 10 ms, a broadcast link returns a hundred of the node's own packets per second. Each costs up to 0.1
+ * ms.
+ */
 const uselessPerSourceAndSecond = 500;
 const uselessOfUntrustedPerSecond = 500;
 const unknownPerSecond = 500;
 /**
- * Enough for the largest keepalives (60,000 bytes) a hundred times a second. To open and refuse so much takes at most 8 %
- * of one core, whatever the method: packets of 2 KiB at 20 µs each, most of it the same for every packet; of large ones
- * 0.5 to 3 %. Who forges more of them than this, with numbers that the peer would use next, can still crowd it out.
+ * Enough for the largest keepalives (60,000 bytes) a hundred times a second. Verifying and rejecting this much takes at
+ * most 8 % of one core with any method: that is for packets of 2 KiB at 20 µs each, while large ones take 0.5 to 3 %.
+ * An attacker who forges more, with the peer's next sequence numbers, can still crowd the peer out.
  */
 export const largeNewBytesPerSecond = 8 * 1024 * 1024;
 const trustUs = 60 * usPerSecond;
@@ -70,7 +73,7 @@ export function isAdmitted(
   return !isLarge || spend(admission.largeNew, largeNewBytesPerSecond, packet.length, nowUs);
 }
 
-/** Sources that are not known yet are not even remembered while the budget of strangers is used up. */
+/** An unknown source is not even stored while the shared budget is exhausted. */
 function hasBudget(admission: Admission, source: string, cost: number, nowUs: Microseconds): boolean {
   const known = admission.sources.get(source);
   if (known !== undefined) {
@@ -82,7 +85,7 @@ function hasBudget(admission: Admission, source: string, cost: number, nowUs: Mi
   return admission.untrusted.tokens >= cost;
 }
 
-/** The packet did not verify, or had no effect. */
+/** Charges the source for a packet that failed verification or had no effect. */
 export function chargeUseless(admission: Admission, source: string, packet: Uint8Array, nowUs: Microseconds): void {
   const account = accountOf(admission, source, nowUs);
   const cost = costOf(packet);
@@ -90,7 +93,7 @@ export function chargeUseless(admission: Admission, source: string, packet: Uint
   if (account.trustedUs === undefined) admission.untrusted.tokens = Math.max(0, admission.untrusted.tokens - cost);
 }
 
-/** The packet verified and said something new. */
+/** Marks the source as trusted after a new, verified packet. */
 export function trustSource(admission: Admission, source: string, nowUs: Microseconds): void {
   accountOf(admission, source, nowUs).trustedUs = nowUs;
 }
@@ -102,7 +105,7 @@ function spend(bucket: Bucket, perSecond: number, cost: number, nowUs: Microseco
   return true;
 }
 
-/** The time for a MAC grows with the length; under a salt never seen before a sealed packet takes four times as long. */
+/** The cost of a MAC grows with the length. An encrypted packet with a new salt takes four times as long. */
 function costOf(packet: Uint8Array): number {
   const weight = hasTextAt(packet, 0, encryptedStart) ? 4 : 1;
   return weight * (1 + Math.floor(packet.length / smallPacketBytes));
@@ -123,7 +126,7 @@ function accountOf(admission: Admission, source: string, nowUs: Microseconds): S
   return account;
 }
 
-/** The oldest stranger goes first, so that a flood of forged addresses does not push out the peer. */
+/** Evicts the oldest untrusted source first, so that forged addresses cannot push out the peer. */
 function evictSource(admission: Admission): void {
   for (const [source, account] of admission.sources) {
     if (account.trustedUs !== undefined) continue;
@@ -135,7 +138,7 @@ function evictSource(admission: Admission): void {
 }
 
 /**
- * `new`: it would be the next of what this link has brought, or one that is missing. `unknown`: without a number, far
- * ahead, or of an incarnation that nobody has proven yet. `old`: it could have no effect, or is not of the peer.
+ * The age that a packet claims. `new`: the next on its link, or a missing one. `unknown`: unnumbered, far ahead, or of
+ * an unconfirmed incarnation. `old`: it could have no effect, or is not from the peer.
  */
 export type ClaimedAge = 'new' | 'unknown' | 'old';

@@ -1,13 +1,14 @@
 /**
- * Sealed packets: encrypted and authenticated in one step, between Pairbeat nodes. In clear is only what a receiver
- * needs before it may look at anything: version, number of the key, and what makes the nonce.
+ * Encrypts and decrypts packets between Pairbeat nodes, with AES-256-GCM or ChaCha20-Poly1305. packet.ts uses it if
+ * authkeys names such a method, and store-messages.ts always does. Only the version, the key index and the nonce are in
+ * the clear:
  *
- *     @@@⏎
- *     <length>:<version 1><key number 1><salt 16><counter 8><ciphertext><tag 16>,
+ *      @@@⏎
+ *      <length>:<version 1><key index 1><salt 16><counter 8><ciphertext><tag 16>,
  *
- * One netstring after the mark, so that a stream can be cut into packets. A nonce must never repeat under one key. So
- * each incarnation of a node draws a salt, the keys are derived for that salt, and every packet that leaves takes the
- * next number, repetitions and unnumbered messages included.
+ * The netstring framing lets a stream be cut into packets. A nonce must never repeat under one key. So each incarnation
+ * has a new salt from which its keys are derived, and every packet takes the next counter, including retransmissions
+ * and control messages.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { ByteBuilder, bytesFromHex, hasTextAt } from '../codec/bytes.ts';
@@ -26,29 +27,30 @@ const nonceBytes = 12;
 const comma = 0x2c;
 
 export interface PacketNonce {
-  /** One for each incarnation of the sender. */
+  /** Unique to the sender's incarnation. */
   readonly salt: Uint8Array;
-  /** Never twice with one salt. */
+  /** Never repeats with one salt. */
   readonly counter: number;
 }
 
 export interface EncryptedPacket {
   readonly keyIndex: number;
-  /** Authenticated, not encrypted: version, key number, salt, counter. */
+  /** Authenticated but not encrypted: version, key index, salt and counter. */
   readonly clear: Uint8Array;
-  /** Ciphertext and tag. */
+  /** The ciphertext, followed by the tag. */
   readonly ciphertext: Uint8Array;
 }
 
-/** Where a node is in its numbers. `counter` only grows; a new incarnation begins with a new salt. */
+/** The source of this incarnation's nonces. `counter` only grows. */
 export interface NonceSequence {
   readonly salt: Uint8Array;
   counter: number;
 }
 
 /**
- * `entropy` comes from the system's random generator, once for each process. The rest keeps the salts of one process
- * apart, and those of a machine that was set back to a snapshot: its clocks have gone on.
+ * Creates a new salt. `entropy` comes from the system's random generator, once per process. The other inputs
+ * distinguish the incarnations of one process, and a machine that was reverted to a snapshot, whose clocks have moved
+ * on.
  */
 export function createNonceSequence(
   hashes: Hashes,
@@ -64,7 +66,7 @@ export function nextNonce(nonces: NonceSequence): PacketNonce {
   return { salt: nonces.salt, counter: ++nonces.counter };
 }
 
-/** The outer shape: mark, length, version. Nothing is decrypted. */
+/** Checks the framing and the version, without decrypting. */
 export function findEncrypted(bytes: Uint8Array): Result<EncryptedPacket> {
   const length = readLength(bytes);
   if (length === undefined) return failure(bytes.length < encryptedStart.length + 3 ? 'truncated' : 'malformed');
@@ -76,7 +78,7 @@ export function findEncrypted(bytes: Uint8Array): Result<EncryptedPacket> {
   return success({ keyIndex: clear[1]!, clear, ciphertext: bytes.subarray(length.contentStart + clearBytes, end) });
 }
 
-/** Salt and number of whatever has the outer shape of a sealed packet; nobody has vouched for them. */
+/** Returns the unverified salt and counter of a packet with valid framing. */
 export function clearPartOf(bytes: Uint8Array): { readonly salt: Uint8Array; readonly counter: number } | undefined {
   const found = findEncrypted(bytes);
   if (!found.ok) return undefined;
@@ -85,7 +87,7 @@ export function clearPartOf(bytes: Uint8Array): { readonly salt: Uint8Array; rea
   return { salt: clear.slice(2, 2 + saltBytes), counter: Number(view.getBigUint64(0)) };
 }
 
-/** The plaintext, or `undefined`: another secret, another method, or a changed packet. */
+/** Returns the plaintext, or `undefined` if the secret or method differs or the packet was altered. */
 export function decryptBytes(packet: EncryptedPacket, key: EncryptionKey, hashes: Hashes): Uint8Array | undefined {
   const salt = packet.clear.subarray(2, 2 + saltBytes);
   const nonce = nonceOf(packet.clear.subarray(2 + saltBytes));
@@ -103,7 +105,7 @@ export function encryptBytes(plain: Uint8Array, key: EncryptionKey, hashes: Hash
   return new ByteBuilder().text(`${encryptedStart}${length}:`).raw(clear).raw(ciphertext).text(',').finish();
 }
 
-/** For this secret, method, purpose and incarnation only; so the counter alone may be the nonce. */
+/** Derives a key for this secret, method, purpose and incarnation only, so the counter alone is a safe nonce. */
 function deriveKey(key: EncryptionKey, salt: Uint8Array, hashes: CipherFunctions): Uint8Array {
   const info = new ByteBuilder().text(`pairbeat sealed packet 1 ${key.method} `).raw(salt).finish();
   return hashes.derive(key.secret, info, keyBytes);
@@ -115,7 +117,7 @@ function nonceOf(counter: Uint8Array): Uint8Array {
   return nonce;
 }
 
-/** `@@@\n`, then up to five digits without a leading zero, then a colon. */
+/** Parses `@@@\n`, up to five digits without a leading zero, and a colon. */
 function readLength(bytes: Uint8Array): { readonly bytes: number; readonly contentStart: number } | undefined {
   if (!hasTextAt(bytes, 0, encryptedStart)) return undefined;
   let value = 0;

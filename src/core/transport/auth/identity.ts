@@ -1,12 +1,13 @@
 /**
- * Whose packet is it? Broadcast and multicast bring our own packets back to us; those are ignored. A packet that bears
- * our name or our uuid without being one that we sent is an alarm and nothing else (S17).
+ * Determines whether a verified packet is from the peer, for receive.ts. Broadcast and multicast return this node's own
+ * packets, which are ignored. Any other packet with this node's name or UUID is logged as a cloned machine and has no
+ * further effect: S17 (no impostor).
  */
 import { count, logLimited } from '../accounts.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
 import type { StepContext, TransportPeer } from '../state.ts';
 
-/** The peer when the packet is the peer's, else `undefined` after counting what it was. */
+/** Returns the peer if the packet is from it. Otherwise counts the packet and returns `undefined`. */
 export function identifySender(context: StepContext, packet: VerifiedPacket): TransportPeer | undefined {
   const { options, peer } = context.state;
   if (packet.node === options.localNode || packet.uuid === options.localUuid) {
@@ -27,7 +28,7 @@ function noteOwnName(context: StepContext, packet: VerifiedPacket): void {
     return;
   }
   count(context, 'cloned-machine');
-  // Either another machine runs with our name or uuid, or somebody sends recordings of an earlier life of ours.
+  // Either another machine uses our name or UUID, or packets of an earlier daemon are being replayed.
   logLimited(context, 'cloned-machine', 'critical', 'cloned-machine', {
     link: packet.link,
     sameName: packet.node === state.options.localNode,
@@ -37,7 +38,10 @@ function noteOwnName(context: StepContext, packet: VerifiedPacket): void {
   });
 }
 
-/** Sent by this process: our name, our uuid, a generation of ours, and not a number that we have yet to use. */
+/**
+ * Returns whether this process sent the packet: it has our name and UUID, and a generation and sequence number that we
+ * have used.
+ */
 function isReflection(context: StepContext, packet: VerifiedPacket): boolean {
   const { options, generation, firstGeneration, sequence } = context.state;
   if (packet.node !== options.localNode || packet.uuid !== options.localUuid) return false;

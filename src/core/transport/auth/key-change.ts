@@ -1,7 +1,7 @@
 /**
- * May authkeys change to this now? Two mistakes cut a running pair, and both are refused: to sign with a key that the
- * peer does not accept, and to drop the key that the peer signs with (L7). Where the peer has not been heard, nothing is
- * known and nothing is refused.
+ * Checks whether new authkeys may be applied to a running pair, before the daemon reloads them. Two changes would cut
+ * the pair apart and are refused: signing with a key that the peer does not accept, and dropping the key with which the
+ * peer signs. That upholds L7 (quiet upgrades). If the peer has not been heard, nothing is refused.
  */
 
 import { failure, type Result, success } from '../../base/result.ts';

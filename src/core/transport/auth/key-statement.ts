@@ -1,7 +1,7 @@
 /**
- * What a node says of its keys in every keepalive (`pbkeys`): the number that signs, and each number that it accepts,
- * with its method and a fingerprint of the secret. The fingerprint is bound to both nodes' present generations, so it
- * says nothing but whether both have the same secret under that number now.
+ * Encodes and decodes `pbkeys`, the keepalive field that lists a node's keys so that they can be rotated safely. It has
+ * the index of the signing key, and the index, method and fingerprint of each accepted key. A fingerprint is bound to
+ * both nodes' current generations, so it reveals only whether they have the same secret now.
  */
 import type { Authentication, AuthenticationKey } from '../../config/configuration.ts';
 import { ByteBuilder } from '../codec/bytes.ts';
@@ -14,21 +14,21 @@ export interface KeyStatement {
 
 export interface StatedKey {
   readonly index: number;
-  /** As the sender's version calls it; may be one that this version does not know. */
+  /** The sender's name of the method, which this release may not know. */
   readonly method: string;
   readonly fingerprint: string;
 }
 
-/** Who says it to whom: the fingerprint of the same secret is another one in every pair of incarnations. */
+/** The sender and receiver of a statement. A secret has a different fingerprint for each pair of incarnations. */
 export interface FingerprintBinding {
   readonly uuid: string;
   readonly generation: number;
-  /** Generation of the receiver as the sender has accepted it; 0 when it has accepted none. */
+  /** The receiver's generation that the sender has accepted, or 0. */
   readonly receiverGeneration: number;
 }
 
 const fingerprintDigits = 12;
-/** Numbers 0 to 15. */
+/** Key indexes run from 0 to 15. */
 const keysMax = 16;
 
 export function encodeKeyStatement(
@@ -40,7 +40,7 @@ export function encodeKeyStatement(
   return [String(sendIndex), ...stated].join(' ');
 }
 
-/** `undefined` when it makes no sense. */
+/** Returns `undefined` if the text is malformed. */
 export function decodeKeyStatement(text: string): KeyStatement | undefined {
   const [first = '', ...entries] = text.split(' ');
   const accepts: StatedKey[] = [];

@@ -1,7 +1,7 @@
 /**
- * Message authentication codes as Heartbeat writes them: `<key index> <lower-case hex>`, where the hex is an HMAC
- * (RFC 2104) under the word in authkeys, or a CRC. The hash functions come from outside because the core imports
- * nothing from Node; the CRC is small enough to live here.
+ * Computes and verifies message authentication codes in Heartbeat's form, `<key index> <lower-case hex>`. The code is
+ * an HMAC (RFC 2104) under the secret in authkeys, or a CRC. The daemon passes in the cryptographic functions
+ * (`Hashes`), because the core imports nothing from Node.js.
  */
 import type {
   Authentication,
@@ -12,19 +12,19 @@ import type {
 } from '../../config/configuration.ts';
 
 export interface Hashes extends CipherFunctions {
-  /** Lower-case hex of the HMAC of `bytes` under `secret` (its UTF-8 bytes). */
+  /** Returns the HMAC of `bytes` under the UTF-8 bytes of `secret`, in lower-case hex. */
   hmac(method: HmacMethod, secret: string, bytes: Uint8Array): string;
-  /** Whether both have the same bytes from `start` to `end`, which neither is shorter than. Absent: they are compared here. */
+  /** An optional, faster comparison of the range from `start` to `end`. Both arrays are at least that long. */
   sameBytes?(left: Uint8Array, right: Uint8Array, start: number, end: number): boolean;
 }
 
-/** What sealed packets need (encryption.ts). */
+/** The functions for encrypted packets (encryption.ts). */
 export interface CipherFunctions {
   /** HKDF-SHA256 (RFC 5869) of `secret` (its UTF-8 bytes), without a salt, bound to `info`. */
   derive(secret: string, info: Uint8Array, bytes: number): Uint8Array;
-  /** Ciphertext and, behind it, the tag of 16 bytes. `key` has 32 bytes, `nonce` 12. */
+  /** Encrypts, and returns the ciphertext followed by a 16-byte tag. `key` has 32 bytes, and `nonce` 12. */
   seal(method: EncryptionMethod, key: Uint8Array, nonce: Uint8Array, plain: Uint8Array, clear: Uint8Array): Uint8Array;
-  /** `undefined` when the tag does not verify: nothing of the plaintext leaves then. */
+  /** Decrypts. Returns `undefined`, and no plaintext, if the tag is wrong. */
   open(
     method: EncryptionMethod,
     key: Uint8Array,
@@ -34,7 +34,7 @@ export interface CipherFunctions {
   ): Uint8Array | undefined;
 }
 
-/** A key that signs text; the others seal. */
+/** A key whose method signs without encrypting. */
 export type SigningKey = AuthenticationKey & { readonly method: Exclude<AuthenticationMethod, EncryptionMethod> };
 
 export function isEncryptionMethod(method: AuthenticationMethod): method is EncryptionMethod {
@@ -51,7 +51,7 @@ export function isSigningKey(key: AuthenticationKey): key is SigningKey {
   return !isEncryptionMethod(key.method);
 }
 
-/** Hexadecimal digits of a MAC; 0 for crc, which is printed without leading zeros. */
+/** The number of hexadecimal digits of a MAC. It is 0 for crc, which is printed without leading zeros. */
 export const macDigits: Readonly<Record<SigningKey['method'], number>> = {
   crc: 0,
   md5: 32,
@@ -60,7 +60,7 @@ export const macDigits: Readonly<Record<SigningKey['method'], number>> = {
   sha512: 128,
 };
 
-/** The key of that number in authkeys. */
+/** Returns the key with this index in authkeys. */
 export function keyOf(authentication: Authentication, index: number): AuthenticationKey | undefined {
   return authentication.keys.find((key) => key.index === index);
 }
@@ -69,9 +69,9 @@ export function computeMac(key: SigningKey, hashes: Hashes, bytes: Uint8Array): 
   return key.method === 'crc' ? crcOf(bytes).toString(16) : hashes.hmac(key.method, key.secret, bytes);
 }
 
-/** Length first, so that a wrong length costs no hash; then a comparison that always looks at every character. */
+/** Checks the length first, which saves the hash, and then compares in constant time. */
 export function macMatches(key: AuthenticationKey, hashes: Hashes, bytes: Uint8Array, claimed: string): boolean {
-  // Whoever lists a key as sealed believes nothing under its number that is not.
+  // A key that is configured for encryption never verifies a merely signed packet.
   if (!isSigningKey(key)) return false;
   const digits = macDigits[key.method];
   if (digits === 0 ? claimed.length < 1 || claimed.length > 8 : claimed.length !== digits) return false;
@@ -85,7 +85,7 @@ function sameText(left: string, right: string): boolean {
   return difference === 0;
 }
 
-/** Polynomial 0x04C11DB7, most significant bit first, initial value 0, complemented at the end. */
+/** CRC-32 with polynomial 0x04C11DB7, most significant bit first, initial value 0, and a final complement. */
 export function crcOf(bytes: Uint8Array): number {
   let crc = 0;
   for (const byte of bytes) crc = (crc << 8) ^ crcTable[(crc >>> 24) ^ byte]!;

@@ -1,6 +1,9 @@
 /**
- * Datagram to message and back. Opening follows one order that nothing may change: size, outer shape, key number, MAC
- * over the raw bytes (or the tag of a sealed packet), and only then the fields (S15).
+ * Converts between datagrams and messages, with authentication: `openPacket` verifies and decodes, and `encodePacket`
+ * encodes and then signs or encrypts. It supports the netstring, classic and encrypted formats.
+ *
+ * Opening follows a fixed order: size, framing, key index, MAC or tag over the raw bytes, and only then the fields.
+ * That is S15 (authenticate first).
  */
 import { assert } from '../../base/assert.ts';
 import { failure, type Result, success } from '../../base/result.ts';
@@ -42,8 +45,8 @@ import {
 } from './mac.ts';
 
 /**
- * `netstring`: the outer MAC alone. `netstring-with-auth`: what Heartbeat sends under `msgfmt classic`, an inner
- * `auth` field besides. `classic`: lines; never sent by Heartbeat over UDP, but accepted by it.
+ * `netstring`: only the outer MAC. `netstring-with-auth`: also an inner `auth` field, as Heartbeat sends with `msgfmt
+ * classic`. `classic`: the line format, which Heartbeat accepts but never sends over UDP.
  */
 export type PacketFormat = 'netstring' | 'netstring-with-auth' | 'classic';
 
@@ -54,15 +57,15 @@ export interface OpenedPacket {
   readonly message: Message;
   readonly keyIndex: number;
   readonly format: 'netstring' | 'classic' | 'sealed';
-  /** The last status, as it was read, where this one differs from it in its number alone. */
+  /** The header of the last status, if this one differs from it only in its sequence number. */
   readonly again?: VerifiedPacket | undefined;
 }
 
-/** The last status that verified, and by which keys: its copy on the other link is the same packet. */
+/** A cache of the last verified status and the keys that verified it. Its copy on another link needs no second MAC. */
 export interface PacketMemo extends FieldMemo {
   authentication: Authentication | undefined;
   opened: OpenedPacket | undefined;
-  /** What `opened` says of itself. */
+  /** The header of `opened`. */
   header: VerifiedPacket | undefined;
 }
 
@@ -74,8 +77,8 @@ export const createPacketMemo = (): PacketMemo => ({
 });
 
 /**
- * Problem codes: oversized, truncated, malformed, too-many-fields, unknown-key, bad-mac. `memo` only saves work
- * (`decodeNetstring`), and is not touched by a packet that does not verify.
+ * Verifies and decodes a datagram. Fails with oversized, truncated, malformed, too-many-fields, unknown-key or bad-mac.
+ * `memo` is only a cache, and an unverified packet never changes it.
  */
 export function openPacket(
   bytes: Uint8Array,
@@ -109,7 +112,7 @@ function openNetstring(
   const ends = memo?.ends;
   const decoded = decodeNetstring(bytes, coveredEnd, memo, sameBytes);
   if (!decoded.ok) return decoded;
-  // Its fields are in the same places only if they were not read anew.
+  // `ends` is unchanged only if the decoder took its fast path for a renumbered status.
   const again = memo?.bytes === bytes && memo.ends === ends ? memo.header : undefined;
   const opened: OpenedPacket = { message: decoded.value, keyIndex, format: 'netstring', again };
   if (memo?.bytes === bytes) {
@@ -120,7 +123,7 @@ function openNetstring(
   return success(opened);
 }
 
-/** From the end, where the MAC stands: nothing but a copy has the same. */
+/** Compares the end of the MAC first, where different packets nearly always differ. */
 function isSame(left: Uint8Array, right: Uint8Array, sameBytes: SameBytes): boolean {
   const { length } = left;
   if (left === right) return true;
@@ -140,7 +143,7 @@ function openClassic(bytes: Uint8Array, authentication: Authentication, hashes: 
   return decoded.ok ? success({ message: decoded.value, keyIndex, format: 'classic' }) : decoded;
 }
 
-/** What is inside is the netstring form without its MAC. */
+/** The plaintext is the netstring format without a MAC. */
 function openEncrypted(bytes: Uint8Array, authentication: Authentication, hashes: Hashes): Result<OpenedPacket> {
   const found = findEncrypted(bytes);
   if (!found.ok) return found;
@@ -155,9 +158,9 @@ function openEncrypted(bytes: Uint8Array, authentication: Authentication, hashes
 }
 
 /**
- * Signs with the sending key. `message` must not contain `auth`; it is added where the format asks for it. A key that
- * seals decides the form by itself, and takes a `nonce` that it has never been given before. `head`: the first fields of
- * this very message, encoded already.
+ * Encodes a message and authenticates it with the sending key. `message` must not contain `auth`. An encryption key
+ * ignores `format`, and needs a `nonce` that has never been used. `head` holds the message's first fields already
+ * encoded.
  */
 export function encodePacket(
   message: Message,
@@ -176,7 +179,7 @@ export function encodePacket(
   return bytes.length > wireLimits.sentBytes ? failure('message-too-large') : success(bytes);
 }
 
-/** An upper bound of what `encodePacket` adds to the fields of a message in netstring form. */
+/** Returns an upper bound of the bytes that `encodePacket` adds to the netstring fields. */
 export function envelopeBytes(authentication: Authentication, format: PacketFormat): number {
   const key = keyOf(authentication, authentication.sendIndex);
   if (key === undefined || !isSigningKey(key)) return 64;
@@ -184,7 +187,7 @@ export function envelopeBytes(authentication: Authentication, format: PacketForm
   return 16 + macBytes + (format === 'netstring' ? 0 : 16 + macBytes);
 }
 
-/** For everything that is said over and over: `encodePacket` takes it from there. */
+/** Encodes the first fields of a repeated message once, for `encodePacket`. */
 export function encodeHead(fields: readonly Field[]): EncodedHead {
   return { fields, netstring: encodeNetstringFields(fields), classic: undefined };
 }
@@ -201,7 +204,7 @@ function sign(
   return format === 'classic' ? encodeClassic(withAuth) : signNetstring(withAuth, key, hashes, head);
 }
 
-/** A message that is encoded already, from `###\n` through `%%%\n`. */
+/** Signs a body that is already encoded, from `###\n` through `%%%\n`. */
 export function signBody(body: Uint8Array, key: SigningKey, hashes: Hashes): Uint8Array {
   const signature = encodeNetstringSignature({ keyIndex: key.index, mac: computeMac(key, hashes, body) });
   return scratch.clear().raw(body).text(signature).finish();
@@ -214,12 +217,12 @@ function encrypt(
   nonce: PacketNonce | undefined,
   head: EncodedHead | undefined,
 ): Uint8Array {
-  assert(isEncryptionKey(key) && nonce !== undefined, 'a sealed packet has a nonce');
+  assert(isEncryptionKey(key) && nonce !== undefined, 'an encrypted packet needs a nonce');
   appendNetstringBody(scratch.clear(), message, head);
   return encryptBytes(scratch.view(), key, hashes, nonce);
 }
 
-/** Packets are put together here, one at a time, and copied out. */
+/** The buffer in which each packet is built before it is copied out. */
 const scratch = new ByteBuilder();
 
 function signNetstring(message: Message, key: SigningKey, hashes: Hashes, head: EncodedHead | undefined): Uint8Array {
@@ -228,7 +231,7 @@ function signNetstring(message: Message, key: SigningKey, hashes: Hashes, head: 
   return scratch.text(signature).finish();
 }
 
-/** Value of the `auth` field over the classic text of the fields given. */
+/** Returns the `auth` field, a MAC over the classic encoding of the fields. */
 function innerAuth(fields: readonly Field[], key: SigningKey, hashes: Hashes, head: EncodedHead | undefined): Field {
   appendClassicLines(scratch.clear(), fields, head);
   return { name: 'auth', value: `${key.index} ${computeMac(key, hashes, scratch.view())}` };

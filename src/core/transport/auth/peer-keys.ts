@@ -1,4 +1,8 @@
-/** What this node knows of the peer's keys, and what it says of its own. Nothing here decides about a packet. */
+/**
+ * Stores the peer's statement of its keys (`pbkeys`), compares it with this node's authkeys, and builds this node's own
+ * statement. The status and the check before a key change (key-change.ts) use the comparison. It plays no part in
+ * verifying packets.
+ */
 
 import type { AuthenticationKey } from '../../config/configuration.ts';
 import { textOf } from '../codec/message.ts';
@@ -7,17 +11,20 @@ import type { PeerKeyStatement, TransportPeer, TransportState } from '../state.t
 import { decodeKeyStatement, encodeKeyStatement, fingerprintOf } from './key-statement.ts';
 import { keyOf } from './mac.ts';
 
-/** `same`: the key of that number here. `other`: method or secret differ. `unknown`: authkeys has no such number. */
+/**
+ * `same`: this node has the same key under that index. `other`: the method or the secret differs. `unknown`: authkeys
+ * lacks the index.
+ */
 export type KeyAgreement = 'same' | 'other' | 'unknown';
 
 export interface PeerKeysView {
-  /** The number that its packets carry. */
+  /** The index of the key that signs the peer's packets. */
   readonly signsWith: number;
-  /** Absent when the peer does not say: a real Heartbeat. */
+  /** Absent if the peer sends no statement, as Heartbeat 3 does not. */
   readonly accepts?: readonly { readonly index: number; readonly method: string; readonly agreement: KeyAgreement }[];
 }
 
-/** From a status that has been believed. */
+/** Reads the key information of an accepted status. */
 export function noteKeysOf(peer: TransportPeer, packet: VerifiedPacket): void {
   peer.signsWith = packet.keyIndex;
   const text = textOf(packet.message, 'pbkeys');
@@ -42,7 +49,7 @@ export function peerKeysView({ peer, authentication, options }: TransportState):
   return { signsWith, accepts };
 }
 
-/** A real Heartbeat knows three methods. What is signed or sealed otherwise it takes for rubbish. */
+/** The only methods that Heartbeat 3 can verify. */
 export const heartbeatMethods: readonly string[] = ['sha1', 'md5', 'crc'];
 
 export function cannotReadUs({ peer, authentication }: TransportState): boolean {
@@ -50,7 +57,7 @@ export function cannotReadUs({ peer, authentication }: TransportState): boolean 
   return isHeartbeat && !heartbeatMethods.includes(keyOf(authentication, authentication.sendIndex)?.method ?? '');
 }
 
-/** Whether the peer has said that it accepts this very key. */
+/** Returns whether the peer's statement lists this key with the same method and secret. */
 export function isSameKey(
   { statement, binding }: PeerKeyStatement,
   key: AuthenticationKey,
@@ -61,7 +68,7 @@ export function isSameKey(
   return stated.fingerprint === fingerprintOf(key, binding, hashes);
 }
 
-/** The value of `pbkeys`. Made anew only when something in it has changed: keepalives are frequent, hashes are not free. */
+/** Returns the value of `pbkeys`. It is cached, because every keepalive needs it and fingerprints are costly. */
 export function ownKeyStatement(state: TransportState): string {
   const { authentication, generation, options, peer } = state;
   const receiverGeneration = peer?.accepted ? peer.generation : 0;

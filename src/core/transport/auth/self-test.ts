@@ -1,7 +1,7 @@
 /**
- * Asked once before the first packet: does the cryptography that came with this process do what the peer's does, and
- * does it refuse what it must? A library that is broken or badly set up accepts everything or nothing (CVE-2013-0250),
- * and neither shows in a pair whose nodes are broken alike.
+ * Tests the cryptographic functions against known results, once before the daemon sends its first packet. It also
+ * checks that a wrong key and an altered packet are rejected. A broken library can accept everything (as in
+ * CVE-2013-0250), which would go unnoticed if both nodes had the same fault.
  */
 
 import { failure, type Result, success } from '../../base/result.ts';
@@ -15,7 +15,7 @@ const message = messageOf('status');
 const secret = 'a key that nobody can guess';
 const nonce = { salt: Uint8Array.from({ length: 16 }, (_, index) => index), counter: 1 };
 
-/** The end of the packet that says `t=status` under key 1 with the secret above: MAC, or what is sealed. */
+/** The expected end of the packet `t=status` under key 1 with the secret above: its MAC, or its ciphertext. */
 const knownEnds: Readonly<Record<AuthenticationMethod, string>> = {
   crc: 'cd751c0',
   md5: '7ce642e6d12877a44a75891b2d235008',
@@ -27,7 +27,7 @@ const knownEnds: Readonly<Record<AuthenticationMethod, string>> = {
   chacha20poly1305: 'b6be24d7170f384b9dc39e4891bd1999edf701f48464af360e9000e9616f85f14fd1c8e6b80754',
 };
 
-/** Problem code: authentication-self-test-failed. Every method that `authentication` uses is tried. */
+/** Tests every method that `authentication` uses. Fails with authentication-self-test-failed. */
 export function testAuthentication(authentication: Authentication, hashes: Hashes): Result<void> {
   for (const method of new Set(authentication.keys.map((key) => key.method))) {
     const reason = faultOf(method, hashes);

@@ -1,7 +1,9 @@
 /**
- * Messages of the configuration store as they travel: one type, one binary field, in it a sealed packet (encryption.ts) with the store's
- * own message. A configuration has passwords, and whoever can write one has root on both nodes. So it is encrypted even where the
- * cluster's packets are only signed, and nobody believes one that does not come under a strong key.
+ * Wraps and unwraps the messages by which the two configuration stores replicate the CIB. Each travels as a `pbcib`
+ * message with one binary field that holds an encrypted packet (encryption.ts).
+ *
+ * A CIB contains passwords, and writing it gives root on both nodes. So these messages are encrypted even if other
+ * packets are only signed, and they require a strong key: sha256, sha512 or an encryption method.
  */
 import type { Authentication, AuthenticationKey } from '../../config/configuration.ts';
 import { bytesOf, type Message, textOf } from '../codec/message.ts';
@@ -14,12 +16,12 @@ export function isStoreMessage(message: Message): boolean {
   return textOf(message, 't') === storeMessageType;
 }
 
-/** Whether what this node sends is worth believing. */
+/** Returns whether the sending key is strong enough for store messages. */
 export function hasStrongSendingKey(authentication: Authentication): boolean {
   return strongKey(keyOf(authentication, authentication.sendIndex)) !== undefined;
 }
 
-/** `undefined`: not under this key. */
+/** Returns `undefined` if the sending key is too weak. */
 export function wrapStoreMessage(
   body: Uint8Array,
   authentication: Authentication,
@@ -48,7 +50,10 @@ export function unwrapStoreMessage(
   return key === undefined ? undefined : decryptBytes(packet.value, key, hashes);
 }
 
-/** The same secret, for another purpose: what is derived from it depends on the method and the sender's salt. */
+/**
+ * Returns an encryption key with the same secret. The key that is derived from it depends on the method and the
+ * sender's salt, so it differs from the signing key.
+ */
 function strongKey(key: AuthenticationKey | undefined): EncryptionKey | undefined {
   if (key === undefined) return undefined;
   const { method } = key;

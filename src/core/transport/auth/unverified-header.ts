@@ -1,8 +1,10 @@
 /**
- * What a packet says of its own age, read before its MAC is looked at: only to decide, while a flood goes on, whether it
- * is worth a MAC at all. A liar gains nothing: the packet that lies is opened as every packet was before, and one that
- * admits to be old is dropped, which nobody can make the peer's own packets do. So even somebody who sends the peer's
- * packets again from the peer's address, twenty thousand a second, costs one short look each, however large they are.
+ * Reads a packet's sender, generation and sequence number before its MAC is verified. admission.ts uses the result
+ * during a flood, only to decide whether to verify the packet at all.
+ *
+ * Forging these fields gains nothing: a packet that claims to be new is verified as usual, and one that claims to be
+ * old is dropped. So replaying the peer's packets from the peer's address costs only one short scan each, whatever
+ * their size.
  */
 
 import type { LinkId } from '../../base/types.ts';
@@ -15,12 +17,12 @@ import { clearPartOf, encryptedStart } from './encryption.ts';
 
 const latin1 = new TextDecoder('latin1');
 
-/** So far ahead of what this link brought last is nobody who can be heard at all. */
+/** A sequence number further ahead of the link's last one is implausible. */
 const farAhead = 1000;
 
 /**
- * Sender, number and generation follow what a node has to say, and little follows them (docs/internals/wire-protocol.md). So the
- * end of a packet is enough, and to look at the largest takes 1 µs; to decode all of it would take longer than its MAC.
+ * The sender, sequence number and generation are near the end of a packet (docs/internals/wire-protocol.md). Scanning
+ * the tail takes 1 µs, whereas decoding a large packet would take longer than its MAC.
  */
 const tailBytes = 2_048;
 
@@ -42,7 +44,7 @@ export function claimedAgeOf(state: TransportState, link: LinkId, bytes: Uint8Ar
   return hasTextAt(bytes, 0, encryptedStart) ? ageOfEncrypted(peerLink, bytes) : 'old';
 }
 
-/** From a sealed packet that was news: the next one of this sender has a higher number. */
+/** Stores the nonce of a new encrypted packet. The sender's next packet has a higher counter. */
 export function rememberNonce(link: PeerLink, bytes: Uint8Array): void {
   if (!hasTextAt(bytes, 0, encryptedStart)) return;
   const clear = clearPartOf(bytes);
@@ -73,14 +75,14 @@ function ageFromFields(peer: TransportPeer, link: PeerLink, bytes: Uint8Array, f
   return peer.window.missing.has(sequence) ? 'new' : ageOfNumber(link.highestSequence, sequence);
 }
 
-/** As a whole: who sends it is known after the MAC alone. */
+/** The sender of a fully compressed message is known only after verification. */
 function isCompressed(text: string, form: Form): boolean {
   return fieldValue(text, '_compression_algorithm', form) !== undefined;
 }
 
 /**
- * Found by a search over the text and not by reading field after field, which takes thirty times as long. Who hides such a
- * field in the value of another one spoils only his own packet.
+ * Searches the text instead of parsing field by field, which is thirty times slower. A sender that hides such a field
+ * inside another value only harms its own packet.
  */
 function fieldValue(text: string, name: string, { before, after }: Form): string | undefined {
   const prefix = `${before}${name}=`;

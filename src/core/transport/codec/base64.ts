@@ -1,4 +1,7 @@
-/** Standard base64 with padding, as the classic message format writes binary fields. */
+/**
+ * Standard base64 with padding (RFC 4648). Heartbeat's line-based message format (classic.ts) uses it for binary
+ * fields, and serial links for encrypted packets. It is written here because the core may not import Node.js modules.
+ */
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 export function encodeBase64(bytes: Uint8Array): string {
@@ -14,7 +17,7 @@ export function encodeBase64(bytes: Uint8Array): string {
   return text;
 }
 
-/** Accepts exactly what `encodeBase64` writes; anything else is `undefined`. */
+/** Decodes only the canonical form that `encodeBase64` writes. Returns `undefined` for anything else. */
 export function decodeBase64(text: string): Uint8Array | undefined {
   if (text.length % 4 !== 0) return undefined;
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;

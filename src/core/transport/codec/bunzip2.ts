@@ -1,7 +1,8 @@
 /**
- * Reads bzip2 (the format is described in Joe Tsai's "BZIP2: Format Specification"): Huffman codes, move-to-front,
- * inverse Burrows-Wheeler transform, run lengths. Written for messages of some kilobytes from a peer that may have gone
- * wrong: nothing here throws, and no more than `limit` bytes come out, however small the input is.
+ * Decompresses bzip2, which a Heartbeat 3 peer may use for large messages (compression.ts). The stages are Huffman
+ * decoding, inverse move-to-front, the inverse Burrows-Wheeler transform and run-length decoding; see Joe Tsai's
+ * "BZIP2: Format Specification". It is meant for untrusted input of a few kilobytes: it does not throw on bad data, and
+ * never produces more than `limit` bytes.
  */
 const magic = [0x42, 0x5a, 0x68];
 const blockMagic = 0x314159265359;
@@ -12,7 +13,7 @@ const longestCode = 20;
 const runA = 0;
 const runB = 1;
 
-/** `undefined`: not bzip2, damaged (each block has a checksum), cut off, or longer than `limit`. */
+/** Returns `undefined` if the input is not bzip2, is truncated, fails a checksum, or expands beyond `limit`. */
 export function bunzip2(input: Uint8Array, limit: number): Uint8Array | undefined {
   try {
     return decode(new BitReader(input), limit);
@@ -22,7 +23,7 @@ export function bunzip2(input: Uint8Array, limit: number): Uint8Array | undefine
   }
 }
 
-/** Leaves the nested loops; never leaves this file. */
+/** Thrown to leave the nested loops, and caught in `bunzip2`. */
 class Malformed extends Error {}
 
 function decode(bits: BitReader, limit: number): Uint8Array {
@@ -30,7 +31,7 @@ function decode(bits: BitReader, limit: number): Uint8Array {
   const level = bits.read(8) - 0x30;
   expect(level >= 1 && level <= 9);
   const output = new Output(limit);
-  // Before run lengths are undone a block is longer than what comes of it by a quarter at most.
+  // Before run-length decoding, a block is at most a quarter longer than its output.
   const buffer = new Uint8Array(Math.min(level * blockUnitBytes, Math.ceil(limit * 1.25)));
   for (let combined = 0; ; ) {
     const mark = bits.read(24) * 0x1000000 + bits.read(24);
@@ -49,12 +50,12 @@ function decode(bits: BitReader, limit: number): Uint8Array {
 }
 
 interface Block {
-  /** In the order of the transform. */
+  /** The output of the Burrows-Wheeler transform. */
   readonly bytes: Uint8Array;
   readonly origin: number;
 }
 
-/** Up to the inverse of move-to-front, into `bytes`. */
+/** Decodes a block's Huffman codes and move-to-front coding into `bytes`. */
 function readBlock(bits: BitReader, bytes: Uint8Array): Block {
   const sizeMax = bytes.length;
   const origin = bits.read(24);
@@ -116,7 +117,10 @@ function readSelectors(bits: BitReader, tableCount: number): Uint8Array {
   return selectors;
 }
 
-/** Canonical Huffman code: the symbols sorted by length, and for each length the first code and its place. */
+/**
+ * A canonical Huffman code: the symbols sorted by code length, and for each length its first code and that code's
+ * index.
+ */
 interface Table {
   readonly symbols: readonly number[];
   readonly firstCode: readonly number[];
@@ -158,7 +162,9 @@ function readSymbol(bits: BitReader, { symbols, firstCode, firstPlace, counts }:
   throw new Malformed();
 }
 
-/** Undoes the transform, then the run lengths: four equal bytes are followed by how many more there are. */
+/**
+ * Inverts the Burrows-Wheeler transform, then expands runs: four equal bytes are followed by the count of further ones.
+ */
 function writeBlock({ bytes, origin }: Block, output: Output): void {
   const next = new Uint32Array(bytes.length);
   const starts = new Uint32Array(257);
@@ -225,7 +231,7 @@ class BitReader {
     this.#bytes = bytes;
   }
 
-  /** At most 24 bits, most significant first. */
+  /** Reads at most 24 bits, the most significant first. */
   read(count: number): number {
     while (this.#heldBits < count) {
       const byte = this.#bytes[this.#at++];

@@ -1,16 +1,19 @@
 /**
- * Text and bytes for the codec. Text on the wire is UTF-8 without NUL; nearly all of it is ASCII, which takes the
- * short path. Nothing here throws on hostile input.
+ * Low-level conversions between bytes, text and numbers for the packet codecs. Text on the wire is UTF-8 without NUL.
+ * Nearly all of it is short ASCII, which has fast paths because these functions run for every keepalive. Nothing here
+ * throws on hostile input.
  */
 const utf8Decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const utf8Encoder = new TextEncoder();
 
-/** `undefined` when the bytes are not UTF-8 or contain a NUL: the field would not survive being sent on unchanged. */
+/**
+ * Returns `undefined` if the bytes are not UTF-8 or contain a NUL, because such a field could not be sent on unchanged.
+ */
 export function decodeText(bytes: Uint8Array, start: number, end: number): string | undefined {
   if (end - start > longText) return decodeUtf8(bytes.subarray(start, end));
   let text = '';
   let at = start;
-  // Four at a time: a text that grows by single characters is a tree of its pieces.
+  // Appends four characters at a time, since each append creates another rope node in the JavaScript engine.
   for (; at + 4 <= end; at += 4) {
     const first = bytes[at]!;
     const second = bytes[at + 1]!;
@@ -29,7 +32,7 @@ export function decodeText(bytes: Uint8Array, start: number, end: number): strin
   return text;
 }
 
-/** From here on the engine's own decoder is faster. */
+/** Above this length, the built-in encoder and decoder are faster. */
 const longText = 48;
 
 function decodeUtf8(bytes: Uint8Array): string | undefined {
@@ -41,7 +44,7 @@ function decodeUtf8(bytes: Uint8Array): string | undefined {
   }
 }
 
-/** Collects output in one growing array, which can be used again: a new one for every packet costs more than the packet. */
+/** A growing, reusable output buffer. Allocating one for each packet would cost more than encoding the packet. */
 export class ByteBuilder {
   private bytes = new Uint8Array(512);
   private length = 0;
@@ -74,7 +77,7 @@ export class ByteBuilder {
     return this;
   }
 
-  /** Decimal digits of a whole number below ten thousand million. */
+  /** Appends a non-negative integer of at most ten decimal digits. */
   number(value: number): this {
     this.reserve(10);
     let digits = 1;
@@ -95,12 +98,12 @@ export class ByteBuilder {
     return this;
   }
 
-  /** What was collected since `start`, in place: gone with the next call. */
+  /** Returns the content from `start` without copying. It is valid only until the next change. */
   view(start = 0): Uint8Array {
     return this.bytes.subarray(start, this.length);
   }
 
-  /** A copy of exactly what was collected. */
+  /** Returns a copy of the content. */
   finish(): Uint8Array {
     return this.bytes.slice(0, this.length);
   }
@@ -113,7 +116,7 @@ export class ByteBuilder {
   }
 }
 
-/** Bytes that `text` takes as UTF-8. */
+/** Returns the length of `text` in UTF-8 bytes. */
 export function textLength(text: string): number {
   if (text.length > longText) return utf8Encoder.encode(text).length;
   for (let index = 0; index < text.length; index++) {
@@ -122,7 +125,7 @@ export function textLength(text: string): number {
   return text.length;
 }
 
-/** Whether the ASCII `mark` stands at `offset`. */
+/** Returns whether the ASCII text occurs at `offset`. */
 export function hasTextAt(bytes: Uint8Array, offset: number, text: string): boolean {
   if (offset < 0 || offset + text.length > bytes.length) return false;
   for (let index = 0; index < text.length; index++) {
@@ -139,7 +142,7 @@ export function hexOf(bytes: Uint8Array): string {
 
 const hexPairs: readonly string[] = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
 
-/** The caller vouches for an even number of hexadecimal digits. */
+/** The caller must pass an even number of hexadecimal digits. */
 export function bytesFromHex(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length / 2);
   for (let index = 0; index < bytes.length; index++)
@@ -147,7 +150,9 @@ export function bytesFromHex(text: string): Uint8Array {
   return bytes;
 }
 
-/** Hexadecimal number as the wire writes counters; `undefined` unless 1 to 12 lower- or upper-case digits. */
+/**
+ * Parses a counter of the wire format. Returns `undefined` unless it has 1 to 12 hexadecimal digits, in either case.
+ */
 export function parseHexNumber(text: string | undefined): number | undefined {
   if (text === undefined || text.length < 1 || text.length > 12) return undefined;
   let value = 0;
@@ -165,7 +170,7 @@ function hexDigit(code: number): number {
   return code >= 0x41 && code <= 0x46 ? code - 0x37 : -1;
 }
 
-/** Decimal number; `undefined` unless 1 to 14 digits. */
+/** Returns `undefined` unless the text has 1 to 14 decimal digits. */
 export function parseDecimalNumber(text: string | undefined): number | undefined {
   return text !== undefined && /^[0-9]{1,14}$/.test(text) ? Number.parseInt(text, 10) : undefined;
 }

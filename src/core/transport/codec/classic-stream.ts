@@ -1,7 +1,7 @@
 /**
- * Messages in the classic form out of a stream of bytes that any script may write to, several at once, well or badly: as
- * they come from the FIFO. The stream is in step again at the next `>>>`, whatever came before; nothing is kept beyond
- * one message; what is thrown away is said with the reason.
+ * Extracts messages in the classic format (lines between `>>>` and `<<<`) from the byte stream of Heartbeat's FIFO. The
+ * daemon feeds it whatever scripts write there, which may be malformed or interleaved. The reader resynchronizes at the
+ * next `>>>`, buffers at most one message, and reports discarded bytes with a reason.
  */
 import { classicStart, decodeClassic } from './classic.ts';
 import type { Message } from './message.ts';
@@ -10,21 +10,24 @@ export type ClassicItem =
   | { readonly kind: 'message'; readonly message: Message }
   | { readonly kind: 'refused'; readonly reason: ClassicRefusal; readonly bytes: number };
 
-/** Outside of a message; a new one began; too long; a line is no field; the end did not come in time. */
+/**
+ * `outside`: not in a message. `unfinished`: another message began. `endless`: too long. `malformed`: a line is not a
+ * field. `silent`: the end did not arrive in time.
+ */
 export type ClassicRefusal = 'outside' | 'unfinished' | 'endless' | 'malformed' | 'silent';
 
 export interface ClassicStream {
-  /** The line that has begun, without its newline. */
+  /** The current line, without its newline. */
   line: number[];
-  /** The message that has begun, from `>>>` on. */
+  /** The current message, from `>>>` on. */
   frame: number[] | undefined;
-  /** Bytes outside of messages that have not been reported yet. */
+  /** The number of bytes outside of messages that have not been reported yet. */
   outside: number;
-  /** The present line is too long to be kept. */
+  /** The current line is too long and is being discarded. */
   skipping: boolean;
 }
 
-/** Longer than any message that is sent on. */
+/** Larger than any message that the daemon would forward. */
 const frameBytesMax = 12_288;
 const newline = 0x0a;
 
@@ -32,7 +35,7 @@ export function createClassicStream(): ClassicStream {
   return { line: [], frame: undefined, outside: 0, skipping: false };
 }
 
-/** What the bytes complete, in order. */
+/** Consumes the bytes, and returns the messages and refusals that they complete, in order. */
 export function readClassicStream(stream: ClassicStream, bytes: Uint8Array): ClassicItem[] {
   const items: ClassicItem[] = [];
   for (const byte of bytes) {
@@ -44,7 +47,7 @@ export function readClassicStream(stream: ClassicStream, bytes: Uint8Array): Cla
   return items;
 }
 
-/** Nothing more came for a while: what has begun will not be finished. */
+/** Discards incomplete input. Called when nothing has arrived for a while. */
 export function abandonClassicStream(stream: ClassicStream): ClassicItem[] {
   const items: ClassicItem[] = [];
   if (stream.frame !== undefined) refuse(items, 'silent', stream.frame.length + stream.line.length);
@@ -54,7 +57,7 @@ export function abandonClassicStream(stream: ClassicStream): ClassicItem[] {
   return items;
 }
 
-/** Whether `abandonClassicStream` would have anything to give up. */
+/** Returns whether `abandonClassicStream` would discard anything. */
 export const hasPartialInput = (stream: ClassicStream): boolean =>
   stream.frame !== undefined || stream.line.length > 0 || stream.skipping;
 
@@ -83,7 +86,7 @@ function endLine(stream: ClassicStream, items: ClassicItem[]): void {
   else refuse(items, 'malformed', frame.length);
 }
 
-/** The rest of the line is skipped; the lines after it stand outside. */
+/** Skips the rest of the line. The following lines count as outside of a message. */
 function discardFrame(stream: ClassicStream, items: ClassicItem[]): void {
   if (stream.frame === undefined) stream.outside += stream.line.length;
   else refuse(items, 'endless', stream.frame.length + stream.line.length);
@@ -101,7 +104,7 @@ function refuse(items: ClassicItem[], reason: ClassicRefusal, bytes: number): vo
   items.push({ kind: 'refused', reason, bytes });
 }
 
-/** `>>>` or `<<<`. */
+/** Returns whether the line is `>>>` or `<<<`. */
 function isDelimiter(line: readonly number[], character: string): boolean {
   const code = character.charCodeAt(0);
   return line.length === 3 && line.every((byte) => byte === code);

@@ -1,7 +1,9 @@
 /**
- * The older, line based form: `>>>\n`, one `name=value` line per field, `<<<\n`. Heartbeat accepts it on the network
- * and uses it on its FIFO. Here the MAC is a field called `auth` among the others and covers the lines of all other
- * fields, so the one thing done before it verifies is a bounded walk from line to line that looks for `auth=` (S15).
+ * Encodes and decodes Heartbeat's classic, line-based message format: `>>>\n`, one `name=value` line per field,
+ * `<<<\n`. Heartbeat uses it on its FIFO and on serial links, and accepts it on the network.
+ *
+ * The MAC is a field named `auth` that covers the lines of all other fields. Before it is verified, the only processing
+ * is a bounded scan for that line: S15 (authenticate first).
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { decodeBase64, encodeBase64 } from './base64.ts';
@@ -14,11 +16,11 @@ export const classicStart = '>>>\n';
 const classicEnd = '<<<\n';
 const newline = 0x0a;
 
-/** Stands for a newline inside a value, because a newline ends the line. */
+/** Replaces a newline inside a value, since a newline ends the field. */
 const newlineSubstitute = '\x13';
 
 export interface ClassicSignature extends MacClaim {
-  /** All lines but the one with `auth`: what the MAC covers. */
+  /** The bytes that the MAC covers: all lines except `auth`. */
   readonly covered: Uint8Array;
 }
 
@@ -43,7 +45,7 @@ export function findClassicSignature(bytes: Uint8Array): Result<ClassicSignature
   return success({ ...claim, covered: withoutRange(bytes.subarray(0, end), classicStart.length, found) });
 }
 
-/** `<key index> <hex>`, the value of an `auth` field. */
+/** Parses the value of an `auth` field: `<key index> <hex>`. */
 function parseAuthValue(text: string | undefined): MacClaim | undefined {
   const match = text === undefined ? null : /^([0-9]{1,2}) ([0-9a-f]{1,128})$/.exec(text);
   return match === null ? undefined : { keyIndex: Number(match[1]), mac: match[2]! };
@@ -56,14 +58,17 @@ function withoutRange(bytes: Uint8Array, from: number, range: { start: number; e
   return rest;
 }
 
-/** The lines that an `auth` field covers. Opaque fields have no classic form that we know, and we never send any. */
+/**
+ * Returns the lines that an `auth` field covers. Opaque fields have no known classic form, and Pairbeat never sends
+ * any.
+ */
 export function classicLines(fields: readonly Field[]): Uint8Array {
   const output = new ByteBuilder();
   appendClassicLines(output, fields);
   return output.finish();
 }
 
-/** Of which the first ones are there already. */
+/** Appends the lines of the fields. `head` holds the first fields already encoded. */
 export function appendClassicLines(output: ByteBuilder, fields: readonly Field[], head?: EncodedHead): void {
   if (head !== undefined) {
     head.classic ??= classicLines(head.fields);
@@ -77,12 +82,12 @@ export function appendClassicLines(output: ByteBuilder, fields: readonly Field[]
   }
 }
 
-/** The whole datagram; `auth` must already be among the fields. */
+/** Encodes a whole datagram. The fields must already include `auth`. */
 export function encodeClassic(message: Message): Uint8Array {
   return new ByteBuilder().text(classicStart).raw(classicLines(message.fields)).text(classicEnd).finish();
 }
 
-/** Reads the fields of a datagram whose MAC has verified. */
+/** Decodes the fields. For a datagram, the MAC must have been verified first. */
 export function decodeClassic(bytes: Uint8Array): Result<Message> {
   const end = bytes.length - classicEnd.length;
   if (!hasTextAt(bytes, 0, classicStart) || !hasTextAt(bytes, end, classicEnd)) return failure('malformed');

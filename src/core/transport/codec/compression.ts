@@ -1,12 +1,11 @@
 /**
- * Compressed messages, as Heartbeat 3 makes them when a message exceeds `compression_threshold`:
+ * Compresses and expands messages as Heartbeat 3 does above `compression_threshold`. There are two forms:
  *
- *   the whole message (`traditional_compression yes`): two fields take its place, `_compressed_payload` with the
- *   compressed text of the message and a NUL behind it, and `_compression_algorithm`
- *   single fields: a structure (type 5) becomes type 4 with the compressed text, and `_compression_algorithm` follows
+ *  - The whole message (`traditional_compression yes`) is replaced by `_compressed_payload`, its compressed text
+ *    with a trailing NUL, and `_compression_algorithm`.
+ *  - A structure field (type 5) becomes type 4 with compressed text, and `_compression_algorithm` is added.
  *
- * All of this happens inside what the MAC covers: nothing is decompressed before it verifies, and nothing grows beyond
- * a limit afterwards.
+ * The MAC covers the compressed form, so receive.ts expands only verified messages. The expanded size is limited.
  */
 
 import type { CompressionConfiguration } from '../../config/configuration.ts';
@@ -19,14 +18,14 @@ import { decodeNetstring, netstringStart } from './netstring.ts';
 
 export interface Zlib {
   compress(bytes: Uint8Array): Uint8Array;
-  /** `undefined`: damaged, or more than `limit` bytes. */
+  /** Returns `undefined` if the data is damaged or expands beyond `limit`. */
   decompress(bytes: Uint8Array, limit: number): Uint8Array | undefined;
 }
 
 const payloadName = '_compressed_payload';
 const algorithmName = '_compression_algorithm';
 
-/** The message that was meant; `undefined` when it cannot be had: damaged, too large, or compressed in an unknown way. */
+/** Returns the expanded message, or `undefined` if it is damaged, too large, or uses an unknown algorithm. */
 export function expandMessage(message: Message, zlib: Zlib): Message | undefined {
   const algorithm = textOf(message, algorithmName);
   if (algorithm === undefined) return message;
@@ -41,7 +40,7 @@ export function expandMessage(message: Message, zlib: Zlib): Message | undefined
   return text === undefined ? undefined : decodeText(text);
 }
 
-/** Structures stay what they are to us: bytes that are carried and not read. */
+/** Expands the compressed fields. Structures remain opaque bytes. */
 function expandFields(
   message: Message,
   decompress: (bytes: Uint8Array, limit: number) => Uint8Array | undefined,
@@ -62,7 +61,7 @@ function expandFields(
   return { fields };
 }
 
-/** The form that the sender's `msgfmt` names. Behind a netstring message there may be its own signature. */
+/** Decodes the payload, which is in the sender's `msgfmt`. A netstring message may be followed by its own signature. */
 function decodeText(text: Uint8Array): Message | undefined {
   const isClassic = hasTextAt(text, 0, classicStart);
   const end = hasTextAt(text, 0, netstringStart) ? endOfNetstrings(text) : undefined;
@@ -78,8 +77,8 @@ function endOfNetstrings(text: Uint8Array): number | undefined {
 }
 
 /**
- * As it should leave: compressed if that was asked for, the message is long enough, and it helps. bz2 is read, not
- * written; and this node sends no structures, so without `traditional_compression` there is nothing to compress.
+ * Compresses the message if that is configured, it exceeds the threshold, and it gets smaller. bz2 is only read.
+ * Pairbeat sends no structures, so nothing is compressed without `traditional_compression`.
  */
 export function compressMessage(message: Message, sending: CompressionConfiguration, zlib: Zlib): Message {
   if (!sending.wholeMessage || sending.algorithm !== 'zlib') return message;

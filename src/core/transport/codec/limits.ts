@@ -1,24 +1,25 @@
 /**
- * How large anything on the wire may be. Checked before a length is used, because the peer's text is hostile until
- * its MAC verifies and may be wrong even then (an unchecked netstring length is how CVE-2006-3121 came about).
+ * The size limits of the wire format, which the codecs and the sender enforce. Every length is checked against them
+ * before it is used, because a packet is untrusted until its MAC is verified, and may be wrong even then. An unchecked
+ * netstring length caused CVE-2006-3121 in Heartbeat.
  */
 export const wireLimits = {
-  /** A UDP datagram cannot be larger; real status messages have about 310 bytes. */
+  /** No UDP datagram is larger. Heartbeat's status messages have about 310 bytes. */
   receivedBytes: 65_536,
-  /** What fits one IPv4 datagram (65,507) with room to spare. */
+  /** Fits into one IPv4 datagram (65,507 bytes), with a margin. */
   sentBytes: 60_000,
   /** The UDP payload that fits an MTU of 1280 under IPv6, and so under IPv4. Larger messages travel in parts (parts.ts). */
   datagramBytes: 1232,
   /** The same for an MTU of 576 under IPv4, used on links that drop the usual size (path-probe.ts). */
   smallDatagramBytes: 548,
-  /** Parts of one message. */
+  /** The most parts of one message. */
   parts: 512,
-  /** What a compressed message may grow to: Heartbeat's own limit for a message. */
+  /** The largest expanded size of a compressed message, which is Heartbeat's limit for a message. */
   expandedBytes: 262_144,
   fields: 64,
   nameBytes: 128,
-  /** Decimal digits of a netstring's length. */
+  /** The most decimal digits in a netstring's length. */
   lengthDigits: 5,
-  /** `15 ` and 128 hexadecimal digits of HMAC-SHA512. */
+  /** The longest MAC text: `15 ` and the 128 hexadecimal digits of HMAC-SHA512. */
   macTextBytes: 131,
 } as const;

@@ -1,16 +1,17 @@
 /**
- * A message as Heartbeat 3 knows it: an ordered list of named fields. Order matters only for the MAC; unknown fields
- * are carried and ignored. docs/internals/wire-protocol.md lists types and fields.
+ * The decoded form of a Heartbeat message, and functions to read and build one. The transport and the node machine both
+ * use it. A message is an ordered list of named fields, of which `t` is its type. The order matters only for the MAC,
+ * and unknown fields are ignored. docs/internals/wire-protocol.md lists the types and fields.
  */
 export type FieldValue = string | Uint8Array;
 
-/** Struct, list, compressed, uncompressed struct: carried as their raw bytes, never interpreted. */
+/** Heartbeat's field types struct, list, compressed and uncompressed struct. They are kept as raw bytes. */
 export type OpaqueFieldType = 2 | 3 | 4 | 5;
 
 export interface Field {
   readonly name: string;
   readonly value: FieldValue;
-  /** Only on fields that are neither text nor plain bytes; `value` is then the raw content. */
+  /** Present only if the field is neither text nor plain bytes. `value` is then its raw content. */
   readonly opaqueType?: OpaqueFieldType;
 }
 
@@ -18,13 +19,13 @@ export interface Message {
   readonly fields: readonly Field[];
 }
 
-/** First field of that name as text; `undefined` when absent or binary. */
+/** Returns the first field with this name, or `undefined` if it is absent or binary. */
 export function textOf(message: Message, name: string): string | undefined {
   const value = fieldOf(message, name)?.value;
   return typeof value === 'string' ? value : undefined;
 }
 
-/** First field of that name as bytes; `undefined` when absent, text, or of a type that nobody here interprets. */
+/** Returns the first field with this name, or `undefined` if it is absent, text or opaque. */
 export function bytesOf(message: Message, name: string): Uint8Array | undefined {
   const field = fieldOf(message, name);
   if (field === undefined || field.opaqueType !== undefined) return undefined;
@@ -37,11 +38,11 @@ export function messageOf(type: string, fields: Readonly<Record<string, string>>
 
 function fieldOf(message: Message, name: string): Field | undefined {
   const { fields } = message;
-  // By index: asked for a dozen times with each keepalive, and an iterator costs as much again.
+  // An index loop, because this runs a dozen times per keepalive and an iterator would double the cost.
   for (let at = 0; at < fields.length; at++) if (fields[at]!.name === name) return fields[at];
   return undefined;
 }
 
-/** Equal for equal fields only: the same words under another name say something else. */
+/** Returns a text by which lists of fields can be compared, including their names. */
 export const textOfFields = (fields: readonly Field[]): string =>
   fields.map(({ name, value }) => `${name} ${value}`).join('\n');

@@ -1,7 +1,9 @@
 /**
- * The form in which Heartbeat 3 puts messages on the network: `###\n`, one netstring per field, `%%%\n`, and one
- * netstring with the MAC over everything before it. The MAC is found from the end, without looking at a single field,
- * so that nothing is parsed before it verifies (S15).
+ * Encodes and decodes the format in which Heartbeat 3 sends messages over UDP: `###\n`, one netstring per field,
+ * `%%%\n`, and a netstring with the MAC of everything before it. auth/packet.ts calls it.
+ *
+ * The MAC is located from the end, so no field is parsed before verification: S15 (authenticate first). Consecutive
+ * keepalives are nearly identical, so the decoder reuses the unchanged fields of the last one.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { ByteBuilder, decodeText, hasTextAt, textLength } from './bytes.ts';
@@ -15,21 +17,21 @@ const comma = 0x2c;
 const colon = 0x3a;
 const percent = 0x25;
 const space = 0x20;
-/** Of HMAC-SHA512. */
+/** The length of an HMAC-SHA512. */
 const macDigitsMax = 128;
-/** `66:1 <64 digits>,` */
+/** The length of `66:1 <64 digits>,`. */
 const usualSignatureBytes = 70;
 const macText = /^[0-9a-f]+$/;
 
-/** The beginning of a message that is said over and over, as it goes on the wire in either form. */
+/** The cached encoding of the first fields of a message that is sent repeatedly. */
 export interface EncodedHead {
   readonly fields: readonly Field[];
   readonly netstring: Uint8Array;
-  /** Once it was asked for: most packets have no inner `auth`. */
+  /** Computed on demand, since most packets have no inner `auth` field. */
   classic: Uint8Array | undefined;
 }
 
-/** What a packet claims about its own authenticity. */
+/** The unverified key index and MAC of a packet. */
 export interface MacClaim {
   readonly keyIndex: number;
   readonly mac: string;
@@ -40,11 +42,11 @@ export interface NetstringSignature extends MacClaim {
   readonly coveredEnd: number;
 }
 
-/** Finds the MAC at the end of a datagram; looks at no more than the last 140 bytes. */
+/** Locates the MAC at the end of a datagram. It reads only about the last 140 bytes. */
 export function findNetstringSignature(bytes: Uint8Array): Result<NetstringSignature> {
   if (bytes[bytes.length - 1] !== comma) return failure('truncated');
   const lowest = Math.max(netstringStart.length, bytes.length - wireLimits.macTextBytes - 10);
-  // Nearly always: a MAC of 64 digits under a key with one.
+  // The common case is a MAC of 64 digits with a one-digit key index.
   const usual = bytes.length - usualSignatureBytes - netstringEnd.length;
   if (usual >= lowest && hasTextAt(bytes, usual, netstringEnd)) {
     const signature = readSignature(bytes, usual + netstringEnd.length);
@@ -57,7 +59,7 @@ export function findNetstringSignature(bytes: Uint8Array): Result<NetstringSigna
   return failure('truncated');
 }
 
-/** `<length>:<key index, one or two digits> <lower-case hex>,` up to the last byte, which is known to be a comma. */
+/** Parses `<length>:<key index> <lower-case hex>,`. The caller has checked the final comma. */
 function readSignature(bytes: Uint8Array, coveredEnd: number): Result<NetstringSignature> {
   const length = readLength(bytes, coveredEnd, bytes.length);
   if (length === undefined || length.contentStart + length.bytes !== bytes.length - 1) return failure('malformed');
@@ -73,14 +75,14 @@ function readSignature(bytes: Uint8Array, coveredEnd: number): Result<NetstringS
   return success({ keyIndex, mac, coveredEnd });
 }
 
-/** `###\n` through `%%%\n`: exactly the bytes that the MAC covers. */
+/** Encodes from `###\n` through `%%%\n`, which is exactly what the MAC covers. */
 export function encodeNetstringBody(message: Message): Uint8Array {
   const output = new ByteBuilder();
   appendNetstringBody(output, message);
   return output.finish();
 }
 
-/** Fields of which the first ones are there already, as `encodeNetstringFields` gives them. */
+/** Appends the same body. `head` holds the first fields already encoded. */
 export function appendNetstringBody(output: ByteBuilder, { fields }: Message, head?: EncodedHead): void {
   output.text(netstringStart);
   if (head !== undefined) output.raw(head.netstring);
@@ -88,14 +90,14 @@ export function appendNetstringBody(output: ByteBuilder, { fields }: Message, he
   output.text(netstringEnd);
 }
 
-/** The fields alone, one netstring each. */
+/** Encodes the fields without the delimiters. */
 export function encodeNetstringFields(fields: readonly Field[]): Uint8Array {
   const output = new ByteBuilder();
   for (const field of fields) appendField(output, field);
   return output.finish();
 }
 
-/** The length of `encodeNetstringFields(fields)`, without encoding them. */
+/** Returns the length of `encodeNetstringFields(fields)` without encoding them. */
 export function netstringBytes(fields: readonly Field[]): number {
   let bytes = 0;
   for (const { name, value } of fields) {
@@ -121,8 +123,8 @@ export function encodeNetstringSignature(claim: MacClaim): string {
 }
 
 /**
- * Reads the fields of a datagram whose MAC has verified. One pass; every length is checked before it is used. What
- * stands in the bytes as it stood in those of the last status is not read anew: the field is the same object.
+ * Decodes a verified datagram in one pass, and checks every length before using it. A field whose bytes equal those in
+ * the last status (`memo`) is returned as the same object.
  */
 export function decodeNetstring(
   bytes: Uint8Array,
@@ -166,13 +168,13 @@ export function decodeNetstring(
   return success({ fields });
 }
 
-/** The bytes and fields of the last status that was read. A sender says nearly the same every time. */
+/** The bytes and fields of the last decoded status. */
 export interface FieldMemo {
   bytes: Uint8Array;
-  /** Where each field ends, its comma included. */
+  /** The end offset of each field, including its comma. */
   ends: readonly number[];
   fields: readonly Field[];
-  /** Place of the first `seq`; -1: none. */
+  /** The index of the first `seq` field, or -1. */
   numberAt: number;
 }
 
@@ -185,7 +187,7 @@ export const compareBytewise: SameBytes = (left, right, start, end) => {
   return true;
 };
 
-/** The last status again, under another number that is as long. */
+/** The fast path for a status that differs from the last one only in a sequence number of the same length. */
 function decodeRenumbered(
   memo: FieldMemo,
   bytes: Uint8Array,
@@ -210,7 +212,7 @@ function decodeRenumbered(
   return { fields: now };
 }
 
-/** Where the field ends that begins at `at`, if it is byte for byte the one that stood in this place. */
+/** Returns the end of the field at `at` if its bytes equal those of the cached field with the same index. */
 function endOfKnown(
   memo: FieldMemo,
   index: number,
@@ -243,7 +245,7 @@ function readLength(
   return { bytes: value, contentStart: at + 1 };
 }
 
-/** `(` type digit `)` name `=` value. */
+/** Decodes `(<type digit>)<name>=<value>`. */
 function decodeField(bytes: Uint8Array, start: number, end: number): Field | undefined {
   if (end - start < 5 || bytes[start] !== 0x28 || bytes[start + 2] !== 0x29) return undefined;
   const type = bytes[start + 1]! - 0x30;
@@ -258,7 +260,7 @@ function decodeField(bytes: Uint8Array, start: number, end: number): Field | und
   return value === undefined ? undefined : { name, value };
 }
 
-/** Printable ASCII up to the first `=`, which must come within the limit. */
+/** Decodes a field name: printable ASCII up to the first `=`, within the length limit. */
 export function decodeName(bytes: Uint8Array, start: number, end: number): string | undefined {
   const last = Math.min(end, start + wireLimits.nameBytes + 1);
   let name = '';

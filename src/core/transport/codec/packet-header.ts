@@ -1,5 +1,7 @@
 /**
- * The fields that every packet must have, read once after the MAC has verified. A packet that lacks one has no effect.
+ * Reads the header fields of a message after its MAC has been verified: type, sender, generation, sequence number, and
+ * Pairbeat's additions. receive.ts passes the resulting `VerifiedPacket` to all further checks. A packet that lacks a
+ * required field is rejected.
  */
 import type { LinkId } from '../../base/types.ts';
 import { detourLink } from '../detour-state.ts';
@@ -9,27 +11,27 @@ import { bytesOf, type Message, textOf } from './message.ts';
 export interface VerifiedPacket {
   readonly link: LinkId;
   readonly message: Message;
-  /** Number of the key that signed it. */
+  /** The index of the key that authenticated the packet. */
   readonly keyIndex: number;
   readonly type: string;
-  /** Sender as the packet names it, lower-case. */
+  /** The sender's name in lower case. */
   readonly node: string;
   readonly uuid: string;
   readonly generation: number;
-  /** 0 on messages of the transport itself (type `NS_...`), which have none. */
+  /** 0 for the transport's control messages (`NS_...`), which are not numbered. */
   readonly sequence: number;
   readonly forPairbeat: PairbeatFields | undefined;
-  /** Its `pbdetour`: it came by the detour, whatever socket took it in. */
+  /** The `pbdetour` field. If it is present, the packet came by the detour, whichever socket received it. */
   readonly detour: string | undefined;
-  /** How large it was as a datagram. */
+  /** The size of the datagram. */
   readonly bytes: number;
 }
 
-/** Fields that only Pairbeat sends. */
+/** The header fields that only Pairbeat sends. */
 export interface PairbeatFields {
-  /** Our generation as the sender has accepted it; 0 when it has accepted none. */
+  /** The generation of this node that the sender has accepted, or 0. */
   readonly acceptedGeneration: number;
-  /** Which life of its own generation the sender is in, and which one of ours it has accepted; absent in older releases. */
+  /** The sender's incarnation ID, and the one of ours that it has accepted (`pblife`). Older releases send neither. */
   readonly incarnationId: string | undefined;
   readonly acceptedIncarnationId: string | undefined;
 }
@@ -65,7 +67,7 @@ export function readHeader(
   };
 }
 
-/** Of a status that says what `known` said, under another number. */
+/** Returns the header of a status that differs from `known` only in its sequence number. */
 export function reuseHeader(
   link: LinkId,
   known: VerifiedPacket,
@@ -77,7 +79,7 @@ export function reuseHeader(
   return { ...known, link: known.detour === undefined ? link : detourLink, message, keyIndex, sequence, bytes };
 }
 
-/** Retransmission and acknowledgement: unnumbered, so they may be old, so they decide nothing. */
+/** Returns true for control messages. They are unnumbered and may be replays. */
 export function isTransportType(type: string): boolean {
   return type.startsWith('NS_');
 }

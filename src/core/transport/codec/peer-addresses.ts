@@ -1,17 +1,18 @@
 /**
- * `pbaddr`: the port on which a node hears what comes by unicast, and its own addresses, with blanks between them. Those of
- * services are not among them: they may be on either node.
+ * Encodes and decodes `pbaddr`, the keepalive field with a node's unicast port and its own addresses, separated by
+ * spaces. The peer sends to them when all heartbeat links fail (the detour). The sender leaves out service addresses,
+ * which may be on either node.
  */
 import { printIPv6, readIPv6 } from '../../config/syntax/ipv6.ts';
 
-/** More are neither told nor asked. */
+/** Further addresses are neither sent nor used. */
 export const addressesMax = 16;
 
 export function encodeAddresses(port: number, addresses: readonly string[]): string {
   return addresses.length === 0 ? '' : [port, ...addresses.slice(0, addressesMax)].join(' ');
 }
 
-/** As `address:port`, the way in which the source of a packet is written; whatever is no address is left out. */
+/** Returns each valid address as `address:port`, the form in which a packet's source is written. */
 export function decodeAddresses(text: string): readonly string[] {
   const [port = '', ...addresses] = text.split(' ');
   if (!/^\d{1,5}$/.test(port) || Number(port) < 1 || Number(port) > 65_535) return [];
@@ -21,12 +22,12 @@ export function decodeAddresses(text: string): readonly string[] {
   });
 }
 
-/** An address in its one spelling, if it is one at which another machine can be reached. */
+/** Returns the canonical spelling of a unicast address that another machine could reach, or `undefined`. */
 export function canonicalAddress(text: string): string | undefined {
   if (text.includes(':')) {
     const groups = readIPv6(text);
     if (groups === undefined) return undefined;
-    // Not without a device: fe80::/10. To nobody or to many: ::/96, ff00::/8. Never on the wire: ::1.
+    // Excludes link-local addresses (fe80::/10), multicast (ff00::/8) and ::/96, which includes the loopback.
     const first = groups[0]!;
     const isUsable = (first & 0xffc0) !== 0xfe80 && first < 0xff00 && groups.slice(0, 6).some((group) => group !== 0);
     return isUsable ? printIPv6(groups) : undefined;

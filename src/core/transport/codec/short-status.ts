@@ -1,6 +1,7 @@
 /**
- * A short status is a status without the report, small enough for one datagram. It shows that the sender is alive and says nothing
- * about resources, so the loss of a part can delay a report but never makes a node count as dead.
+ * Builds and recognizes a short status: a keepalive without the ownership report, small enough for one datagram.
+ * send.ts sends one before a status that needs several. It shows only that the sender is alive, so a lost part can
+ * delay a report but never makes a node count as dead.
  */
 import { type Field, type Message, textOf } from './message.ts';
 

@@ -1,12 +1,16 @@
-/** A test of the links, as plain data (link-test.ts). */
+/**
+ * The state of `pairbeat link-test` on both nodes: the probes that this node has sent on each link with their replies,
+ * and the probes that it has received from the peer. link-test.ts updates it and computes loss and round-trip times
+ * from it.
+ */
 import type { LinkId, Microseconds } from '../../base/types.ts';
 
 export interface LinkTest {
   readonly id: string;
   readonly beganUs: Microseconds;
-  /** The last probe leaves before this. */
+  /** No probe is sent at or after this time. */
   readonly untilUs: Microseconds;
-  /** The peer's last number when the test began: what comes after it should come on every link. */
+  /** The peer's last sequence number when the test began. Every later message should arrive on every link. */
   readonly sequenceAtStart: number;
   readonly peerGeneration: number;
   readonly links: ReadonlyMap<LinkId, ProbedLink>;
@@ -14,26 +18,26 @@ export interface LinkTest {
 
 export interface ProbedLink {
   nextProbeUs: Microseconds;
-  /** When each probe left; its number is the place. */
+  /** The send time of each probe, indexed by its number. */
   readonly sentUs: Microseconds[];
   readonly roundTripsUs: number[];
-  /** Numbers answered, so that a repeated answer counts once. */
+  /** The numbers of the answered probes, so that a duplicate reply counts once. */
   readonly answered: Set<number>;
-  /** How many arrived at the peer, as it said last. */
+  /** The number of probes that the peer reports as received. */
   reached: number | undefined;
   heard: number;
   readonly sizes: SizeProbes;
 }
 
 export interface SizeProbes {
-  /** The size of each padded probe; its number is the place. */
+  /** The size of each padded probe, indexed by its number. */
   readonly sent: number[];
   largestAnswered: number;
 }
 
-/** What has arrived of the peer's present test. */
+/** The probes received in the peer's current test. */
 export interface ProbeCount {
   readonly id: string;
-  /** By the peer's names of the links: how many, and the highest number. */
+  /** The count and the highest probe number, by the peer's name of each link. */
   readonly links: Map<string, { got: number; last: number }>;
 }

@@ -1,11 +1,11 @@
 /**
- * A test of every link beside a running pair: small numbered messages over one link at a time, answered by the peer over
- * the link on which they came. They are signed, never numbered as messages of the node, and decide nothing. Only a peer
- * that says it answers (`pbcaps` has `probe`) is sent any; what is heard of its keepalives on each link is counted with
- * every peer.
+ * Implements `pairbeat link-test`, which measures the loss and round-trip time of each link of a running pair. It sends
+ * small probes on one link at a time, and the peer echoes them on the same link. Probes are signed but have no sequence
+ * number, and affect no decision. They are sent only if the peer has `probe` in `pbcaps`; keepalives per link are
+ * counted for any peer.
  *
- *   NS_pbprobe  probe: which test, link: the sender's name of the link, number
- *   NS_pbecho   the same, and got: what arrived of this test on each link, by the sender's names
+ *  NS_pbprobe  probe: the test's ID, link: the sender's name of the link, number
+ *  NS_pbecho   the same, and got: the number of probes received on each link
  */
 
 import { type LinkId, type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -25,7 +25,7 @@ import {
 } from './link-test-sizes.ts';
 import type { LinkTest, ProbedLink } from './link-test-state.ts';
 
-/** Answers may come this long after the last probe. */
+/** How long replies are awaited after the last probe. */
 export const answerTimeoutUs = usPerSecond;
 const probeEveryUs = 100 * usPerMs;
 const longestTestUs = 120 * usPerSecond;
@@ -75,12 +75,12 @@ export function sendDueProbes(context: StepContext): void {
   if (linkTest === undefined || peer === undefined || !answersProbes(peer)) return;
   for (const [link, probed] of linkTest.links) {
     if (probed.nextProbeUs > nowUs || probed.nextProbeUs >= linkTest.untilUs) continue;
-    // A serial line must keep room for the keepalives.
+    // Probes must leave enough bandwidth for keepalives on a serial line.
     const isSerial = options.serialLinks?.includes(link) === true;
     probed.nextProbeUs = nowUs + (isSerial ? 2 * options.timing.keepaliveMs * usPerMs : probeEveryUs);
     const number = probed.sentUs.push(nowUs) - 1;
     sendControl(context, 'NS_pbprobe', peer.name, probeFields(linkTest.id, link, number), [link]);
-    // A link on which nothing is answered tells nothing about sizes.
+    // Size probes are pointless on a link without any reply.
     if (isSerial || probed.answered.size === 0) continue;
     for (const { number, bytes } of nextSizeProbes(probed.sizes))
       sendPadded(context, 'NS_pbprobe', peer.name, probeFields(linkTest.id, link + sizeSuffix, number), link, bytes);
@@ -95,7 +95,7 @@ function probeFields(id: string, link: string, number: number): Field[] {
   ];
 }
 
-/** Each number of a test is answered once on each link: a recording asks for nothing. */
+/** Echoes a probe. Each number is answered once per link, so a replay gets no reply. */
 export function answerProbe(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   const id = textOf(packet.message, 'probe') ?? '';
   const link = textOf(packet.message, 'link') ?? '';
@@ -139,7 +139,7 @@ export function noteEcho(context: StepContext, packet: VerifiedPacket): void {
   probed.roundTripsUs.push(context.nowUs - sentUs);
 }
 
-/** The answer on one link says what arrived on all of them: that is how a loss in one direction shows. */
+/** A reply on one link lists the probes received on all links, which reveals loss in one direction. */
 function noteReached({ links }: LinkTest, got: string): void {
   for (const entry of got.split(' ')) {
     const colon = entry.indexOf(':');
@@ -150,7 +150,7 @@ function noteReached({ links }: LinkTest, got: string): void {
   }
 }
 
-/** A message of the peer came on a link for the first time. */
+/** Counts a message of the peer that is new for this link. */
 export function noteHeardInTest({ linkTest }: TransportState, link: LinkId): void {
   const probed = linkTest?.links.get(link);
   if (probed !== undefined) probed.heard += 1;
@@ -158,7 +158,7 @@ export function noteHeardInTest({ linkTest }: TransportState, link: LinkId): voi
 
 export interface LinkTestView {
   readonly durationMs: number;
-  /** Whether probes could be sent at all. */
+  /** Whether any probe could be sent. */
   readonly probed: boolean;
   readonly links: readonly TestedLink[];
 }
@@ -166,13 +166,13 @@ export interface LinkTestView {
 export interface TestedLink {
   readonly link: LinkId;
   readonly sent: number;
-  /** Arrived at the peer; unknown when no answer came on any link. */
+  /** The number of probes that reached the peer. It is unknown if no link delivered a reply. */
   readonly reached: number | undefined;
   readonly answered: number;
-  /** Of the answered: later than the next keepalive. */
+  /** The number of replies that took longer than the keepalive interval. */
   readonly late: number;
   readonly roundTripsUs: { readonly least: number; readonly median: number; readonly most: number } | undefined;
-  /** Messages of the peer that came on this link, and how many it numbered meanwhile. */
+  /** The number of the peer's messages that arrived on this link, and (`expected`) that it sent. */
   readonly heard: number;
   readonly expected: number;
   /** Set if the link drops large packets on their way to the peer. */
@@ -184,7 +184,7 @@ export function linkTestView({ linkTest, peer, options }: TransportState): LinkT
   const isSameGeneration = peer.generation === linkTest.peerGeneration;
   const passed = isSameGeneration ? peer.window.last - linkTest.sequenceAtStart : 0;
   const expected = Math.max(0, passed, ...[...linkTest.links.values()].map(({ heard }) => heard));
-  // Any answer lists all links on which something arrived: one that is missing there brought nothing.
+  // Every reply lists all links on which a probe arrived, so an unlisted link delivered none.
   const known = [...linkTest.links.values()].some(({ reached }) => reached !== undefined);
   const links = [...linkTest.links].map(([link, probed]): TestedLink => {
     const sorted = [...probed.roundTripsUs].sort((left, right) => left - right);

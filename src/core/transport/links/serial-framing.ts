@@ -1,8 +1,8 @@
 /**
- * From the bytes of a serial line to the messages on it. Over serial Heartbeat speaks the classic form (its line strips
- * the eighth bit, so nothing binary would pass): a frame is what stands between a line `>>>` and a line `<<<`. Bytes
- * get lost on such a line and noise comes in, so whatever is no frame is passed over until the next start. A sealed
- * packet is binary: it travels as the only line of a frame, in base64.
+ * Frames packets for serial heartbeat links, and extracts them from the received bytes. Heartbeat uses the classic text
+ * format there, because its line settings strip the eighth bit: a frame runs from a line `>>>` to a line `<<<`. Serial
+ * lines lose bytes and pick up noise, so anything outside a frame is skipped. An encrypted packet is sent in base64, as
+ * the only line of a frame.
  */
 
 import { encryptedStart } from '../auth/encryption.ts';
@@ -11,11 +11,11 @@ import { ByteBuilder, decodeText, hasTextAt } from '../codec/bytes.ts';
 import { wireLimits } from '../codec/limits.ts';
 
 export interface SerialReader {
-  /** Bytes of the frame that has begun, start line included; empty while none has. */
+  /** The current frame, including its start line. It is empty between frames. */
   readonly frame: number[];
-  /** The line that is being read, without its newline. */
+  /** The current line, without its newline. */
   readonly line: number[];
-  /** Bytes that belonged to no frame. */
+  /** The number of bytes that belonged to no frame. */
   discarded: number;
 }
 
@@ -32,13 +32,13 @@ export function createSerialReader(): SerialReader {
 const encryptedFrameStart = '>>>\npbsealed=';
 const frameEnd = '\n<<<\n';
 
-/** How a packet goes onto the line: in the classic form as it is, sealed inside a frame. */
+/** Returns the bytes to write: a classic packet as it is, or an encrypted one inside a frame. */
 export function frameForSerial(packet: Uint8Array): Uint8Array {
   if (!hasTextAt(packet, 0, encryptedStart)) return packet;
   return new ByteBuilder().text(encryptedFrameStart).text(encodeBase64(packet)).text(frameEnd).finish();
 }
 
-/** The packets that these bytes complete, as `openPacket` takes them. */
+/** Consumes the bytes, and returns the packets that they complete, ready for `openPacket`. */
 export function readSerial(reader: SerialReader, bytes: Uint8Array): Uint8Array[] {
   const frames: Uint8Array[] = [];
   for (const byte of bytes) {
@@ -56,7 +56,8 @@ export function readSerial(reader: SerialReader, bytes: Uint8Array): Uint8Array[
 
 function endLine(reader: SerialReader): Uint8Array | undefined {
   const { frame, line } = reader;
-  // Noise before the start does not hide it; inside a frame only a whole line is a mark, for a value may end like one.
+  // Noise may precede the start delimiter. Inside a frame only a whole line is a delimiter, since a value may end like
+  // one.
   const starts = endsWithDelimiter(line, startByte) && (frame.length === 0 || line.length === delimiterLength);
   if (starts) {
     reader.discarded += frame.length + line.length - delimiterLength;
@@ -80,18 +81,18 @@ function endLine(reader: SerialReader): Uint8Array | undefined {
   return unwrap(complete);
 }
 
-/** What is no base64 stays a frame, and is refused as such. */
+/** Decodes an encrypted frame. One with invalid base64 is returned unchanged, and is rejected later. */
 function unwrap(frame: Uint8Array): Uint8Array {
   if (!hasTextAt(frame, 0, encryptedFrameStart)) return frame;
   const text = decodeText(frame, encryptedFrameStart.length, frame.length - frameEnd.length);
   return (text === undefined ? undefined : decodeBase64(text)) ?? frame;
 }
 
-/** Longer than any message: the end was lost, or this is no line of ours at all. */
+/** Discards input that is longer than any message: its end was lost, or it is not from a peer. */
 function abandon(reader: SerialReader): void {
   reader.discarded += reader.frame.length + reader.line.length - delimiterLength;
   reader.frame.length = 0;
-  // The last bytes may be the beginning of a start mark.
+  // The last bytes are kept, since they may begin a start delimiter.
   reader.line.splice(0, reader.line.length - delimiterLength);
 }
 

@@ -1,4 +1,8 @@
-/** What a node says on the detour by itself: the first question, and the answer to each one of the peer. */
+/**
+ * Sends the transport's own packets on the detour, which is unicast to the peer's other addresses while no heartbeat
+ * link works (detour.ts). It sends the first request when the links have been quiet for too long, and replies to each
+ * request of the peer.
+ */
 import { count } from '../accounts.ts';
 import { textOf } from '../codec/message.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
@@ -8,7 +12,10 @@ import { answerKeepalive, sendKeepalive } from '../send.ts';
 import type { StepContext } from '../state.ts';
 import { detourDeadline } from './detour.ts';
 
-/** On a timer. The first question leaves at once: half a deadtime may hold a single keepalive. */
+/**
+ * Starts the detour when it is due. The first request is sent at once, because half a deadtime may contain only one
+ * keepalive.
+ */
 export function beginDetour(context: StepContext): void {
   const deadline = detourDeadline(context.state);
   if (deadline === undefined || context.nowUs < deadline) return;
@@ -18,8 +25,8 @@ export function beginDetour(context: StepContext): void {
 }
 
 /**
- * Each question is answered once, by the way it came and with no more bytes than it had, whatever is thought of its sender's
- * incarnation: a peer that was restarted behind a cut cable learns in this way that somebody is there.
+ * Replies once to each request, to its source and with no more bytes than it had. The sender's incarnation need not be
+ * accepted, so that a peer that restarted behind a cut cable learns that this node is alive.
  */
 export function answerDetourRequest(
   context: StepContext,

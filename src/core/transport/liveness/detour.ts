@@ -1,11 +1,13 @@
 /**
- * A cut heartbeat cable is no death. Every status of a Pairbeat node tells its own addresses on all devices (`pbaddr`).
- * Once no configured link has brought anything of the peer for a while, whatever is sent goes to each of these addresses
- * as well, by unicast and over whatever route there is: the detour. It ends when a configured link carries again, not when
- * the peer answers, or else the side that is still heard would never be answered.
+ * The detour keeps a cut heartbeat cable from being mistaken for a dead peer. Every Pairbeat status lists the sender's
+ * addresses (`pbaddr`). When no configured link has delivered anything for a while, send.ts also sends each packet to
+ * those addresses, by unicast over any route.
  *
- *   pbdetour  on all that went this way: `ask` wants an answer, `answer` and `also` do not
- *   pbpad     fills an `ask` up, so that the answer is never the larger of the two
+ * The detour ends when a configured link works again. It does not end when the peer replies, because after a one-way
+ * failure the peer would then get no more replies.
+ *
+ *  pbdetour  marks every packet on the detour: `ask` requests a reply, `answer` and `also` do not
+ *  pbpad     pads an `ask`, so that the reply is never larger than the request
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import { wireLimits } from '../codec/limits.ts';
@@ -16,7 +18,7 @@ import { isShortStatus } from '../codec/short-status.ts';
 import { smallestLimit } from '../reliability/datagram-size.ts';
 import type { StepContext, TransportPeer, TransportState } from '../state.ts';
 
-/** Silence counts for the configured links alone. */
+/** Returns when the detour must begin. Only silence on the configured links counts. */
 export function detourDeadline(state: TransportState): Microseconds | undefined {
   const { peer, detour, options, ownDeadtime } = state;
   if (peer === undefined || detour.active || options.detour !== true || peer.addresses.length === 0) return undefined;
@@ -24,20 +26,20 @@ export function detourDeadline(state: TransportState): Microseconds | undefined 
   for (const { lastHeardUs } of peer.links.values()) heardUs = Math.max(heardUs, lastHeardUs);
   const { warntimeMs, keepaliveMs } = options.timing;
   const halfMs = Math.floor(Math.min(peer.deadtimeMs, ownDeadtime.deadtimeMs) / 2);
-  // Whoever warns of every keepalive is not looked for after each.
+  // A very short warntime must not start the detour after every keepalive.
   return heardUs + Math.min(Math.max(warntimeMs, 1.5 * keepaliveMs), halfMs) * usPerMs;
 }
 
-/** Where a message goes besides the links. */
+/** Returns the addresses to which a message is sent in addition to the links. */
 export function detourAddresses({ detour, options, peer }: TransportState): readonly string[] {
   return detour.active && options.detour === true && peer !== undefined ? peer.addresses : [];
 }
 
-/** As it goes there. `linkBytes`: how large it was on the links. */
+/** Adds the detour's fields to a message. `linkBytes` is its size on the links. */
 export function forDetour(state: TransportState, message: Message, linkBytes: number): Message {
   const { peer } = state;
   const isRequest = textOf(message, 't') === 'status';
-  // A short status must stay within one datagram. The complete one that follows makes room for a complete answer.
+  // A short status must fit into one datagram. The full status that follows is padded for a full reply.
   const maxBytes = isShortStatus(message)
     ? smallestLimit(state) - detourFieldsBytes
     : wireLimits.sentBytes - detourFieldsBytes;
@@ -52,30 +54,30 @@ export function forDetour(state: TransportState, message: Message, linkBytes: nu
   };
 }
 
-/** By how much the peer's next status may be longer than its last one and still be an answer. */
+/** The peer's reply may be this much larger than its last status. */
 const answerMarginBytes = 128;
-/** Room for `pbdetour` and the frame of `pbpad`. */
+/** The space for `pbdetour` and the framing of `pbpad`. */
 const detourFieldsBytes = 48;
 
 export const answerField: Field = { name: 'pbdetour', value: 'answer' };
 
-/** Where the detour is turned off, nothing that came by it keeps anybody alive. */
+/** If the detour is turned off, packets that arrive on it are ignored. */
 export function isRefusedDetour({ state }: StepContext, packet: VerifiedPacket): boolean {
   return packet.detour !== undefined && state.options.detour !== true;
 }
 
-/** A configured link carries again. */
+/** Called when a configured link delivers a new packet. */
 export function endDetour({ state }: StepContext): void {
   state.detour.active = false;
 }
 
-/** The node is told when the detour is all that is left, and when it is not any more. */
+/** Notifies the node machine when the detour becomes, or ceases to be, the only path to the peer. */
 export function reportDetour(context: StepContext, peer: TransportPeer): void {
   const { state, nowUs } = context;
   const { detour } = state;
   let isAnyLinkUp = false;
   for (const { up } of peer.links.values()) isAnyLinkUp ||= up;
-  // A peer that has just come may answer here before its links bring anything.
+  // Just after first contact, the peer may reply on the detour before its links deliver anything.
   const isSettled = detour.isReported || nowUs - peer.contactSinceUs >= peer.deadtimeMs * usPerMs;
   const alone = peer.heard === 'up' && !isAnyLinkUp && isSettled;
   if (alone === detour.isReported) return;
@@ -84,10 +86,10 @@ export function reportDetour(context: StepContext, peer: TransportPeer): void {
   context.effects.push({ type: 'toNode', event: { type: 'detour', nowUs, node: peer.name, links, alone } });
 }
 
-/** The last status says where the peer is; one without addresses is of a node that does not take part. */
+/** Stores the peer's addresses from its status. A peer that lists none does not use the detour. */
 export function noteAddresses(peer: TransportPeer, packet: VerifiedPacket): void {
   if (isShortStatus(packet.message) && textOf(packet.message, 'pbaddr') === undefined) return;
-  // If the padding counted, the questions of two nodes that both ask would grow with every keepalive.
+  // If the padding counted, the requests of two nodes that both ask would grow with every keepalive.
   if (!isShortStatus(packet.message)) peer.statusBytes = packet.bytes - (textOf(packet.message, 'pbpad')?.length ?? 0);
   const addressesText = packet.forPairbeat === undefined ? '' : (textOf(packet.message, 'pbaddr') ?? '');
   if (addressesText === peer.addressesText) return;

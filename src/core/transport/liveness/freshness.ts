@@ -1,37 +1,41 @@
 /**
- * Was this said to us, and in this life of ours? A Pairbeat peer writes into every message which generation of ours it
- * has accepted (`pbto`). A message meant for an earlier incarnation is a recording, or comes from a peer that does not
- * hear us; neither may move anything here (S16). A real Heartbeat says nothing of the kind, so its messages pass.
+ * Checks that a verified packet is addressed to this node's current incarnation, for receive.ts. A Pairbeat peer names
+ * in every message the generation of ours that it has accepted (`pbto`). A message for an earlier incarnation is a
+ * replay, or comes from a peer that does not receive our packets, and must have no effect: S16 (no replay). Heartbeat 3
+ * sends no such field, so its messages pass.
  */
 import { logLimited, refuse } from '../accounts.ts';
 import { textOf } from '../codec/message.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
 import type { StepContext, TransportPeer } from '../state.ts';
 
-/** Before the generation is looked at: refuses what was meant for somebody whom we no longer are. */
+/** Rejects a packet for another incarnation of this node. This runs before the sender's generation is checked. */
 export function isForThisIncarnation(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const acceptedGeneration = packet.forPairbeat?.acceptedGeneration;
   if (acceptedGeneration === undefined || acceptedGeneration === 0) return true;
   if (acceptedGeneration === context.state.generation && hasOurIncarnationId(context, packet)) return true;
   refuse(context, 'stale-incarnation', packet.link);
   noteIgnoredPacket(context, peer, packet);
-  // Each has accepted an earlier incarnation of the other, from a recording, say. While both name it they refuse each other for ever.
+  // Each node may have accepted an earlier incarnation of the other, for example from a replay. While both name it,
+  // they would reject each other forever.
   const isNewer = packet.uuid === peer.uuid && packet.generation > peer.generation;
-  // A peer that refuses us as old shows the way back itself (stale-incarnation.ts).
+  // A peer that rejects us as outdated proposes a new generation itself (stale-incarnation.ts).
   const isRefusing = textOf(packet.message, 'pbold') !== undefined;
   if (isNewer && !isRefusing && packet.type === 'status' && peer.heard === 'silent') peer.accepted = false;
   return false;
 }
 
-/** Another life of ours may have had the same generation: before a backup was restored, or on a copy of this machine. */
+/**
+ * Another incarnation may have had the same generation: before a backup was restored, or on a clone of this machine.
+ */
 function hasOurIncarnationId({ state }: StepContext, { forPairbeat }: VerifiedPacket): boolean {
   const accepted = forPairbeat?.acceptedIncarnationId;
   return accepted === undefined || accepted === '0' || accepted === state.incarnationId;
 }
 
 /**
- * Of the incarnation that is believed. Only a status may come from a peer that has not accepted us, and not even that
- * where it could be a recording: the peer's generation was known before we came to life.
+ * Checks a packet of the accepted incarnation. A peer that has not accepted us may only send a status. Even that is
+ * rejected if it could be a replay, because the peer's generation was known before our incarnation began.
  */
 export function isFresh(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   if (packet.forPairbeat === undefined) {
@@ -46,15 +50,15 @@ export function isFresh(context: StepContext, peer: TransportPeer, packet: Verif
   return false;
 }
 
-/** A repetition would say the same again, so it need not be asked for. */
+/** A retransmission would be ignored too, so the message is no longer requested. */
 function noteIgnoredPacket(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   if (packet.type === 'status') noteOneWayStatus(context, peer, packet);
   if (packet.uuid === peer.uuid && packet.generation === peer.generation) peer.window.missing.delete(packet.sequence);
 }
 
 /**
- * The peer lives, or somebody replays it, but it does not answer to our present generation: usually a one-way link.
- * Each sequence number counts once, so a recording is worth no more than its own length.
+ * Notes a status that does not acknowledge our current generation, which usually means a one-way link. Each sequence
+ * number counts once, so a replay can delay this node only for its own length.
  */
 function noteOneWayStatus(context: StepContext, peer: TransportPeer, { generation, sequence }: VerifiedPacket): void {
   const { state } = context;

@@ -1,6 +1,7 @@
 /**
- * Which incarnation of the peer is believed. A generation only ever grows; a higher one is accepted from a status
- * message alone, and not before it is durable here, so that a restart of this node does not forget it (S16).
+ * Decides which incarnation of the peer is accepted, for receive.ts. An incarnation is one run of the peer's daemon,
+ * and its generation is a number that grows with each. A higher generation is accepted only from a status, and only
+ * after it has been written to disk, so that this node rejects older packets even after a restart: S16 (no replay).
  */
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { count, logLimited, refuse } from '../accounts.ts';
@@ -10,7 +11,10 @@ import type { PendingGeneration, RefusedMessage, StepContext, TransportPeer, Tra
 import { forgetLinkSequences } from './link-state.ts';
 import { hasSentSince, noteStaleIncarnation } from './stale-incarnation.ts';
 
-/** Whether the packet belongs to the incarnation that is believed now. If not, it is refused or held here. */
+/**
+ * Returns whether the packet is from the accepted incarnation. Otherwise it is rejected, or held until its generation
+ * is on disk.
+ */
 export function isCurrentIncarnation(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   if (isAcceptedIncarnation(peer, packet)) return true;
   if (isOldGeneration(context, packet)) {
@@ -21,8 +25,9 @@ export function isCurrentIncarnation(context: StepContext, peer: TransportPeer, 
 }
 
 /**
- * Of a packet that was meant for an earlier life of ours. A node that is back from a backup may have believed a recording of
- * that: unless it is told that it is refused itself, each goes on talking to who the other one was.
+ * Checks a packet that was addressed to an earlier incarnation of ours. A node restored from a backup may have accepted
+ * a replay of that one. Unless it learns that it is rejected itself, each node keeps addressing the other's former
+ * incarnation.
  */
 export function noteIfStale(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   if (!isAcceptedIncarnation(peer, packet) && isOldGeneration(context, packet))
@@ -32,7 +37,7 @@ export function noteIfStale(context: StepContext, peer: TransportPeer, packet: V
 const isOldGeneration = ({ state }: StepContext, { uuid, generation }: VerifiedPacket): boolean =>
   generation <= (state.persistedGenerations.get(uuid) ?? 0);
 
-/** A generation that is used a second time counts as old. */
+/** A generation that is reused with another incarnation ID counts as outdated. */
 function isAcceptedIncarnation(peer: TransportPeer, { uuid, generation, forPairbeat }: VerifiedPacket): boolean {
   if (uuid !== peer.uuid || generation !== peer.generation) return false;
   return (
@@ -43,8 +48,8 @@ function isAcceptedIncarnation(peer: TransportPeer, { uuid, generation, forPairb
 }
 
 /**
- * Messages that a restarted peer sends before its new generation is durable here are not lost: the latest status is
- * held, the lowest other one remembered, and what lies between is asked for again once the generation is accepted.
+ * Holds a new generation until it is on disk. Its latest status is kept, and its lowest sequence number is remembered,
+ * so that the messages in between can be requested afterwards.
  */
 function holdNewGeneration(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   const { pending } = peer;
@@ -59,13 +64,13 @@ function holdNewGeneration(context: StepContext, peer: TransportPeer, packet: Ve
     pending.held = packet;
     pending.heardUs = context.nowUs;
     if (pending.askedUs !== undefined) logSlowDisk(context, peer, packet);
-    // A peer that was restarted a moment ago waits as well: that alone is no second machine.
+    // A peer that has just restarted also waits here, so waiting alone does not indicate a second machine.
     else if (hasSentSince(context.state, peer, pending.sinceUs))
       noteStaleIncarnation(context, peer, packet, pending.sinceUs);
     retryPersist(context, peer, pending);
     return;
   }
-  // One that was never believed and has fallen silent must not keep out the peer that has come back from a backup since.
+  // A pending generation that has fallen silent must not block a peer that has since been restored from a backup.
   const isStillHeard =
     pending !== undefined && context.nowUs - pending.heardUs < context.state.advertised.deadtimeMs * usPerMs;
   if (isStillHeard && packet.generation <= pending.generation) return;
@@ -79,8 +84,8 @@ function holdNewGeneration(context: StepContext, peer: TransportPeer, packet: Ve
 }
 
 /**
- * A restarted node has fallen silent as what it was. While the incarnation that is believed goes on talking, the new one is
- * another machine: a copy, or somebody who has taken the name. It waits, and nothing of it is written down.
+ * Returns when the pending generation may be written. After a real restart, the former incarnation is silent. While it
+ * keeps sending, the new one is a clone or an impostor, and is not written.
  */
 export function pendingDeadline(state: TransportState): Microseconds | undefined {
   const { peer } = state;
@@ -88,7 +93,7 @@ export function pendingDeadline(state: TransportState): Microseconds | undefined
   return incarnationEndUs(state, peer);
 }
 
-/** On a timer, and with each status of it. */
+/** Requests the write once the accepted incarnation has ended. Called by the timer and for each pending status. */
 export function persistWhenDue(context: StepContext, peer: TransportPeer): void {
   const { pending } = peer;
   if (pending === undefined || pending.askedUs !== undefined || context.nowUs < incarnationEndUs(context.state, peer))
@@ -96,13 +101,15 @@ export function persistWhenDue(context: StepContext, peer: TransportPeer): void 
   requestPersist(context, peer, pending);
 }
 
-/** When the believed incarnation counts as over: it has said so, or two keepalives of it are missing. */
+/**
+ * Returns when the accepted incarnation counts as ended: after it has announced that, or after two missing keepalives.
+ */
 function incarnationEndUs({ options }: TransportState, peer: TransportPeer): Microseconds {
   if (peer.heard !== 'up' || peer.status === 'dead') return 0;
   return peer.lastStatusUs + 2 * options.timing.keepaliveMs * usPerMs;
 }
 
-/** A write that failed is never answered: it is asked for again while the peer goes on talking. */
+/** A failed write gets no reply, so it is requested again while the peer keeps sending. */
 function retryPersist(context: StepContext, peer: TransportPeer, pending: PendingGeneration): void {
   if (pending.askedUs === undefined) return persistWhenDue(context, peer);
   if (context.nowUs - pending.askedUs >= usPerSecond) requestPersist(context, peer, pending);
@@ -123,7 +130,7 @@ function requestPersist(context: StepContext, peer: TransportPeer, pending: Pend
   });
 }
 
-/** The generation that waited is durable. Returns the status that waited with it, to be received now. */
+/** Accepts the pending generation, which is now on disk. Returns its held status, which the caller processes. */
 export function acceptPersistedGeneration(
   context: StepContext,
   peer: TransportPeer,
@@ -162,8 +169,8 @@ export function acceptPersistedGeneration(
 }
 
 /**
- * Generations begin with the seconds of a clock and grow by one: nobody who tells the truth is generations of men ahead of this
- * node. Somebody who knows the key and does not could lock the peer out with one number, if it was written down.
+ * Generations start at a Unix time and grow by one, so no real peer is this far ahead. If such a number were stored,
+ * one packet from an attacker with the key could lock the peer out forever.
  */
 function isFarAhead({ generation: own }: TransportState, generation: number): boolean {
   return generation > own + 2 ** 32;
@@ -180,7 +187,7 @@ export function lowerRefused(
 
 const maximumRemembered = 16;
 
-/** The last entry is the present one: an entry that grows moves to the end. */
+/** The last entry is the current one, so an updated entry moves to the end. */
 function rememberGeneration(context: StepContext, uuid: string, generation: number): void {
   const { persistedGenerations } = context.state;
   persistedGenerations.delete(uuid);
@@ -189,7 +196,7 @@ function rememberGeneration(context: StepContext, uuid: string, generation: numb
   if (persistedGenerations.size > maximumRemembered && oldest !== undefined) persistedGenerations.delete(oldest);
 }
 
-/** A peer that talks to us while our disk does not answer is alive, but nothing that it says may be believed yet. */
+/** Logs that the peer is alive, but cannot be accepted because our disk does not complete the write. */
 function logSlowDisk(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   const waitedMs = Math.round((context.nowUs - peer.pending!.sinceUs) / 1000);
   if (waitedMs < context.state.advertised.deadtimeMs) return;

@@ -1,15 +1,16 @@
 /**
- * The guardian speaks. When a daemon is gone its agent host stops what it ran, and says so in the daemon's place: what is
- * still being stopped, what could not be stopped, and at last that nothing is left. It signs with the daemon's key at the
- * moment of sending; this file gives it what it needs to (`voice`), puts the words together, and reads those of the peer.
+ * Encodes and receives guardian reports. When a daemon is gone, its agent host (the guardian) stops the resources and
+ * reports the progress to the peer, signed with the daemon's key. This file gives the local guardian its identity,
+ * builds its messages, and reads those of the peer's guardian.
  *
- *   NS_pbguard  pbinc: the incarnation that is over, pbnum: grows with every word, pbhold: `p:GROUP` still being stopped,
- *               `f:GROUP` its stop failed, `p:*` anything may still run. What is not listed is stopped, and stays so.
- *               pbunm: one character for each entry of pbhold, `y` for an unmanaged resource that is left running.
+ *  NS_pbguard  pbinc   the incarnation that has ended
+ *              pbnum   grows with every report
+ *              pbhold  `p:GROUP` still stopping, `f:GROUP` stop failed, `p:*` anything may run; the rest is stopped
+ *              pbunm   one character for each entry of pbhold: `y` for an unmanaged resource that is left running
  *
- * A word speaks of one incarnation, by its random name, and ends it: nothing that comes from it later is believed. It is
- * void once a newer one was heard of. Only who could have heard the daemon takes it at its word: to a node that was restarted
- * since, it may be a recording, which can make it wait and permits nothing (S16).
+ * A report ends its incarnation, whose later packets are rejected, and is void once a newer incarnation is heard. Only
+ * a node that was in contact with that daemon can trust it. For a node that has restarted since, it may be a replay,
+ * which can only make it wait: S16 (no replay).
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -23,9 +24,9 @@ import type { GuardianHold, GuardianIdentity } from './guardian-state.ts';
 import { declareSilent } from './silence.ts';
 
 export const guardianReportType = 'NS_pbguard';
-/** In `pbcaps`: reads these words. */
+/** The entry in `pbcaps` of a node that reads guardian reports. */
 export const guardianCapability = 'guardian';
-/** Asked for with every step. */
+/** A regular expression, because this is tested in every step. */
 const readsGuardian = /(?:^|,)guardian(?:,|$)/;
 
 export const anyGroup = '*';
@@ -33,7 +34,7 @@ export const anyGroup = '*';
 const noAddresses: readonly string[] = [];
 const holdsMax = 512;
 
-/** At the end of every step: the guardian knows at once when it has to speak otherwise. */
+/** Sends the guardian a new identity if any of its inputs has changed. Called at the end of every step. */
 export function updateGuardianIdentity(context: StepContext): void {
   const { state } = context;
   if (!state.started) return;
@@ -65,7 +66,7 @@ export function updateGuardianIdentity(context: StepContext): void {
   context.effects.push({ type: 'guardianVoice', voice });
 }
 
-/** `number`: higher than any before, also of a host before this one. */
+/** Builds a report. `number` must be higher than that of any earlier report, even of a previous agent host. */
 export function guardianReport(
   voice: GuardianIdentity,
   holds: readonly GuardianHold[],
@@ -92,7 +93,7 @@ export function guardianReport(
   };
 }
 
-/** Of a keepalive that is believed. */
+/** Stores the incarnation name from an accepted keepalive. */
 export function noteIncarnation(peer: TransportPeer, { message, uuid, generation }: VerifiedPacket): void {
   const name = textOf(message, 'pbinc');
   const { incarnation } = peer;
@@ -100,7 +101,7 @@ export function noteIncarnation(peer: TransportPeer, { message, uuid, generation
   peer.incarnation = { uuid, generation, name, lastReportNumber: undefined };
 }
 
-/** Its guardian has spoken: whatever else still comes from that incarnation is over, for good. */
+/** Rejects a packet of an incarnation whose guardian has already reported its end. */
 export function isEndedByGuardian(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const { incarnation } = peer;
   const isSameIncarnation = incarnation?.uuid === packet.uuid && incarnation.generation === packet.generation;
@@ -109,7 +110,7 @@ export function isEndedByGuardian(context: StepContext, peer: TransportPeer, pac
   return true;
 }
 
-/** Returns whether it was news. */
+/** Handles a report of the peer's guardian. Returns whether it was new. */
 export function receiveGuardianReport(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const report = decodeGuardianReport(packet.message);
   if (report === undefined) {
@@ -118,7 +119,7 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
   }
   const known = context.state.persistedGenerations.get(packet.uuid) ?? 0;
   const isPresent = packet.uuid === peer.uuid && packet.generation === peer.generation;
-  // A newer incarnation is there, or on its way to the disk: it speaks for itself.
+  // A newer incarnation is accepted or pending, which makes the report void.
   const isPast = isPresent ? peer.pending !== undefined : packet.generation <= known || peer.heard === 'up';
   if (isPast) {
     refuse(context, 'stale-generation', packet.link);
@@ -132,14 +133,14 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
     refuse(context, 'stale-incarnation', packet.link);
     return false;
   }
-  // The same word comes on every link.
+  // The same report arrives on every link.
   if (report.number <= (incarnation.lastReportNumber ?? 0)) {
     count(context, 'duplicate');
     return false;
   }
   peer.incarnation = { ...incarnation, lastReportNumber: report.number };
   deliverReport(context, peer, packet, report, true);
-  // After its word: what may be started on the silence is asked with the word in mind.
+  // The silence is declared after the report, so that the node machine knows the report when it decides on starts.
   if (peer.heard === 'up') declareSilent(context, peer);
   return true;
 }
@@ -151,7 +152,7 @@ interface GuardianReport {
   readonly unmanaged: readonly string[];
 }
 
-/** It may be a recording: each word counts once, and all that it can do is to keep us waiting. */
+/** Handles a report that may be a replay. It counts once, and can only make this node wait. */
 function receiveUnconfirmed(
   context: StepContext,
   peer: TransportPeer,
@@ -221,10 +222,10 @@ function decodeGuardianReport(message: Message): GuardianReport | undefined {
   };
 }
 
-/** For keepalives. */
+/** Returns the `pbinc` field for keepalives. */
 export const incarnationField = (state: TransportState): Field => ({ name: 'pbinc', value: state.incarnation });
 
-/** A word that has not been repeated for so long is not the present state of anything. */
+/** Returns when a report expires if it is not repeated. */
 export function reportValidUntilUs(heardUs: Microseconds, deadtimeMs: number): Microseconds {
   return heardUs + deadtimeMs * 1000;
 }

@@ -1,26 +1,33 @@
-/** What both sides keep of a guardian that speaks for a daemon that is gone (guardian-report.ts). */
+/**
+ * The types behind the guardian's reports (guardian-report.ts), for both the sending and the receiving side. The
+ * guardian is the part of the agent host that stops the resources when the daemon is gone. It then reports its progress
+ * to the peer under the daemon's identity.
+ */
 import type { NodeName } from '../../base/types.ts';
 import type { Authentication } from '../../config/configuration.ts';
 import { ByteBuilder } from '../codec/bytes.ts';
 import type { TransportOptions } from '../settings.ts';
 
-/** What a guardian must know to speak for this incarnation. Its key and links are the driver's to add. */
+/** The data that the guardian needs to report for this incarnation. The driver adds the key and the links. */
 export interface GuardianIdentity {
   readonly node: NodeName;
   readonly uuid: string;
   readonly generation: number;
-  /** Random: no other life of this node, not even one with the same generation, has the same. */
+  /** A random name that differs even between incarnations with the same generation. */
   readonly incarnation: string;
   readonly keepaliveMs: number;
-  /** Absent: nobody is there who would understand it. */
+  /** The peer that receives the reports. It is absent if no peer is known to read them. */
   readonly listener?: { readonly node: NodeName; readonly generation: number };
   /** Set if the listener reads parts: a larger packet is cut. An agent host of an earlier release ignores it. */
   readonly datagramBytes?: number;
-  /** Of the peer, for unicasts besides the links: the cable of the heartbeat may have been cut for days. */
+  /** The peer's addresses, for unicast in addition to the links, which may have been down for a long time. */
   readonly addresses: readonly string[];
 }
 
-/** A group that the guardian has not let go of. `*`: any. */
+/**
+ * A group that the guardian has not released: `p` if it is stopping, `f` if its stop failed. The key `*` means any
+ * group.
+ */
 export interface GuardianHold {
   /** The state as it is sent and journaled. Use `holdOf` and `stateOfHold`. */
   readonly letter: 'p' | 'f';
@@ -38,7 +45,7 @@ export const holdOf = (key: string, state: HoldState): GuardianHold => ({
 
 export const stateOfHold = ({ letter }: GuardianHold): HoldState => (letter === 'f' ? 'stopFailed' : 'stopping');
 
-/** The voice as last given, with what it was made from. */
+/** The inputs of the identity that the guardian was last given, to detect changes. */
 export interface IdentityInputs {
   readonly options: TransportOptions;
   readonly authentication: Authentication;
@@ -48,13 +55,13 @@ export interface IdentityInputs {
   readonly addresses: readonly string[];
 }
 
-/** What is believed of the peer's guardian: both parts speak of one generation. */
+/** The accepted incarnation of the peer, and whether its guardian has reported. */
 export interface PeerIncarnation {
   readonly uuid: string;
   readonly generation: number;
-  /** As its keepalives name it. */
+  /** The name in its keepalives (`pbinc`). */
   readonly name: string | undefined;
-  /** Number of the guardian's last word; `undefined`: it has not spoken. */
+  /** The number of the guardian's last report, or `undefined` if there was none. */
   readonly lastReportNumber: number | undefined;
 }
 

@@ -1,7 +1,7 @@
 /**
- * What a keepalive says: the fields in their order, but for number, generation and time, which `send.ts` stamps. One
- * keepalive says what the one before it said nearly every time, so its head is kept as fields and as bytes, together
- * with everything that it was made from, and made anew when one of these is another.
+ * Builds the head of a keepalive: all its fields in order, except the sequence number, generation and time, which
+ * send.ts appends. The head rarely changes, so it is cached as fields and as bytes, and rebuilt only when one of its
+ * inputs differs.
  */
 
 import { encodeHead } from '../auth/packet.ts';
@@ -35,7 +35,7 @@ export function keepaliveHead(state: TransportState): KeepaliveHead {
   return state.keepaliveHead;
 }
 
-/** `extra`: what the node wants to add. */
+/** Returns the fields of a keepalive. `extra` holds the node machine's fields, such as its report. */
 export function keepaliveFields(state: TransportState, extra: readonly Field[]): Field[] {
   const { status, deadtimeMs } = state.advertised;
   return [
@@ -59,7 +59,7 @@ export function senderFields({ options, localUuid }: TransportState): Field[] {
   ];
 }
 
-/** What a real Heartbeat ignores and another Pairbeat relies on: docs/internals/wire-protocol.md, "Fields that Pairbeat adds". */
+/** Returns the fields that Heartbeat 3 ignores and a Pairbeat peer needs. See docs/internals/wire-protocol.md. */
 export function pairbeatFields(state: TransportState): Field[] {
   const { capabilities } = state.options;
   const fields: Field[] = [{ name: 'pbver', value: '1' }];
@@ -72,7 +72,7 @@ export function pairbeatFields(state: TransportState): Field[] {
   return fields;
 }
 
-/** Names that only the transport writes; a message of the node that brings one along loses it. */
+/** The fields that only the transport may write. They are removed from the node machine's messages. */
 // biome-ignore format: one name a line would say no more
 const stampedNames: ReadonlySet<string> = new Set([
   't', 'dest', 'destuuid', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl', 'auth', 'pbver', 'pbcaps', 'pbto', 'pbsees', 'pbkeys',
@@ -96,7 +96,10 @@ function hasSameInputs(left: KeepaliveHead['from'], right: KeepaliveHead['from']
   );
 }
 
-/** One generation may be used twice: after a restored backup, or on a copied machine. */
+/**
+ * Returns `pblife`: our incarnation ID and the accepted one of the peer. A generation alone may be reused after a
+ * restore or on a clone.
+ */
 const incarnationIdsOf = ({ incarnationId, peer }: TransportState): string =>
   `${incarnationId} ${(peer?.accepted && peer.incarnationId) || '0'}`;
 

@@ -1,6 +1,7 @@
 /**
- * Which links bring news from the peer. A link is up while it delivers messages with numbers that this link has not
- * delivered before; copies that another link was faster with count, recordings do not.
+ * Tracks which heartbeat links are up, and reports changes to the node machine. A link is up while it delivers the
+ * peer's packets with sequence numbers that are new for that link. A copy that another link delivered first counts, but
+ * a replay does not. silence.ts marks links as down.
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
@@ -8,7 +9,7 @@ import { detourLink } from '../detour-state.ts';
 import type { PeerLink, StepContext, TransportPeer } from '../state.ts';
 import { endDetour } from './detour.ts';
 
-/** Returns whether the packet was news from its link. */
+/** Notes a packet on its link. Returns whether its sequence number was new for that link. */
 export function noteLinkHeard(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const link = packet.link === detourLink ? peer.detour : peer.links.get(packet.link);
   if (link === undefined || packet.sequence <= link.highestSequence) return false;
@@ -30,7 +31,7 @@ export function linkDeadline(peer: TransportPeer): Microseconds | undefined {
   return earliest;
 }
 
-/** After the sockets were read empty: links without news for the peer's deadtime are down. */
+/** Marks the links that have been quiet for the peer's deadtime as down. The sockets must have been drained first. */
 export function markQuietLinks(context: StepContext, peer: TransportPeer): void {
   for (const link of peer.links.values()) {
     if (link.up && context.nowUs - link.lastHeardUs >= peer.deadtimeMs * usPerMs)
@@ -42,13 +43,13 @@ export function markAllLinksDown(context: StepContext, peer: TransportPeer): voi
   for (const link of peer.links.values()) if (link.up) changeLink(context, peer, link, false);
 }
 
-/** Taken out of the configuration: nothing is heard from it any more, and nothing is said about it. */
+/** Forgets a link that a reload has removed, after reporting it as down. */
 export function markLinkGone(context: StepContext, peer: TransportPeer, link: PeerLink): void {
   if (link.up) changeLink(context, peer, link, false);
   peer.links.delete(link.link);
 }
 
-/** Numbers start again with a new generation. */
+/** Sequence numbers restart with each generation. */
 export function forgetLinkSequences(peer: TransportPeer): void {
   for (const link of [...peer.links.values(), peer.detour]) link.highestSequence = 0;
 }

@@ -1,11 +1,13 @@
 /**
- * How long this node may be silent before it must assume that the peer has taken over. The peer counts by the `dt` of
- * the last keepalive that it received, so a shorter deadtime counts here before it is said, and a longer one only once
- * the peer has acknowledged a message that is not older than the first keepalive with it.
+ * Tracks how long this node may be silent before it must assume that the peer has taken over. Stall detection and the
+ * guardian use this deadtime.
+ *
+ * The peer uses the `dt` field of the last keepalive that it received. So after a reload, a shorter deadtime applies
+ * here at once. A longer one applies only after the peer has acknowledged a keepalive that carried it.
  */
 import type { StepContext, TransportPeer } from '../state.ts';
 
-/** What the keepalives say from now on. */
+/** Called with the deadtime that future keepalives carry. */
 export function advertiseDeadtime(context: StepContext, deadtimeMs: number): void {
   const { state } = context;
   const { ownDeadtime } = state;
@@ -14,7 +16,7 @@ export function advertiseDeadtime(context: StepContext, deadtimeMs: number): voi
   state.ownDeadtime = { ...ownDeadtime, longer: { deadtimeMs, sinceSequence: undefined } };
 }
 
-/** A keepalive has just been given its number. */
+/** Called after a keepalive was sent. Remembers the first sequence number with the longer deadtime. */
 export function noteDeadtimeSent({ state }: StepContext): void {
   const { ownDeadtime, sequence } = state;
   const { longer } = ownDeadtime;
@@ -22,21 +24,21 @@ export function noteDeadtimeSent({ state }: StepContext): void {
   state.ownDeadtime = { ...ownDeadtime, longer: { ...longer, sinceSequence: sequence } };
 }
 
-/** The peer has everything up to `peer.acknowledged`. */
+/** Applies the longer deadtime once the peer has acknowledged that sequence number. */
 export function applyAcknowledgedDeadtime(context: StepContext, peer: TransportPeer): void {
   const { longer } = context.state.ownDeadtime;
   if (longer?.sinceSequence === undefined || peer.acknowledged < longer.sinceSequence) return;
   applyDeadtime(context, longer.deadtimeMs);
 }
 
-/** A new incarnation numbers its messages from 1. */
+/** Called for a new incarnation, whose sequence numbers restart at 1. */
 export function resetPendingDeadtime({ state }: StepContext): void {
   const { longer } = state.ownDeadtime;
   if (longer === undefined) return;
   state.ownDeadtime = { ...state.ownDeadtime, longer: { ...longer, sinceSequence: undefined } };
 }
 
-/** The guardian counts by the same; it hears of a shorter deadtime before the keepalive that says it. */
+/** Sets the deadtime and informs the guardian, before the keepalive that advertises a shorter one is sent. */
 function applyDeadtime(context: StepContext, deadtimeMs: number): void {
   const changed = context.state.ownDeadtime.deadtimeMs !== deadtimeMs;
   context.state.ownDeadtime = { deadtimeMs, longer: undefined };

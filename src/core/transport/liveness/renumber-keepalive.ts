@@ -1,6 +1,6 @@
 /**
- * A keepalive that says what the last one said differs from it in its number alone. So its bytes are kept, and all that is
- * left to do is to write the number and to sign.
+ * The fast path for sending a keepalive, used by send.ts. An unchanged keepalive differs from the previous one only in
+ * its sequence number. So the encoded bytes are kept, and only the number is overwritten before they are signed again.
  */
 import { isSigningKey, keyOf } from '../auth/mac.ts';
 import { signBody } from '../auth/packet.ts';
@@ -8,7 +8,10 @@ import type { Message } from '../codec/message.ts';
 import { encodeNetstringBody, netstringStart } from '../codec/netstring.ts';
 import type { KeepaliveHead, TransportState } from '../state.ts';
 
-/** `undefined`: something else is different, or it needs more than a signature. The caller vouches for the netstring form. */
+/**
+ * Returns `undefined` if anything else has changed, or the packet must be encrypted or compressed. The caller must
+ * check that the format is netstring.
+ */
 export function renumberKeepalive(
   state: TransportState,
   head: KeepaliveHead,
@@ -24,7 +27,7 @@ export function renumberKeepalive(
   const former = previous.fields[at]!;
   if (former.name !== 'seq' || former.value.length !== value.length) return undefined;
   previous.body ??= encodeNetstringBody(previous);
-  // Behind `<length>:(0)seq=`, the length being that of the text behind the colon.
+  // The digits follow `<length>:(0)seq=`, where the length is that of the text after the colon.
   const digitsAt = netstringStart.length + head.encoded.netstring.length + `${value.length + 7}:(0)seq=`.length;
   for (let digit = 0; digit < value.length; digit++) previous.body[digitsAt + digit] = value.charCodeAt(digit);
   const fields = previous.fields.slice();

@@ -1,17 +1,17 @@
 /**
- * Noticing that the peer has fallen silent. A passed deadline alone proves nothing: this process may have slept while
- * packets queued up. So the sockets are read empty first (`drainSockets`), and only a peer that is still silent after
- * that is declared so.
+ * Detects that the peer or one of its links has fallen silent, which is where every takeover begins. An expired
+ * deadline alone proves nothing, because this process may have stalled while packets queued up. So the transport first
+ * has the driver drain the sockets (`drainSockets`), and declares silence only if nothing has arrived by then.
  */
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { StepContext, TransportPeer } from '../state.ts';
 import { reportDetour } from './detour.ts';
 import { linkDeadline, markAllLinksDown, markQuietLinks } from './link-state.ts';
 
-/** In case the answer to a drain never comes. */
+/** The drain is requested again after this time, in case its reply is lost. */
 const drainRepeatUs = usPerSecond;
 
-/** When silence must be looked at next. */
+/** Returns when the next check for silence is due. */
 export function silenceDeadline(context: Pick<StepContext, 'state'>): Microseconds | undefined {
   const { peer, drain } = context.state;
   if (peer === undefined) return undefined;
@@ -20,7 +20,7 @@ export function silenceDeadline(context: Pick<StepContext, 'state'>): Microsecon
   return Math.max(quiet, drain.askedUs + drainRepeatUs);
 }
 
-/** On a timer: asks for the sockets to be read empty when a deadline has passed. */
+/** Requests a drain of the sockets if a deadline has passed. Called by the timer. */
 export function askForDrain(context: StepContext): void {
   const { state } = context;
   const deadline = silenceDeadline(context);
@@ -29,7 +29,7 @@ export function askForDrain(context: StepContext): void {
   context.effects.push({ type: 'drainSockets', token: state.drain.token });
 }
 
-/** The sockets were empty: what is silent now is silent. */
+/** Declares the links and the peer silent if their deadlines have passed, now that the sockets are empty. */
 export function judgeAfterDrain(context: StepContext, token: number): void {
   const { state } = context;
   const { peer } = state;
@@ -42,7 +42,8 @@ export function judgeAfterDrain(context: StepContext, token: number): void {
 }
 
 export function declareSilent(context: StepContext, peer: TransportPeer): void {
-  // Links first, all of them: the version that goes with the silence must not be outdated by the silence itself.
+  // The links go down first. Each change raises `linkViewVersion`, which would otherwise outdate the `peerSilent`
+  // event.
   markAllLinksDown(context, peer);
   peer.heard = 'silent';
   peer.window.missing.clear();
@@ -61,8 +62,8 @@ export function declareSilent(context: StepContext, peer: TransportPeer): void {
 }
 
 /**
- * The peer decides by its own `dt` how long its silence may last. A newer incarnation that talks while its generation
- * waits for our disk counts as life here: it may not be believed yet, but it is not silent.
+ * Returns when the deadtime that the peer advertised expires. A newer incarnation that waits for our disk is not
+ * accepted yet, but its packets do postpone the deadline.
  */
 function peerDeadline(peer: TransportPeer): Microseconds | undefined {
   if (peer.heard !== 'up') return undefined;

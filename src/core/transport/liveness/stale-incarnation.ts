@@ -1,14 +1,15 @@
 /**
- * Back from a backup. A status that is refused as old is a recording, or it comes from a living node whose state directory is
- * older than what is known of it here: restored, set back, or copied to another machine. Alive is only who has read what we
- * wrote after the refusal. Such a peer is believed nothing, but nothing is started beside it, and nobody fences it.
+ * Detects a live peer whose generation is out of date, for example after a restore from backup or the cloning of a VM.
+ * A status with an old generation is either a replay or comes from such a peer. To tell them apart, this node announces
+ * the rejection and waits for the sender to echo that announcement's sequence number, which a replay cannot do. While
+ * such a peer is alive, its reports are ignored, but it is neither fenced nor taken over.
  *
- *   pbold   in a status: `GENERATION LIFE` of the peer's that is refused, then `twin` if the believed one goes on talking,
- *           or the generation that the peer is invited to take
- *   pbread  in the status of who is refused: `GENERATION SEQUENCE` of the status in which it read so
+ *  pbold   `GENERATION INCARNATION-ID` of the rejected peer, followed by `twin` if the accepted incarnation is
+ *          sending too, or by a new generation that the peer is invited to adopt
+ *  pbread  from the rejected node: `GENERATION SEQUENCE` of the status in which it read `pbold`
  *
- * Only the peer invites a node to a newer generation, and only after the incarnation that it believes in has been silent for
- * a deadtime. The life is random, so an invitation to an earlier one invites nobody.
+ * An invitation is sent only after the accepted incarnation has been silent for a deadtime. It names the random
+ * incarnation ID, so a replayed invitation has no effect.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
@@ -18,7 +19,9 @@ import { type Field, textOf } from '../codec/message.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
 import type { StepContext, TransportPeer, TransportState } from '../state.ts';
 
-/** Called for each status that is refused as old, or waits because the peer's present incarnation goes on talking. */
+/**
+ * Called for each status that is rejected as outdated, or that waits because the accepted incarnation is still sending.
+ */
 export function noteStaleIncarnation(
   context: StepContext,
   peer: TransportPeer,
@@ -47,14 +50,14 @@ export function noteStaleIncarnation(
   const [readGeneration, readSequence] = numbersIn(textOf(packet.message, 'pbread'));
   if (readGeneration !== state.generation || readSequence === undefined) return;
   if (readSequence <= refused.sequenceBeforeChallenge || readSequence > state.sequence) return;
-  // The next sign of life has to answer something newer: a recording of this one is none.
+  // The next proof must echo a newer sequence number, so that a replay of this one does not count.
   refused.sequenceBeforeChallenge = state.sequence;
   refused.aliveUs = nowUs;
   const twin = hasSentSince(state, peer, refused.firstUs);
   context.effects.push({ type: 'toNode', event: { type: 'refusedPeer', nowUs, node: peer.name, generation, twin } });
 }
 
-/** What a status adds while somebody is refused, here or there. */
+/** Returns the `pbold` and `pbread` fields for our status, while either node rejects the other. */
 export function refusalFields(state: TransportState): Field[] {
   const { peer, accounts, nowUs } = state;
   const { refusal } = accounts;
@@ -69,7 +72,10 @@ export function refusalFields(state: TransportState): Field[] {
   return fields;
 }
 
-/** Whatever is thought of the peer's own incarnation: nobody else can have written that it refuses this very life of ours. */
+/**
+ * Reads the peer's rejection of this incarnation, even if the peer's own incarnation is not accepted. Returns true for
+ * the first one.
+ */
 export function readRefusal(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const { state, nowUs } = context;
   const text = packet.type === 'status' ? textOf(packet.message, 'pbold') : undefined;
@@ -84,7 +90,7 @@ export function readRefusal(context: StepContext, peer: TransportPeer, packet: V
   return before === undefined;
 }
 
-/** Nobody is refused any more who has been silent for a while. */
+/** Returns the rejected incarnation, unless it has been silent for a while or has been accepted since. */
 function presentRefusal(state: TransportState, peer: TransportPeer): StaleIncarnation | undefined {
   const { nowUs } = state;
   const { staleIncarnation: refused } = state.accounts;
@@ -97,7 +103,10 @@ function presentRefusal(state: TransportState, peer: TransportPeer): StaleIncarn
   return isAccepted ? undefined : refused;
 }
 
-/** Two machines use one identity: the incarnation that is believed has spoken since the other one did. */
+/**
+ * Returns whether the accepted incarnation has sent a status since the other one appeared. Then two machines share one
+ * identity.
+ */
 export function hasSentSince({ options }: TransportState, peer: TransportPeer, otherSinceUs: Microseconds): boolean {
   return peer.heard === 'up' && peer.lastStatusUs > otherSinceUs + options.timing.keepaliveMs * usPerMs;
 }

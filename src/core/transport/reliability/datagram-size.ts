@@ -1,4 +1,8 @@
-/** Decides how large a datagram to the peer may be, and what happens to a message that is larger. */
+/**
+ * Decides how large a datagram to the peer may be, and how send.ts handles a larger message. Pairbeat splits it into
+ * parts (parts.ts) if the peer can read them, so that delivery does not depend on IP fragments. It then also sends a
+ * short status, a keepalive without the report that fits into one datagram.
+ */
 import { type LinkId, usPerMs } from '../../base/types.ts';
 import { wireLimits } from '../codec/limits.ts';
 import { detourLink } from '../detour-state.ts';
@@ -6,9 +10,9 @@ import type { TransportState } from '../state.ts';
 import { partsCapability } from './parts.ts';
 
 /**
- * `parts`: the peer reads them. `whole`: it does not, so IP has to fragment the message. `withheld`: the peer has not been heard
- * yet, and a short status is enough to meet it. `both`: it is still not heard and this node may start resources now; a peer behind
- * a one-way link needs the reports, whichever release it runs.
+ * `parts`: the peer reads parts. `whole`: it does not, so IP must fragment the message. `withheld`: the peer has not
+ * been heard yet, and a short status is enough for first contact. `both`: it is still unheard and this node may now
+ * start resources, so a peer behind a one-way link needs the reports, whichever release it runs.
  */
 export type LargeMessages = 'parts' | 'whole' | 'withheld' | 'both';
 

@@ -1,6 +1,7 @@
 /**
- * Holds back what the node sends faster than the budget allows (send-rate.ts). Changes of the report merge into one status. Other
- * messages wait in order, in a bounded queue. So two rules that answer each other without end cost a bounded share of the processor.
+ * Queues the node machine's output when it exceeds the send budget (send-rate.ts). Changes of the report merge into one
+ * status, and other messages wait in order in a bounded queue. So two nodes that answer each other endlessly use only a
+ * bounded share of the processor.
  */
 import { type Microseconds, type NodeName, usPerSecond } from '../../base/types.ts';
 import { count, logLimited } from '../accounts.ts';
@@ -34,7 +35,10 @@ export function outboxDeadline({ outbox, sendBudget }: TransportState): Microsec
   return outbox.isStatusDue || outbox.messages.length > 0 ? nextTokenUs(sendBudget, 'updates') : undefined;
 }
 
-/** The status goes first, but takes turns with waiting messages, so that neither starves the other. */
+/**
+ * Sends as much as the budget allows. The status goes first, but alternates with waiting messages, so that neither
+ * starves.
+ */
 export function flushOutbox(context: StepContext): void {
   const { outbox } = context.state;
   while (outbox.isStatusDue || outbox.messages.length > 0) {

@@ -1,11 +1,12 @@
 /**
- * Cuts a message that is too large for one datagram into parts, so that delivery never depends on IP fragments. Each part is a
- * complete packet, signed or sealed on its own, so the receiver stores nothing that it has not authenticated (reassembly.ts).
+ * Splits a message that is too large for one datagram into parts, so that delivery never depends on IP fragments.
+ * send.ts and the guardian use it. Each part is a complete packet that is signed or encrypted on its own, so the
+ * receiver stores only authenticated data (reassembly.ts).
  *
- *   NS_pbpart  pbpart: `DIGEST INDEX COUNT BYTES`, data: a slice of the message in netstring form, without a MAC
+ *  NS_pbpart  pbpart: `DIGEST INDEX COUNT BYTES`, data: a slice of the message in netstring form, without a MAC
  *
- * A part repeats the sender, generation and number of its message. A retransmission has the same digest, so it completes the parts
- * that arrived earlier.
+ * A part repeats the sender, generation and sequence number of its message. A retransmission has the same digest, so it
+ * completes the parts that arrived earlier.
  */
 
 import type { Hashes } from '../auth/mac.ts';
@@ -29,11 +30,11 @@ export interface SplitRequest {
   readonly wholeBytes: number;
   readonly limitBytes: number;
   readonly hashes: Hashes;
-  /** Signs or seals one part; `undefined` if that fails. */
+  /** Signs or encrypts one part. Returns `undefined` if that fails. */
   readonly encode: (part: Message) => Uint8Array | undefined;
 }
 
-/** The datagrams, each of at most `limitBytes`. Empty if a part cannot be signed. */
+/** Returns the datagrams, each of at most `limitBytes`, or none if a part cannot be signed. */
 export function splitIntoParts({
   plain,
   message,

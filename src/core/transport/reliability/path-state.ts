@@ -1,4 +1,8 @@
-/** State of the search for the datagram size that a link carries (path-probe.ts). */
+/**
+ * The per-link state of the datagram size detection (path-probe.ts). On a link whose MTU is too small for the usual
+ * datagrams, the receiver asks for small ones, and the sender probes from time to time whether the usual size works
+ * again.
+ */
 import type { Microseconds } from '../../base/types.ts';
 
 export interface Path {

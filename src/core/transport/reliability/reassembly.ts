@@ -1,6 +1,7 @@
 /**
- * Puts the authenticated parts of a message (parts.ts) together again. A message is passed on complete or not at all, and then goes
- * through the same checks as one that arrived in a single datagram. A part alone is no sign of life.
+ * Reassembles a message from its authenticated parts (parts.ts), for receive-part.ts. Only a complete message is passed
+ * on, and it then goes through the same checks as one that arrived in a single datagram. A part alone does not count as
+ * a keepalive.
  */
 import type { LinkId } from '../../base/types.ts';
 import type { Hashes } from '../auth/mac.ts';
@@ -18,7 +19,7 @@ interface Incomplete {
   bytes: number;
 }
 
-/** With at most 64 KiB each, incomplete messages hold at most 2 MiB. The oldest one makes room for a new one. */
+/** With at most 64 KiB each, incomplete messages hold at most 2 MiB. The oldest is evicted for a new one. */
 export const incompleteMax = 32;
 
 export interface ReceivedPart {

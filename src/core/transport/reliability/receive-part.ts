@@ -1,4 +1,7 @@
-/** Decides whether a part of the peer is worth storing, and stores it (reassembly.ts). */
+/**
+ * Handles one verified part of a large message (parts.ts), for receive.ts. A part of a message that this link has
+ * already delivered is counted as a duplicate. Any other is stored for reassembly (reassembly.ts).
+ */
 import { count, refuse } from '../accounts.ts';
 import { parseHexNumber } from '../codec/bytes.ts';
 import { textOf } from '../codec/message.ts';
@@ -17,7 +20,10 @@ export function receivePart(context: StepContext, peer: TransportPeer, part: Ver
   return outcome;
 }
 
-/** A part of a message that can have no effect counts against the sender's limit for useless packets (admission.ts). */
+/**
+ * Returns whether the part is from the accepted incarnation and addressed to ours. Other parts count against the
+ * sender's budget of useless packets (auth/admission.ts).
+ */
 export function isExpectedPart({ state }: StepContext, peer: TransportPeer, part: VerifiedPacket): boolean {
   return part.generation === peer.generation && part.forPairbeat?.acceptedGeneration === state.generation;
 }

@@ -1,6 +1,7 @@
 /**
- * Both ends of retransmission, and acknowledgement. Nothing here decides about membership: these messages carry no
- * number, so the worst that an old one does is to make us send a copy of something that the peer already has.
+ * Makes delivery reliable with Heartbeat's protocol: it requests missing messages (`NS_rexmit`), answers such requests
+ * from the history, and acknowledges received messages (`NS_ackmsg`). These control messages are unnumbered and never
+ * affect membership. A replayed one can only cause a copy of a message that the peer already has.
  */
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { randomBetween } from '../../base/random.ts';
@@ -28,13 +29,22 @@ const requestPauses: Readonly<Record<'pairbeat' | 'heartbeat', BackOff>> = {
   pairbeat: { firstUs: 50 * usPerMs, longestUs: 400 * usPerMs, doublesEvery: 10 },
   heartbeat: { firstUs: 250 * usPerMs, longestUs: 500 * usPerMs, doublesEvery: 10 },
 };
-/** Heartbeat resends a message at most this often; Pairbeat repeats its requests sooner, and lost answers with them. */
+/**
+ * The shortest interval between retransmissions of one message. A Pairbeat peer repeats its requests sooner than
+ * Heartbeat.
+ */
 const resendPauseUs = { pairbeat: 25 * usPerMs, heartbeat: 240 * usPerMs };
-/** Both take 7.5 seconds. On a link that loses 30 % each way, twenty requests in a row failed once for 10^6 messages. */
+/**
+ * Both limits take 7.5 seconds. On a link with 30 % loss each way, twenty consecutive requests failed once in 10^6
+ * messages.
+ */
 const maximumRequests = { pairbeat: 40, heartbeat: 20 };
 const maximumPerRequest = 50;
 
-/** When a message found missing now is asked for: the other link may still bring it, so not at once. */
+/**
+ * Returns when to request a message that is now found missing. Another link may still deliver it, so there is a short
+ * delay.
+ */
 export function firstRequestUs(context: StepContext, peer: TransportPeer): Microseconds {
   const { random, options } = context.state;
   const delayMs = peer.pairbeat
@@ -52,7 +62,10 @@ export function nextRequestUs({ peer, sendBudget }: TransportState): Microsecond
   return earliest === undefined ? undefined : Math.max(earliest, nextTokenUs(sendBudget, 'requests'));
 }
 
-/** Asks for what is due, neighbours in one request. What exceeds the budget stays due, and the longest overdue goes first. */
+/**
+ * Requests the missing messages that are due, consecutive ones together, the longest overdue first. Those beyond the
+ * budget stay due.
+ */
 export function requestMissing(context: StepContext, peer: TransportPeer): void {
   if (peer.heard !== 'up') return;
   const backOff = requestPauses[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
@@ -87,7 +100,7 @@ function dueRanges(context: StepContext, peer: TransportPeer): Range[] {
   return ranges;
 }
 
-/** These two numbers are decimal, unlike all other counters on the wire (captures 15 and 17). */
+/** These two numbers are decimal, unlike all other counters on the wire (captures 15 and 17 in the tests). */
 function sendRequest(context: StepContext, peer: TransportPeer, first: number, last: number): void {
   count(context, 'retransmit-requests');
   sendControl(context, 'NS_rexmit', peer.name, [
@@ -96,10 +109,10 @@ function sendRequest(context: StepContext, peer: TransportPeer, first: number, l
   ]);
 }
 
-/** For a Pairbeat peer with frequent keepalives: each acknowledgement wakes it once more. */
+/** The shortest interval between acknowledgements to a Pairbeat peer, since each one wakes it. */
 const acknowledgePauseUs = usPerSecond;
 
-/** About one message in ten, and only while nothing older is missing, as Heartbeat does. */
+/** Acknowledges about one message in ten, and only while none is missing, as Heartbeat does. */
 export function acknowledge(context: StepContext, peer: TransportPeer, sequence: number): void {
   if (sequence % 10 === context.state.acknowledgedDigit) peer.acknowledgementDue = true;
   if (!peer.acknowledgementDue || peer.window.missing.size > 0) return;
@@ -141,8 +154,8 @@ function shortenIfSuperseded({ state }: StepContext, { sequence, message }: Sent
 }
 
 /**
- * Heartbeat acts on messages in the order in which they arrive. An old statement of what we hold, repeated after a newer
- * one has arrived, would be its last word about us; so the old number carries the newest statement.
+ * Heartbeat processes messages in order of arrival, so a retransmitted `resource` message would override a newer one.
+ * The old sequence number therefore carries the newest content.
  */
 function withNewestClaim(context: StepContext, { sequence, message }: SentMessage): Message {
   if (textOf(message, 't') !== 'resource') return message;

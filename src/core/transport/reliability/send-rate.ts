@@ -1,6 +1,7 @@
 /**
- * Bounds the rate of sending with one token bucket for each kind of traffic. Scheduled keepalives have none, so nothing can starve
- * them. The budgets count messages, however many links and parts carry each.
+ * Limits the transport's send rate, with one token bucket for each kind of traffic. Senders call `maySend` before each
+ * message. Scheduled keepalives are exempt, so nothing can starve them. The budgets count messages, however many links
+ * and parts carry each.
  */
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 
@@ -10,7 +11,7 @@ export const sendRates = {
   retransmissions: { perSecond: 100, burst: 250 },
   /** Requests for retransmission. */
   requests: { perSecond: 100, burst: 100 },
-  /** Replies that the transport gives by itself: on the detour, and to probes. */
+  /** The transport's own replies, on the detour and to probes. */
   answers: { perSecond: 200, burst: 200 },
 } as const;
 
@@ -26,7 +27,7 @@ interface Sender {
 
 export const fullSendBudget = (): SendBudget => ({ updates: 0, retransmissions: 0, requests: 0, answers: 0 });
 
-/** Takes one token, if there is one. */
+/** Takes one token. Returns false if there is none. */
 export function maySend({ state: { sendBudget }, nowUs }: Sender, traffic: Traffic): boolean {
   if (nowUs < nextTokenUs(sendBudget, traffic)) return false;
   sendBudget[traffic] = Math.max(sendBudget[traffic], nowUs) + intervalUs(traffic);

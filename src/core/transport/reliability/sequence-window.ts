@@ -1,13 +1,14 @@
 /**
- * Which messages of one incarnation of the peer have been acted on (S16). Messages are taken in the order of arrival;
- * numbers that were jumped over are remembered as missing, asked for, and taken once if they still come.
+ * Tracks which sequence numbers of the peer's incarnation have been processed, so that each message takes effect once:
+ * S16 (no replay). receive.ts processes messages in order of arrival. Skipped numbers are recorded as missing,
+ * requested by retransmission.ts, and accepted once if they arrive later.
  */
 import type { Microseconds } from '../../base/types.ts';
 
 export interface SequenceWindow {
   last: number;
   readonly missing: Map<number, MissingMessage>;
-  /** The last ones that were missing and came: a repetition comes on every link, so copies of it follow. */
+  /** The most recently filled gaps. A retransmission arrives on every link, so duplicates of these are expected. */
   readonly filled: Set<number>;
 }
 
@@ -16,7 +17,7 @@ export interface MissingMessage {
   requests: number;
 }
 
-/** `lost-track`: taken, but so many were jumped over that all missing ones are given up. */
+/** `lost-track`: the message is accepted, but it skips so many numbers that all missing ones are given up. */
 export type SequenceVerdict = 'next' | 'ahead' | 'filled' | 'lost-track' | 'duplicate';
 
 const maximumMissing = 250;
@@ -26,7 +27,7 @@ export function createSequenceWindow(last: number): SequenceWindow {
   return { last, missing: new Map(), filled: new Set() };
 }
 
-/** Decides about one message and records it. Only `duplicate` must not be acted on. */
+/** Classifies and records a sequence number. Only a `duplicate` must not be processed. */
 export function takeSequence(
   window: SequenceWindow,
   sequence: number,

@@ -1,7 +1,7 @@
 /**
- * Holds back an operator's handover request while a real Heartbeat hands over resources that already run here. Its ipfail does that a
- * few seconds after every join. Nothing moves in such a handover, so it is no reason to refuse the operator, but Heartbeat ignores
- * other requests until it is over.
+ * Defers an administrator's handover request while a Heartbeat 3 peer hands over groups that already run here. Its
+ * ipfail does that a few seconds after every join. Nothing moves in such a handover, so it is no reason to refuse the
+ * request, but Heartbeat ignores other requests until it is over. handover.ts calls these functions.
  */
 
 import { arm } from '../../../base/timers.ts';

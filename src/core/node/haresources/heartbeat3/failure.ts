@@ -1,7 +1,7 @@
 /**
- * A start that failed, beside a real Heartbeat. It knows no single groups, so the whole class of the group goes to it,
- * as its own class comes to us when a start fails there. Tried once for each failure: what neither node can start would
- * wander for ever.
+ * Handles a failed start when the peer runs Heartbeat 3. Heartbeat hands over only whole classes (all groups of one
+ * owner), so this node hands over the failed group's class, as Heartbeat does after its own failures. That is tried
+ * once for each failure, because a group that neither node can start would otherwise move forever.
  */
 
 import type { GroupState } from '../../groups/group-state.ts';
@@ -13,7 +13,7 @@ import { askStandby } from '../handover.ts';
 import { cannotGive } from './handover.ts';
 import { classOf } from './peer.ts';
 
-/** Called after every event. */
+/** Called by the haresources manager in every settle round. */
 export function settleFailedClass(state: NodeState): void {
   if (!isHeartbeat3Peer(state)) return;
   const { peer } = state;

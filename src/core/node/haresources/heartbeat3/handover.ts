@@ -1,7 +1,7 @@
 /**
- * The R1 handshake where the other node is a real Heartbeat. It knows classes and no groups: everything of a class goes
- * at once, and the giver's `done` is the permission to start. So `done` is said only when nothing of the class is held
- * here, and never after a stop that failed (S9).
+ * The parts of the handover handshake (../handover.ts) that are specific to a Heartbeat 3 peer. Heartbeat hands over
+ * whole classes (all groups of one owner), and the giver's `done` is the permission to start. So this node sends `done`
+ * only when it holds nothing of the class, and never after a failed stop: S9 (a failed stop blocks every start).
  */
 
 import type { Problem } from '../../../base/result.ts';
@@ -19,17 +19,17 @@ import { isTakingOver } from './takeover-under-way.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
-/** Groups that go when this node gives a scope: all of its classes that the peer does not run anyway. */
+/** Returns the groups that move when this node gives the scope: those that the peer does not already hold. */
 export function groupsToGive(state: NodeState, scope: StandbyScope): GroupState[] {
   return groupsOf(state, classesInScope(scope, 'us')).filter((group) => !heldByPeer(state, group));
 }
 
-/** Groups that come when the peer gives a scope: what haresources has of its classes and we do not run anyway. */
+/** Returns the groups that move when the peer gives the scope: those that do not already run here. */
 export function groupsToTake(state: NodeState, scope: StandbyScope): GroupState[] {
   return groupsOf(state, classesInScope(scope, 'peer')).filter((group) => group.ownership !== 'running');
 }
 
-/** Why nothing of that scope can be given to a real Heartbeat now. */
+/** Returns why the scope cannot be handed to a Heartbeat 3 peer now. */
 export function cannotGive(state: NodeState, scope: StandbyScope): Problem | undefined {
   const fields = { peer: state.options.peer, scope };
   if (state.options.legacyFailback === true) return { code: 'peer-legacy', fields };
@@ -39,7 +39,7 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
     const reason = stopFailed.lastFailure ?? '';
     return { code: 'group-stop-failed', fields: { group: stopFailed.configuration.key, reason } };
   }
-  // It would start the whole class, and with it what goes on running here.
+  // The peer would start the whole class, including the unmanaged group that keeps running here.
   const unmanaged = groups.find((group) => group.unmanaged !== undefined);
   if (unmanaged !== undefined)
     return { code: 'class-unmanaged', fields: { ...fields, group: unmanaged.configuration.key } };
@@ -52,45 +52,45 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
 }
 
 /**
- * A peer that asks is answered only if all that it would give can be started here; else it keeps everything. It is also answered if the
- * scope is empty or already runs here. Then only its accounting moves, but without an answer it ignores all requests for 10 s.
+ * Returns whether this node accepts the peer's request, which requires that all its groups can be started here. An
+ * empty or already running scope is accepted too, because without a reply Heartbeat ignores all requests for 10 s.
  */
 export function canTake(state: NodeState, scope: StandbyScope): boolean {
   if (stageOf(state) !== 'member' || !state.hostReady || !state.peer.fresh || isTakingOver(state)) return false;
   return groupsToTake(state, scope).every((group) => group.ownership === 'stopped' || group.ownership === 'offered');
 }
 
-/** As taker: the peer has said that it is done with giving all of the scope. */
+/** Returns whether the peer has sent `done` for the whole scope that it gives. */
 export function givenByPeer(state: NodeState, scope: StandbyScope): boolean {
   const { offered } = state.peer.heartbeat3;
   const { ours, theirs } = classesInScope(scope, 'peer');
   return (!ours || offered.ours) && (!theirs || offered.theirs);
 }
 
-/** Our `done` as giver has been said: from now on the peer may start all of it. */
+/** Records that this node has sent `done` as the giver, so the peer may now start the scope. */
 export function noteHanded(state: NodeState, scope: StandbyScope): void {
   const { heartbeat3 } = state.peer;
   heartbeat3.handed = eitherOf(heartbeat3.handed, classesInScope(scope, 'us'));
   heartbeat3.takenSequence = undefined;
 }
 
-/** Our taking has ended, well or not: what was offered to us is no permission any more. */
+/** Ends the peer's offer when this node has finished taking, successfully or not. */
 export function noteTakingEnded(state: NodeState): void {
   state.peer.heartbeat3.offered = noClass;
 }
 
-/** `ask_resources done` of the peer. */
+/** Handles the peer's `ask_resources done`. */
 export function receiveHeartbeat3Done(state: NodeState, event: MessageEvent): void {
   const phase = state.handoverPhase.value;
   const { handover } = state;
   const { handed } = state.peer.heartbeat3;
-  // The answer to a `done` that belonged to no handover (unfinished.ts).
+  // The reply to a `done` that belonged to no handover (unfinished.ts).
   if (phase !== 'taking' && (handed.ours || handed.theirs)) return noteTaken(state, event);
   if (handover === undefined) return;
   if (phase === 'taking') noteGiven(state, classesInScope(handover.scope, 'peer'), event);
 }
 
-/** As giver: the peer has said that it is done, and what it holds now. */
+/** Returns the outcome for the giver, once the peer has sent `done` and a new claim. */
 export function takenByPeer(state: NodeState, groups: readonly GroupState[]): 'waiting' | 'taken' | 'failed' {
   const { handed } = state.peer.heartbeat3;
   if (handed.ours || handed.theirs) return 'waiting';
@@ -101,6 +101,6 @@ function groupsOf(state: NodeState, classes: ClassFlags): GroupState[] {
   return state.groups.filter((group) => classes[classOf(state, group)]);
 }
 
-/** What nothing was said of counts as held. */
+/** A group without a report counts as held. */
 const heldByPeer = (state: NodeState, group: GroupState): boolean =>
   isHeld(peerStatementOf(state, group)?.ownership ?? 'unknown');

@@ -1,7 +1,7 @@
 /**
- * Getting to know a real Heartbeat node. We ask for its list of nodes (`reqnodes`): the answer proves that it hears our
- * present incarnation. A node that joins says `starting` and is told what the other holds; one that is a member already
- * waits for the other's `starting`.
+ * Forms the cluster with a peer that runs Heartbeat 3. This node requests the peer's node list (`reqnodes`), because
+ * the reply proves that the peer receives our current incarnation. Then a joining node sends `starting`, and the other
+ * replies with the classes of groups that it holds. step.ts runs these rules in every settle round.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -13,14 +13,14 @@ import { declarationGraceMs } from '../../heartbeat3-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 import { refreshHeartbeat3Report } from './report.ts';
 
-/** Heartbeat asks again after a second as well. */
+/** Heartbeat also repeats its request after a second. */
 const askAgainUs = usPerSecond;
-/** How long a member leaves a peer alone that has not said what it holds. Its scripts may take their time. */
+/** How long a member waits for the peer's claim before it asks. The peer's scripts may be slow. */
 const doubtUs = 5 * usPerSecond;
-/** Unanswered for as long as this, a node that we hear is taken to be deaf to us. */
+/** If a peer that we hear does not reply for this long, the link counts as one-way. */
 const oneWayAfterUs = 5 * usPerSecond;
 
-/** Called in every round of the rules: asks what must be asked, and derives what the peer says. */
+/** Sends the requests that are due, and updates the report that is derived from the peer's claims. */
 export function settleHeartbeat3Peer(state: NodeState): void {
   if (!isHeartbeat3Peer(state)) return;
   if (state.peer.presence === 'up') {
@@ -46,9 +46,9 @@ function askForNodes(state: NodeState): void {
 }
 
 /**
- * `starting` asks what the peer holds. A node that joins says it until it is answered. A member says it where it ought
- * to know and does not: the peer took everything while the two could not hear each other and has nothing more to say, or
- * the last that it said was that something is on its way, and that was long ago.
+ * Sends `starting`, which asks what the peer holds. A joining node repeats it until it gets a reply. A member sends it
+ * if it lacks a current, stable claim, for example because the peer took everything during a partition and has sent
+ * nothing since.
  */
 function introduce(state: NodeState): void {
   const { heartbeat3 } = state.peer;
@@ -61,7 +61,7 @@ function introduce(state: NodeState): void {
   const pauseUs = isJoining ? askAgainUs : doubtUs;
   heartbeat3.doubtSinceUs ??= state.nowUs;
   const sentUs = heartbeat3.startingSentUs ?? Number.NEGATIVE_INFINITY;
-  // Said at once after a split, it would make a Heartbeat that is about to restart wait for a failback first.
+  // If sent right after a split brain, it would make a Heartbeat that is about to restart wait for a failback first.
   const dueUs = (isJoining ? sentUs : Math.max(sentUs, heartbeat3.doubtSinceUs)) + pauseUs;
   if (state.nowUs < dueUs) {
     arm(state.timers, 'classic starting', dueUs);
@@ -69,13 +69,16 @@ function introduce(state: NodeState): void {
   }
   heartbeat3.startingSentUs = state.nowUs;
   heartbeat3.introduced = true;
-  // It takes us for unstable until it has heard what we hold.
+  // The peer considers this node unstable until it has received our claim again.
   if (!isJoining) state.published.heldClasses = '';
   state.effects.push({ type: 'send', message: messageOf('starting', {}) });
   arm(state.timers, 'classic starting', state.nowUs + pauseUs);
 }
 
-/** Its statements of before the silence count again once it has not said in time that it took us for dead. */
+/**
+ * Arms a timer for the moment at which the peer's claims from before the silence count again, unless it has reported us
+ * dead by then.
+ */
 function waitForDeclaration(state: NodeState): void {
   const { returnedUs } = state.peer;
   if (returnedUs === undefined) return;

@@ -1,7 +1,7 @@
 /**
- * `auto_failback legacy` beside a real Heartbeat: the protocol of releases before 1.2. Nobody claims anything. A node
- * asks for each of its own groups (`ip-request`); the other stops it, if it runs it, and answers `ip-request-resp`.
- * Until that answer our own groups count as running there, and after our answer the peer's groups do.
+ * Implements `auto_failback legacy` with a Heartbeat 3 peer, the protocol of Heartbeat before 1.2. There are no claims.
+ * A node requests each of its own groups (`ip-request`), and the other stops the group if necessary and replies
+ * `ip-request-resp`. Our groups count as running on the peer until its reply, and the peer's groups do after our reply.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -21,7 +21,7 @@ const askAgainUs = 2 * usPerSecond;
 
 const isLegacy = (state: NodeState): boolean => isHeartbeat3Peer(state) && state.options.legacyFailback === true;
 
-/** `ip-request` and its answer. Without legacy failback here they are not expected, and nothing is given up for them. */
+/** Handles `ip-request` and its reply. They are ignored unless legacy failback is configured here. */
 export function readLegacyMessage(state: NodeState, { message }: MessageEvent): void {
   if (!isLegacy(state)) return;
   const { heartbeat3 } = state.peer;
@@ -34,7 +34,7 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
     heartbeat3.released = new Set([...heartbeat3.released, key]);
 }
 
-/** Called after every event. */
+/** Releases the requested groups and requests our own. Called in every settle round. */
 export function settleLegacyFailback(state: NodeState): void {
   if (!isLegacy(state) || state.peer.presence !== 'up' || !state.peer.fresh) return;
   for (const [key, wasHeld] of state.peer.heartbeat3.wanted) {
@@ -44,9 +44,9 @@ export function settleLegacyFailback(state: NodeState): void {
   askForOwn(state);
 }
 
-/** S9: what could not be stopped is not answered for. */
+/** Replies only once the group has stopped: S9 (a failed stop blocks every start). */
 function releaseRequested(state: NodeState, group: GroupState, wasHeld: boolean): void {
-  // Hands off: it asks again, and is answered when that is over.
+  // An unmanaged group is not stopped. The request is answered once it is managed again.
   if (group.unmanaged !== undefined) return;
   const ownership = group.ownership;
   if (ownership === 'running' || ownership === 'starting') emitGiveIp(state, group.configuration.key);

@@ -1,6 +1,7 @@
 /**
- * Messages of a real Heartbeat that concern resources, read into what is known of it, and the answers that it expects.
- * It numbers all of its messages; where two of them disagree the higher number counts, whichever came first.
+ * Reads the resource-related messages of a Heartbeat 3 peer into `state.peer.heartbeat3`, and sends the replies that it
+ * expects. peer-messages.ts calls it for each message. Heartbeat claims whole classes, which are all groups of one
+ * owner. If two messages disagree, the higher sequence number wins, whichever arrived first.
  */
 
 import { messageOf, textOf } from '../../../transport/codec/message.ts';
@@ -14,7 +15,7 @@ import { noteTakeover } from './takeover-under-way.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
-/** Called for every message of the peer, before anything else looks at it. */
+/** Called for every message of the peer, before its ordinary handler. */
 export function readHeartbeat3Message(state: NodeState, event: MessageEvent): void {
   switch (textOf(event.message, 't')) {
     case 'reqnodes':
@@ -35,7 +36,7 @@ export function readHeartbeat3Message(state: NodeState, event: MessageEvent): vo
   }
 }
 
-/** The peer's `done` at the end of giving: what it stopped for us is ours to start. */
+/** Handles the peer's `done` as the giver: this node may now start the classes. */
 export function noteGiven(state: NodeState, classes: ClassFlags, event: MessageEvent): void {
   const { heartbeat3 } = state.peer;
   heartbeat3.offered = eitherOf(heartbeat3.offered, classes);
@@ -44,7 +45,7 @@ export function noteGiven(state: NodeState, classes: ClassFlags, event: MessageE
   heartbeat3.claimSequence = Math.max(heartbeat3.claimSequence, sequenceOf(event));
 }
 
-/** The peer's `done` at the end of taking. Its claim has a higher number, and may have come before. */
+/** Handles the peer's `done` as the taker. Its new claim has a higher sequence number, but may have arrived earlier. */
 export function noteTaken(state: NodeState, event: MessageEvent): void {
   state.peer.heartbeat3.takenSequence = sequenceOf(event);
   settleHanded(state);
@@ -55,7 +56,7 @@ function sequenceOf({ message }: MessageEvent): number {
   return Number.isSafeInteger(sequence) ? sequence : 0;
 }
 
-/** Lists of names are separated and ended by a blank; the receiver removes nodes that are missing from the first. */
+/** Each name in a list is followed by a space. The receiver removes nodes that `nodelist` lacks. */
 function answerNodes(state: NodeState): void {
   const { self, peer } = state.options;
   const nodelist = [self, peer].sort().map((name) => `${name} `);
@@ -70,7 +71,7 @@ function nodesAnswered(state: NodeState, event: MessageEvent): void {
   endAlarm(state, 'peer-does-not-hear-us');
 }
 
-/** It wants to hear what we hold. */
+/** `starting` asks for our claim, so that is sent again. */
 function peerStarts(state: NodeState, event: MessageEvent): void {
   state.peer.heartbeat3.introduced = true;
   state.peer.heartbeat3.startedSequence = sequenceOf(event);
@@ -78,8 +79,8 @@ function peerStarts(state: NodeState, event: MessageEvent): void {
 }
 
 /**
- * `rtype=full` replaces what was known; without it (from a script on the peer) it adds to it, and `none` clears all. A
- * class that is no longer claimed while the peer is not stable is still being stopped there, unless it never was held.
+ * Reads a `resource` message. `rtype=full` replaces the claim; without it (from a script on the peer) the classes are
+ * added, and `none` clears all. A class that the peer drops while it is unstable is still being stopped there.
  */
 function readClaim(state: NodeState, event: MessageEvent): void {
   const { heartbeat3 } = state.peer;
@@ -103,7 +104,7 @@ function readClaim(state: NodeState, event: MessageEvent): void {
   settleHanded(state);
 }
 
-/** `local` are the sender's own groups. */
+/** `local` means the sender's own groups. */
 function classesOf(hold: string | undefined): ClassFlags | undefined {
   if (hold === 'none') return noClass;
   if (hold === 'all') return { ours: true, theirs: true };
@@ -111,7 +112,7 @@ function classesOf(hold: string | undefined): ClassFlags | undefined {
   return hold === 'foreign' ? { ours: true, theirs: false } : undefined;
 }
 
-/** What we handed over is the peer's until it has said that it is done and what it holds. */
+/** Ends the `handed` state once the peer has sent `done` and, after it, a stable claim. */
 function settleHanded(state: NodeState): void {
   const { heartbeat3 } = state.peer;
   const { handed, takenSequence, claimSequence, stable } = heartbeat3;
@@ -121,11 +122,11 @@ function settleHanded(state: NodeState): void {
   heartbeat3.takenSequence = undefined;
 }
 
-/** Told to the cluster whenever a node is declared dead, with or without a device. */
+/** Heartbeat sends `stonith` whenever it declares a node dead, with or without a fence device. */
 function readStonith(state: NodeState, event: MessageEvent): void {
   const { peer, options, nowUs } = state;
   if (textOf(event.message, 'node')?.toLowerCase() !== options.self) return;
-  // One from before our present incarnation says nothing about it.
+  // A message from before our current incarnation does not refer to it.
   const { knowsUsSince } = peer.heartbeat3;
   const aboutUs = peer.returnedUs !== undefined || (knowsUsSince !== undefined && sequenceOf(event) > knowsUsSince);
   if (aboutUs) peer.heartbeat3.declaredUsDeadUs = nowUs;

@@ -1,7 +1,7 @@
 /**
- * Nobody holds what a real Heartbeat owns: it had given its class to us, and we were restarted before it could notice.
- * It takes its own groups only when it joins, so it would leave them stopped. We may not start them without its
- * `done` either; so it is asked to hand them over, as `hb_takeover` does.
+ * Recovers the groups of a Heartbeat 3 peer when they run nowhere. That happens if the peer had handed them to this
+ * node, which then restarted before the peer noticed. Heartbeat takes its own groups only when it joins, and this node
+ * may not start them without its `done`. So this node asks for them, as `hb_takeover` does.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -12,10 +12,10 @@ import { isHandingOver } from '../../groups/handover-phase.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 import { classOf } from './peer.ts';
 
-/** Longer than the moment between two statements in which a class seems to belong to nobody. */
+/** Longer than the gap between two claims in which a class merely seems to have no holder. */
 const orphanDelayUs = 15 * usPerSecond;
 
-/** Called after every event. */
+/** Called by the haresources manager in every settle round. */
 export function settleOrphanedClass(state: NodeState): void {
   if (!isHeartbeat3Peer(state)) return;
   const { heartbeat3 } = state.peer;

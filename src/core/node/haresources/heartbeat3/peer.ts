@@ -1,4 +1,8 @@
-/** Whether the other node is a real Heartbeat, and which groups its words for classes mean (peer-state.ts). */
+/**
+ * Small functions on resource classes, for the rules that deal with a Heartbeat 3 peer. Heartbeat holds and hands over
+ * groups only by class: `ours` are all groups that haresources assigns to this node, and `theirs` those of the peer.
+ * `ClassFlags` is a set of these two classes.
+ */
 
 import type { StandbyScope } from '../../groups/command-types.ts';
 import type { GroupState } from '../../groups/group-state.ts';
@@ -8,7 +12,7 @@ import { isOwnerOf, type NodeState } from '../../state.ts';
 export const classOf = (state: NodeState, group: GroupState): ResourceClass =>
   isOwnerOf(state, group) ? 'ours' : 'theirs';
 
-/** Classes of a scope; `local` means the giver's own. */
+/** Returns the classes of a handover scope. `local` means the giver's own groups. */
 export function classesInScope(scope: StandbyScope, giver: 'us' | 'peer'): ClassFlags {
   const local = giver === 'us' ? 'ours' : 'theirs';
   return {

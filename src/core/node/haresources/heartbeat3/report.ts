@@ -1,6 +1,7 @@
 /**
- * The report that a real Heartbeat does not send, put together from its claims, so that the ownership gate, the handover
- * and the failback read one thing whoever the peer is. A class is held by all of its groups or by none.
+ * Derives an ownership report from the claims of a Heartbeat 3 peer, which sends none. So the ownership gate, the
+ * handover and the failback read the same structure for either kind of peer. Heartbeat claims classes (all groups of
+ * one owner), so all groups of a class get the same state.
  */
 
 import { usPerMs } from '../../../base/types.ts';
@@ -11,7 +12,7 @@ import type { Report, ReportStage } from '../../ownership/report-state.ts';
 import type { NodeState } from '../../state.ts';
 import { classOf } from './peer.ts';
 
-/** Derives what the peer says from all that it has said; called whenever that may have changed. */
+/** Rebuilds the report. join.ts calls this in every settle round. */
 export function refreshHeartbeat3Report(state: NodeState): void {
   const { peer } = state;
   const { claimSequence } = peer.heartbeat3;
@@ -36,8 +37,8 @@ export function refreshHeartbeat3Report(state: NodeState): void {
 }
 
 /**
- * Said to us as we are now: it has answered a question of our present incarnation, and the statement is younger than
- * that answer. A statement from before a silence that only we noticed still holds: without us it cannot have taken more.
+ * Returns whether the claim is newer than the peer's reply to our current incarnation. A claim from before a silence
+ * that only this node noticed stays valid, because the peer cannot have taken more without us.
  */
 function isFresh({ peer, nowUs, options }: NodeState): boolean {
   const { knowsUsSince, claimSequence, declaredUsDeadUs } = peer.heartbeat3;
@@ -65,15 +66,18 @@ function classicOwnership(state: NodeState, group: GroupState): OwnershipState {
   return own === 'theirs' && isHeldHere(state) ? 'offered' : 'stopped';
 }
 
-/** The peer's own class is here: by its accounting all of it, so that the peer starts none of it without our `done`. */
+/**
+ * Returns whether this node holds part of the peer's class. Heartbeat then counts all of it as ours, and starts none of
+ * it without our `done`.
+ */
 function isHeldHere(state: NodeState): boolean {
   const theirs = state.groups.filter((group) => classOf(state, group) === 'theirs');
   return theirs.some((group) => group.ownership === 'startFailed' || isHeld(group.ownership));
 }
 
 /**
- * A node that is not stable claims nothing although it may be taking everything, for want of an answer from us. Only
- * one that said `starting` after it had answered us is sure to wait for what we say before it takes even its own.
+ * An unstable Heartbeat claims nothing, although it may be taking everything for lack of our reply. Only one that sent
+ * `starting` after replying to us is sure to wait for our claim.
  */
 function startsKnowingUs({ peer }: NodeState): boolean {
   const { startedSequence, knowsUsSince, declaredUsDeadUs } = peer.heartbeat3;
@@ -81,12 +85,12 @@ function startsKnowingUs({ peer }: NodeState): boolean {
 }
 
 /**
- * Legacy failback has no claims: a node keeps to the groups that haresources gives it, and asks for them one by one. So
- * the peer's own groups count as running there, and ours too until it has said that it does not run them.
+ * Legacy failback has no claims. Every group may be running on the peer, until the peer has confirmed that it does not
+ * run it.
  */
 function legacyOwnership(state: NodeState, group: GroupState): OwnershipState {
   const { heartbeat3, returnedUs } = state.peer;
   if (heartbeat3.released.has(group.configuration.key)) return 'stopped';
-  // What we took while only we could not hear it has never stopped there.
+  // A group that this node took over during a one-way silence never stopped on the peer.
   return returnedUs !== undefined && group.takenUnfenced ? 'running' : 'unknown';
 }

@@ -1,11 +1,12 @@
 /**
- * Two owners, one of them a real Heartbeat. It never yields; what it does is this: when it hears a node again that it
- * had declared dead, in the same generation, it stops everything and restarts itself two seconds later. So:
+ * Resolves a split brain with a Heartbeat 3 peer, in every settle round. Heartbeat never yields single groups. When it
+ * hears a node again that it had declared dead, in the same generation, it stops everything and restarts two seconds
+ * later. So there are three cases:
  *
- * - both had declared death: it goes, we keep everything. If it has not begun to within the time that it needs, it does
- *   not hear us, and we yield.
- * - only it did (it cannot hear us): we yield at once and come back as a new incarnation, which it takes for a restart.
- * - only we did (we could not hear it): it says nothing of our death, and we yield what we took.
+ *  - Both declared the other dead: the peer restarts and we keep everything. If it does not begin in time, it does
+ *    not receive our packets, and we yield.
+ *  - Only the peer did: we yield at once and rejoin as a new incarnation, which it treats as a restart.
+ *  - Only we did: we yield the groups that we took, by the ordinary rules.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -14,10 +15,10 @@ import { declarationGraceMs } from '../../heartbeat3-state.ts';
 import { declaredDead } from '../../host-events.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 
-/** It restarts two seconds after it has heard us again; the rest is for a slow machine and lost packets. */
+/** Heartbeat restarts two seconds after it hears us again. The rest allows for a slow machine and lost packets. */
 const restartBeginsMs = 4000;
 
-/** The part that concerns this node as a whole. True: nothing is left to be settled group by group. */
+/** Handles the cases that affect the whole node. Returns true if the per-group rules must not run. */
 export function settleHeartbeat3Split(state: NodeState): boolean {
   if (!isHeartbeat3Peer(state)) return false;
   const { peer, nowUs } = state;

@@ -1,8 +1,10 @@
 /**
- * A real Heartbeat claims everything the moment that the other node is gone, and starts it afterwards. A node that comes
- * back meanwhile gets its groups "home" while scripts are still starting them over there: they would run on both. So
- * nothing is asked home, and this node does not call itself stable, which is what its auto_failback waits for, until it
- * has said that it is done (`mach_down`). It says so once: whoever was not there cannot know, and waits for a while.
+ * Prevents a failback while a Heartbeat 3 peer is still starting the groups that it took over. Heartbeat claims
+ * everything as soon as the other node is gone, and starts it afterwards. If it handed the groups back in that time,
+ * its scripts would still start them, and they would run on both nodes.
+ *
+ * So this node does not report itself as stable, which Heartbeat's auto_failback waits for, until the peer has sent
+ * `mach_down`. That is sent only once, so a node that may have missed it waits for a fixed time.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -12,12 +14,12 @@ import type { NodeState } from '../../state.ts';
 import { isHeartbeat3Peer } from '../../state.ts';
 import { classOf } from './peer.ts';
 
-/** Scripts that take longer than this after our return are said to be done in any case: that is heard. */
+/** How long this node waits for a `mach_down` that it may have missed. */
 const unheardUs = 40 * usPerSecond;
 const remindersUs = [10, 30, 90, 300].map((seconds) => seconds * usPerSecond);
 const unstableForUs = usPerSecond;
 
-/** Groups of ours that it holds may still be starting there. */
+/** Returns whether the peer may still be starting our groups. */
 export function isTakingOver(state: NodeState): boolean {
   const { heartbeat3 } = state.peer;
   if (!isHeartbeat3Peer(state) || !heartbeat3.held.ours || heartbeat3.takenOver || heartbeat3.metUs === undefined)
@@ -30,8 +32,9 @@ export function isTakingOver(state: NodeState): boolean {
 }
 
 /**
- * It thinks of auto_failback only when this node becomes stable, and not while it is busy: right after `mach_down` it may
- * still be starting its own groups. So this node becomes stable again a few times, for as long as its groups are over there.
+ * Heartbeat considers auto_failback only when this node becomes stable, and not while it is busy, as it may be right
+ * after `mach_down`. So this node briefly reports itself as unstable a few times, while the peer holds its groups.
+ * Returns true during those periods.
  */
 export function isBecomingStable(state: NodeState): boolean {
   const { heartbeat3 } = state.peer;
@@ -46,7 +49,7 @@ export function isBecomingStable(state: NodeState): boolean {
   return false;
 }
 
-/** Called with its claims, before they are taken in. */
+/** Called with each claim of the peer, before it is stored. */
 export function noteTakeover(state: NodeState, info: string | undefined, holdsOurs: boolean): void {
   const { heartbeat3 } = state.peer;
   if (info === 'mach_down') {
@@ -55,7 +58,7 @@ export function noteTakeover(state: NodeState, info: string | undefined, holdsOu
   }
   if (!holdsOurs || heartbeat3.metUs !== undefined) return;
   heartbeat3.metUs = state.nowUs;
-  // What it takes from us while we hear each other it takes after our `done`, and says when it has it.
+  // If the peer made an earlier claim, it got our groups by an ordinary handover, which reports its own end.
   if (heartbeat3.claimSequence > 0) heartbeat3.takenOver = true;
   if (heartbeat3.takenOver) return;
   const fields = { peer: state.options.peer, waitMs: unheardUs / usPerMs };

@@ -1,8 +1,10 @@
 /**
- * A real Heartbeat that has agreed to take something waits for our `done`, for an hour, and ignores every other handover
- * until then, its own as well. After a stop that failed here that `done` may never be said: the group may still run (S9).
- * But `done` names a class, and not the one that was asked for: for a class of which nothing is held here it is true, and
- * ends the waiting. Mostly that is the peer's own, which it runs already.
+ * Unblocks a Heartbeat 3 peer after a handover that this node could not finish. Having agreed, Heartbeat waits an hour
+ * for our `done` and ignores all other handovers. After a failed stop, this node must not send `done` for that class of
+ * groups: S9 (a failed stop blocks every start).
+ *
+ * But Heartbeat accepts `done` for any class. So this node sends it for a class of which it holds nothing, usually the
+ * peer's own.
  */
 
 import { messageOf } from '../../../transport/codec/message.ts';
@@ -11,17 +13,20 @@ import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 import { noteHanded } from './handover.ts';
 import { classOf } from './peer.ts';
 
-/** A handover to it has ended here after it had agreed, and before everything was stopped. */
+/** Records that a handover ended after the peer had agreed, but before everything had stopped. */
 export function noteUnfinished({ peer }: NodeState): void {
   peer.heartbeat3.waitsForDone = true;
 }
 
-/** Called after every event while no handover is under way. */
+/** Called in every settle round without a handover. */
 export function settleUnfinished(state: NodeState): void {
   if (state.peer.heartbeat3.waitsForDone && isHeartbeat3Peer(state)) sendUnblockingDone(state);
 }
 
-/** Also for a peer that ignores us, whatever it may be waiting for: an earlier life of ours may have left it waiting. */
+/**
+ * Sends `done` for a class that is not held here. This is also used when the peer ignores our requests, since a
+ * previous daemon may have left it waiting.
+ */
 export function sendUnblockingDone(state: NodeState): void {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || stageOf(state) !== 'member' || !state.hostReady) return;
@@ -31,13 +36,13 @@ export function sendUnblockingDone(state: NodeState): void {
   );
   if (free === undefined) return;
   const scope = free === 'theirs' ? 'foreign' : 'local';
-  // What it has claimed already is no news to it; the rest only it may start from now on.
+  // If the peer has not claimed the class yet, only the peer may start it from now on.
   if (!heartbeat3.held[free]) noteHanded(state, scope);
   heartbeat3.waitsForDone = false;
   state.effects.push({ type: 'send', message: messageOf('ask_resources', { rsc_hold: scope, info: 'done' }) });
 }
 
-/** Nothing of it runs here, or may run, or is about to. */
+/** Returns whether every group of the class is stopped here. */
 function isFree(state: NodeState, wanted: ResourceClass): boolean {
   const groups = state.groups.filter((group) => classOf(state, group) === wanted);
   return groups.every((group) => group.ownership === 'stopped' || group.ownership === 'offered');
