@@ -1,3 +1,3 @@
-/** What a mutant of the store is tried with, as one bundle. */
+/** The entry point of the bundle in which a mutant of the configuration store is tested (mutants.ts). */
 export { runRound } from './round.ts';
 export { everyStep } from './steps.ts';

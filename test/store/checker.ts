@@ -1,6 +1,8 @@
 /**
- * What must be true of two configuration stores, judged from outside: from what was answered, what lies on the disks, and what a
- * power cut now would leave of it. It knows nothing of how the store works, beside the form of a version file.
+ * The invariant checker of the configuration store's simulation.
+ *
+ * It judges two stores from outside: by their answers, by the files on their disks, and by what a power failure would
+ * leave of those files. It knows the format of a version file, but nothing of the store's logic.
  */
 
 import type { Result } from '../../src/core/base/result.ts';
@@ -17,7 +19,7 @@ export interface Objection {
   readonly text: string;
 }
 
-/** A version that somebody was told is committed. */
+/** A version whose commit was answered with success. */
 interface Confirmed {
   readonly digest: string;
   readonly version: Version;
@@ -30,12 +32,12 @@ interface Asked {
   readonly token: string;
   readonly parent: string;
   readonly standing: PrecedenceFacts;
-  /** How often the node has met its peer so far; `undefined` while it sees it. */
+  /** How often the node had met its peer by then, or undefined if the peer was a member. */
   readonly aloneAfter: number | undefined;
   readonly life: number;
 }
 
-/** The ring keeps 64. */
+/** The number of newer versions after which an old one may have left the ring of 64. */
 const newerThatPushOut = 60;
 
 export class StoreChecker {
@@ -46,11 +48,11 @@ export class StoreChecker {
   readonly #refused = new Set<string>();
   readonly #digests = new Map<string, string>();
   readonly #highest = new Map<StoreNode, Version>();
-  /** Who should win the settlement that a node has begun. */
+  /** The node that should win the settlement that a node has begun. */
   readonly #judged = new Map<StoreNode, StoreNode | undefined>();
-  /** Digests of what was current last. */
+  /** The digest of each node's last current version. */
   readonly #current = new Map<StoreNode, string>();
-  /** Names of files that the disk has spoilt, and digests of the versions in them. */
+  /** The names of the files that the disk has corrupted, and the digests of the versions in them. */
   readonly #rotted = new Map<StoreNode, Set<string>>();
   #ids = 0;
 
@@ -62,7 +64,7 @@ export class StoreChecker {
     this.objections.push({ rule, text: `${(this.#world.nowUs / 1e6).toFixed(6)} ${text}` });
   }
 
-  /** A commit is asked for; its document contains the token and no other one does. */
+  /** Records a commit request. Only its document contains the token. */
   asks(node: StoreNode, token: string, parent: string): number {
     this.#ids += 1;
     this.#asked.set(this.#ids, {
@@ -84,7 +86,7 @@ export class StoreChecker {
     return this.#confirmed.length;
   }
 
-  /** That version may be gone once it is not current any more. */
+  /** Records a corrupted file. Its version may be lost once it is no longer current. */
   rotted(node: StoreNode, name: string, digest: string): void {
     this.#rotted.set(node, (this.#rotted.get(node) ?? new Set()).add(name).add(digest));
   }
@@ -116,7 +118,7 @@ export class StoreChecker {
     else if (effect.type === 'report') this.#world.count(`report ${effect.problem.code}`);
   }
 
-  /** After all faults are over and time has passed. */
+  /** Runs the final checks, after all faults have ended and the nodes have had time to converge. */
   ended(): void {
     const [first, second] = this.#world.nodes;
     for (const node of [first, second]) {
@@ -155,10 +157,10 @@ export class StoreChecker {
     if (entry !== undefined) this.#isAsAsked(entry, asked);
   }
 
-  /** Made from what it was made from, and with what spoke for a node that was alone. */
+  /** Checks that a version has the requested parent, and the precedence facts of a node that committed alone. */
   #isAsAsked(entry: VersionEntry, { node, parent, standing, aloneAfter: before }: Asked): void {
     if (entry.parent !== parent) this.object('based on the current one', `${versionText(entry.version)} is not`);
-    // It may have come or gone while the disk was slow.
+    // A fact may have changed while the write was in progress.
     const quorum = standing.quorum && node.standing.quorum;
     const fenced = standing.fenced && node.standing.fenced;
     const isAlone = before !== undefined && before === aloneAfter(node);
@@ -166,13 +168,13 @@ export class StoreChecker {
       this.object('S13 facts', `${versionText(entry.version)} does not say what spoke for ${node.name}`);
   }
 
-  /** S12: it would be there after a power cut now. */
+  /** S12 (a confirmed commit is durable): the version would survive a power failure now. */
   #isSure(node: StoreNode, digest: string, what: string): void {
     if (!node.versions('sure').has(digest) && this.#rotted.get(node)?.has(digest) !== true)
       this.object('S12 durable', `${digest.slice(0, 8)} is ${what} and not sure on the disk of ${node.name}`);
   }
 
-  /** S11, and what was refused does not come back. */
+  /** S11 (versions only grow). Also checks that a refused commit does not reappear. */
   #isCurrent(node: StoreNode, { version, digest }: VersionEntry, document: Uint8Array): void {
     const text = versionText(version);
     const known = this.#digests.get(text);
@@ -189,7 +191,10 @@ export class StoreChecker {
     this.#plainFile(node);
   }
 
-  /** S13: what was current before lies before the new version, in its own words or in what the other node has. */
+  /**
+   * S13 (no silent merge): the previous current version is an ancestor of the new one, by its entry or by the peer's
+   * files.
+   */
   #follows(node: StoreNode, { parent, settled }: VersionEntry): void {
     const before = this.#current.get(node);
     if (before === undefined || before === parent || before === settled?.winner || before === settled?.lost) return;
@@ -197,7 +202,9 @@ export class StoreChecker {
       this.object('S13 in silence', `${before.slice(0, 8)} is overwritten on ${node.name}`);
   }
 
-  /** S12: nothing that was confirmed is lost, and what is there is what was committed. */
+  /**
+   * S12 (a confirmed commit is durable): no confirmed version is lost, and each stored one has the committed content.
+   */
   #everythingReadable(node: StoreNode): void {
     const versions = node.versions();
     const newest = [...versions.values()].map(({ entry }) => entry.version);
@@ -213,7 +220,7 @@ export class StoreChecker {
     }
   }
 
-  /** What a reader finds under the name of the current version is a whole document, unless its disk has spoilt it. */
+  /** Checks that cib.xml is a complete document, unless the disk has corrupted it. */
   #plainFile(node: StoreNode): void {
     const bytes = node.file(currentFile);
     const text = bytes === undefined ? undefined : new TextDecoder().decode(bytes);
@@ -225,7 +232,9 @@ export class StoreChecker {
       this.object('S14 whole', `cib.xml on ${node.name} is no whole document`);
   }
 
-  /** S13: the right side went on, above both, and the other one can be read here. */
+  /**
+   * S13 (no silent merge): the right side won, the new version is above both, and the loser is readable on this node.
+   */
   #settled(node: StoreNode, entry: VersionEntry): void {
     const { settled, version } = entry;
     if (settled === undefined) return;
@@ -238,9 +247,12 @@ export class StoreChecker {
     if (entry.node === node.name) this.#rightSideWon(node, settled.winner, settled.lost);
   }
 
-  /** A settlement begins: a second opinion on what speaks for each side now, from what they wrote down since the last common version. */
+  /**
+   * Computes the expected winner of a settlement independently, from the versions on both disks since the last common
+   * one.
+   */
   settles(node: StoreNode): void {
-    // What a disk has spoilt cannot be counted any more by whoever only looks at the disks.
+    // The facts in a corrupted file cannot be read, so there is no expectation.
     if (this.#rotted.size > 0 || this.#judged.has(node)) return;
     const peer = this.#world.peerOf(node);
     const common = highestCommon(node.versions(), peer.versions());
@@ -266,7 +278,7 @@ export class StoreChecker {
   }
 }
 
-/** The unique mark in a document of the simulation. */
+/** Returns the unique token in a simulated document. */
 export function tokenIn(document: Uint8Array): string {
   return /token-[a-z0-9-]+/.exec(new TextDecoder().decode(document.subarray(0, 600)))?.[0] ?? '';
 }
@@ -277,7 +289,7 @@ function aloneAfter({ seesPeer, meetings }: StoreNode): number | undefined {
 
 type Files = ReadonlyMap<string, { readonly entry: VersionEntry; readonly name: string }>;
 
-/** The newest version that both disks name, wherever its file is. */
+/** Returns the newest version that the files of both nodes mention. */
 function highestCommon(mine: Files, theirs: Files): Version | undefined {
   const [here, there] = [knownTo(mine, false), knownTo(theirs, false)];
   return [...mine.values(), ...theirs.values()]
@@ -286,7 +298,10 @@ function highestCommon(mine: Files, theirs: Files): Version | undefined {
     .reduce<Version | undefined>((high, { version }) => (isAfter(version, high) ? version : high), undefined);
 }
 
-/** Digests that a history names; what lies aside is no part of it, and what lost only if asked for. */
+/**
+ * Returns the digests in a node's history. The lost files are not part of it, and the losers of settlements only with
+ * `withLost`.
+ */
 function knownTo(versions: Files, withLost = true): ReadonlySet<string> {
   const entries = [...versions.values()].filter(({ name }) => !isLostFile(name)).map(({ entry }) => entry);
   return new Set(

@@ -1,6 +1,8 @@
 /**
- * The disk of one simulated node under the product's own file procedures (src/io/files/plain-files.ts): the same steps in the same order,
- * each in its own time, on the pessimistic platter of the simulator. The plug can be pulled, and the process killed, between any two.
+ * The disk of one node in the configuration store's simulation.
+ *
+ * It executes the steps of the product's own file procedures (src/io/files/plain-files.ts) on the simulator's disk
+ * model, each after a random delay. The power can fail, or the process die, between any two steps.
  */
 import type { Result } from '../../src/core/base/result.ts';
 import type { FileAnswer, FileProcedure, FileStep } from '../../src/io/files/file-procedure.ts';
@@ -13,11 +15,11 @@ export type Failing = (typeof failures)[number];
 
 export class StoreDisk {
   readonly platter = new DiskModel();
-  /** Probability that one operation fails, and factor on its time. */
+  /** The probability that an operation fails, and the factor by which it is slowed. */
   readonly faults: DiskFaults;
-  /** The next so many operations fail in this way. */
+  /** Makes the next `count` operations fail in this way. */
   failNext: { readonly how: Failing; count: number } | undefined;
-  /** Called before each step; `true` stops everything there. */
+  /** Called before each step. Returning true stops the procedure there. */
   isCut: () => boolean = () => false;
   readonly #draw: Draw;
   readonly #plan: (delayUs: number, run: () => void) => void;
@@ -28,7 +30,7 @@ export class StoreDisk {
     this.faults = faults;
   }
 
-  /** Takes the steps; `isOver`: whoever wanted it is gone. */
+  /** Executes a procedure step by step. It is abandoned once `isOver` reports that its process has ended. */
   run<Value>(
     procedure: FileProcedure<Result<Value>>,
     isOver: () => boolean,

@@ -1,7 +1,9 @@
 /**
- * The end of a round: one disk stays full or read-only, and nothing else is wrong. Short faults cannot show that a sick node blocks the
- * healthy one, because a refused commit breaks no rule of safety. Here every commit on the healthy node must succeed and become active
- * on both nodes, and its content must be what is left when the disk works again.
+ * The last phase of a simulated round: one disk stays full or read-only, and nothing else fails.
+ *
+ * Short faults cannot show that a failing node blocks the healthy one, because a refused commit breaks no safety
+ * invariant. Here every commit on the healthy node must succeed and become active on both nodes, and its content must
+ * remain when the disk works again.
  */
 import { activeVersion } from '../../src/core/cib/store/state.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
@@ -32,7 +34,8 @@ export function runSickDisk(world: World, seed: number, commit: Commit): void {
   world.count(`fault lasting disk failure of the ${world.nodes[world.leader] === sick ? 'coordinator' : 'follower'}`);
   if (hasDiverged) setNetwork(world, true);
   pass(3);
-  // More than the ring holds: the version on the sick disk must still count as an ancestor.
+  // Sometimes more commits than the ring holds, because the version on the failing disk must still count as an
+  // ancestor.
   const commits = draw.chance(0.1) ? 70 : draw.between(1, 4);
   let token = '';
   for (let number = 0; number < commits && world.checker.objections.length === 0; number++) {

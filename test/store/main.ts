@@ -1,6 +1,9 @@
 /**
- * `npm run sim:store [-- --rounds N --first S]`: simulated rounds, one seed each, the same every time. Ends with status 1 when the
- * checker objected, or when something that the rounds are there for did not happen. `--seed N` tells all that happens in one.
+ * The program behind `npm run sim:store [-- --rounds N --first S]`, which runs simulated rounds of the configuration
+ * store.
+ *
+ * Each round is determined by its seed. The program exits with 1 if the checker found a violation, or if an event that
+ * the rounds should cover never occurred. `--seed N` prints every event of one round.
  */
 import { parseArgs } from 'node:util';
 import { missingOf, reportLines } from './report.ts';

@@ -1,6 +1,8 @@
 /**
- * Wrong versions of the configuration store, one change each. A checker that they do not trigger proves nothing: each must be caught
- * within a bounded number of rounds. The text must occur exactly once in its file.
+ * Mutants of the configuration store: copies of its source with one deliberate fault each.
+ *
+ * They prove that the checker can fail. Each must be caught within a bounded number of rounds. The text to replace must
+ * occur exactly once in its file.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,14 +18,17 @@ export interface StoreMutant {
   readonly file: string;
   readonly find: string;
   readonly replace: string;
-  /** The rule of the checker that objects, where others would only see the consequences. */
+  /** The rule of the checker that must catch it, where others would only see the consequences. */
   readonly rule?: string;
-  /** A round that has caught it, tried first. Without: the commit that is cut at each of its steps. */
+  /**
+   * A round that has caught it before, which is tried first. By default, the commit that is interrupted at each step is
+   * tried first.
+   */
   readonly round?: number;
 }
 
 export const mostRounds = 150;
-/** Ways of what a power cut leaves, for each step of a commit, that are tried first. */
+/** The number of power-failure outcomes that are tried first for each step of a commit. */
 const stepSeeds = 4;
 const store = 'src/core/cib/store';
 
@@ -192,12 +197,12 @@ interface Bundle {
 }
 
 export interface Caught {
-  /** 0: by the commit that is cut at each of its steps. */
+  /** The number of rounds needed, or 0 if the interrupted commit caught it. */
   readonly rounds: number;
   readonly rules: readonly string[];
 }
 
-/** `undefined`: no round objected, or not by the rule that should. */
+/** Returns undefined if no round caught the mutant with the expected rule. */
 export async function roundsUntilCaught(mutant: StoreMutant, rounds: number): Promise<Caught | undefined> {
   const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-store-mutant-'));
   try {
@@ -237,7 +242,7 @@ function stepObjections(
   return found;
 }
 
-/** An assertion of the store or of its files that gives way counts too. */
+/** Returns the violations of a round. A failed assertion in the store counts as one. */
 function objectionsOf(runRound: (seed: number) => RoundResult, seed: number): readonly string[] {
   try {
     return runRound(seed).objections.map(({ rule }) => rule);

@@ -3,7 +3,7 @@ import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { StoreNode, type StoreWorld } from './node.ts';
 
-/** What was planned for a machine is gone with its power, as in the simulator of whole pairs. */
+/** Returns a world with one node. A power failure cancels the node's scheduled events, as in the cluster simulator. */
 function loneWorld() {
   let planned: { atUs: number; run: () => void }[] = [];
   const answers: unknown[] = [];
@@ -33,7 +33,7 @@ function loneWorld() {
   return { world: world as unknown as StoreWorld, answers, runUntil, forget };
 }
 
-it('has its own clock after each loss of power', () => {
+it('restarts its clock after each power failure', () => {
   const { world, answers, runUntil, forget } = loneWorld();
   const node = new StoreNode(world, 'node1', 0, new Draw(1, 'node'));
   const document = '<cib admin_epoch="0" epoch="1" num_updates="0"/>';
@@ -41,7 +41,7 @@ it('has its own clock after each loss of power', () => {
   for (const life of [1, 2]) {
     node.powerOn();
     runUntil(world.nowUs + 1_000_000);
-    // Nobody answers: what is asked for waits until its time is over.
+    // The peer never answers, so a commit waits until its timeout.
     node.handle({ type: 'peer', isMember: true, leads: false });
     node.handle({ type: 'commit', id: life, candidate });
     if (life === 1) {

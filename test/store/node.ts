@@ -1,4 +1,7 @@
-/** One simulated node: its disk, which stays, and the store that runs on it, which does not. */
+/**
+ * One node of the configuration store's simulation: a disk, which survives crashes, and the store process, which does
+ * not.
+ */
 
 import type { Result } from '../../src/core/base/result.ts';
 import { allFiles, currentFile, isLostFile, isRingFile } from '../../src/core/cib/store/file-layout.ts';
@@ -21,7 +24,7 @@ export const directory = '/var/lib/heartbeat/crm';
 
 export type Cut = 'power' | 'kill';
 
-/** Where two such nodes live. */
+/** The simulation that contains the two nodes. */
 export interface StoreWorld {
   readonly nowUs: number;
   readonly nodes: readonly [StoreNode, StoreNode];
@@ -30,12 +33,12 @@ export interface StoreWorld {
   plan(delayUs: number, run: () => void, node?: StoreNode): void;
   trace(node: StoreNode, line: () => string): void;
   count(what: string): void;
-  /** The node's process has begun or ended. */
+  /** Called when the node's process has started or ended. */
   membershipChanged(node: StoreNode): void;
   send(from: StoreNode, message: StoreMessage): void;
-  /** What a store has to say to its own node: answers, reports, and what is in force. */
+  /** Called for the store's local effects: answers, reports and changes of the active version. */
   told(node: StoreNode, effect: StoreEffect): void;
-  /** In the middle of a write. */
+  /** Called when the node is interrupted during a write. */
   cutShort(node: StoreNode, how: Cut): void;
 }
 
@@ -45,15 +48,15 @@ export class StoreNode {
   readonly disk: StoreDisk;
   readonly draw: Draw;
   state: StoreState | undefined;
-  /** Grows with every start of the process. */
+  /** Counts the starts of the process. */
   life = 0;
   isPowered = true;
-  /** What this node knows of its peer, as membership told it. */
+  /** Whether this node has been told that its peer is a member. */
   seesPeer = false;
-  /** How often it met its peer. */
+  /** How often this node has met its peer. */
   meetings = 0;
   standing: PrecedenceFacts = noPrecedence;
-  /** The power goes, or the process dies, when this many more steps of the disk have been taken. */
+  /** Makes the power fail, or the process die, after this many more disk steps. */
   cut: { steps: number; readonly how: Cut } | undefined;
   readonly #world: StoreWorld;
   #tickAtUs = Number.POSITIVE_INFINITY;
@@ -73,7 +76,7 @@ export class StoreNode {
     this.disk.isCut = () => this.#isCut();
   }
 
-  /** Reads what is there and makes sure of it, as openConfigurationStore does. */
+  /** Reads and syncs the existing files, as openConfigurationStore does. */
   start(): void {
     if (this.state !== undefined || !this.isPowered) return;
     this.life += 1;
@@ -84,7 +87,7 @@ export class StoreNode {
     });
   }
 
-  /** What a start would find. */
+  /** Returns what a start would load. */
   load(): Loaded {
     const loader = createLoader(nodeSha256);
     for (const name of allFiles) loader.add(name, this.file(name) ?? 'missing');
@@ -109,7 +112,7 @@ export class StoreNode {
     this.#planTick();
   }
 
-  /** The process dies; what it wrote stays visible. */
+  /** Kills the process. Its writes stay visible. */
   kill(): void {
     this.#world.trace(this, () => 'the process ends');
     if (this.state !== undefined) this.#world.checker.died(this);
@@ -141,7 +144,7 @@ export class StoreNode {
     return this.disk.platter.seen(`${directory}/${name}`);
   }
 
-  /** Every version that can be read here, by digest: now, or whatever a power cut would leave. */
+  /** Returns the readable versions by digest: those visible now, or those that would survive any power failure. */
   versions(view: 'seen' | 'sure' = 'seen'): Map<string, VersionFile & { readonly name: string }> {
     const found = new Map<string, VersionFile & { readonly name: string }>();
     for (const name of allFiles) {
@@ -152,7 +155,7 @@ export class StoreNode {
     return found;
   }
 
-  /** One bit of one file, as long as another copy is left of a version that is current. */
+  /** Flips one bit of one file, provided that a copy of the current version remains. */
   rot(): boolean {
     const { state } = this;
     if (state === undefined || state.job !== undefined || state.current === undefined) return false;
@@ -223,7 +226,7 @@ export class StoreNode {
     this.#world.plan(
       Math.max(0, due - this.#world.nowUs),
       () => {
-        // Of an earlier process, or one that an earlier tick has replaced.
+        // This tick belongs to an earlier process, or has been rescheduled.
         if (this.life !== life || this.#tickAtUs !== due) return;
         this.#tickAtUs = Number.POSITIVE_INFINITY;
         this.handle({ type: 'tick' });
@@ -233,7 +236,7 @@ export class StoreNode {
   }
 }
 
-/** The platter never changes bytes in place, so that what was looked at once need not be looked at again. */
+/** A cache of decoded files. The disk model never changes a byte array in place. */
 const known = new WeakMap<Uint8Array, { readonly file: VersionFile | undefined }>();
 
 function decoded(bytes: Uint8Array | undefined): VersionFile | undefined {

@@ -1,4 +1,4 @@
-/** One of the rounds of `npm run test:store`: real processes, real files, SIGKILL. Uses the build. */
+/** Runs one round of `npm run test:store`, with real processes, real files and SIGKILL. It needs the build. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

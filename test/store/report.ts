@@ -1,4 +1,7 @@
-/** What happened in a number of rounds, and what should have and did not: rounds in which nothing happens prove nothing. */
+/**
+ * Summarizes the events of the simulated rounds, and lists the expected ones that never occurred. Rounds without those
+ * events would prove nothing.
+ */
 export function reportLines(totals: ReadonlyMap<string, number>): readonly string[] {
   return [...totals]
     .sort(([left], [right]) => (left < right ? -1 : 1))

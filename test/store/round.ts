@@ -1,6 +1,8 @@
 /**
- * One simulated round: some seconds of two nodes with commits on either, while power fails, processes die, disks fill up, fail, are
- * slow and rot, and the network is cut; then everything is mended, and the nodes must come to rest, equal, with nothing lost.
+ * One simulated round of the configuration store.
+ *
+ * For some seconds, both nodes commit while the power fails, processes die, the network is partitioned, and disks fill
+ * up, fail, slow down or corrupt files. Then all faults end, and the nodes must converge with nothing lost.
  */
 
 import { activeDigest } from '../../src/core/cib/store/state.ts';
@@ -19,7 +21,7 @@ export interface RoundResult {
 }
 
 const secondUs = 1_000_000;
-/** Longer than the longest wait for an answer and the slowest retry. */
+/** The time allowed to converge. It exceeds the commit timeout plus the slowest retry. */
 const restUs = 90 * secondUs;
 
 export function runRound(seed: number, tell?: (line: string) => void): RoundResult {
@@ -45,7 +47,7 @@ export function startBoth(world: World): void {
   for (const node of world.nodes) world.plan(world.draw.between(0, 300_000), () => node.start());
 }
 
-/** A commit on that node now, if its process runs. */
+/** Requests a commit on a node, if its process is running. */
 export function commitOn(world: World, node: StoreNode, token: string, draw: Draw, isStale = false): void {
   const { state } = node;
   if (state === undefined) return;
@@ -136,7 +138,7 @@ const faults: Readonly<Record<string, Fault>> = {
   },
 };
 
-/** While the nodes do not see each other something may speak for one of them. */
+/** Partitions the network, and may give one node precedence facts. */
 function cutNetwork(world: World, draw: Draw): void {
   world.network.isUp = false;
   world.membershipChanged();

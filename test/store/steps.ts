@@ -1,23 +1,24 @@
 /**
- * One commit, and the power goes or the process dies at each single step that a node's disk takes for it, one after the other; then
- * everything runs again, and the checker looks. Nothing is left to chance but what a power cut leaves.
+ * Interrupts one commit at each of its disk steps in turn, with a power failure or the death of the process.
+ *
+ * The node then restarts, and the checker examines the result. Only the outcome of a power failure is random.
  */
 import { commitOn, mend, type RoundResult, startBoth } from './round.ts';
 import { World } from './world.ts';
 
 export interface StepPlan {
   readonly seed: number;
-  /** The node on which it is asked for, the one that is cut, and the one that coordinates: 0 or 1. */
+  /** The indexes, 0 or 1, of the node that requests the commit, the one that is interrupted, and the coordinator. */
   readonly asked: number;
   readonly cut: number;
   readonly leader: number;
-  /** Counted from the commit; each step has a moment before it and one in its middle. */
+  /** The point of interruption, counted from the commit. Each step has one point before it and one in its middle. */
   readonly steps: number;
   readonly how: (typeof hows)[number];
 }
 
 export interface StepResult extends RoundResult {
-  /** Whether the step was reached. */
+  /** Whether that point was reached. */
   readonly wasCut: boolean;
 }
 
@@ -35,7 +36,7 @@ export function cutAtStep({ seed, asked, cut, leader, steps, how }: StepPlan): S
   commitOn(world, world.nodes[asked]!, 'token-second', world.draw);
   for (let at = 0; at < 100 && victim.cut !== undefined; at++) world.runUntil(world.nowUs + 10_000);
   const wasCut = victim.cut === undefined;
-  // The first steps of a start are those in which it makes sure, then those of a repair.
+  // A start first syncs the existing files, and then repairs them.
   victim.cut =
     wasCut && how === 'kill, then power at the next start' ? { steps: 1 + (seed % 4), how: 'power' } : undefined;
   world.runUntil(world.nowUs + 6 * secondUs);
@@ -53,7 +54,10 @@ export function cutAtStep({ seed, asked, cut, leader, steps, how }: StepPlan): S
 
 export const hows = ['power', 'kill', 'kill, then power', 'kill, then power at the next start'] as const;
 
-/** Every step of both nodes, both ways to ask, each with so many ways of what a power cut leaves. `true` from the caller ends it. */
+/**
+ * Runs every step on both nodes, for a commit on either node, with `seeds` power-failure outcomes each. It stops when
+ * the callback returns true.
+ */
 export function everyStep(seeds: number, onResult: (result: StepResult, plan: StepPlan) => boolean): void {
   for (const [asked, cut] of [
     [0, 0],

@@ -1,4 +1,7 @@
-/** A share of the rounds of `npm run sim:store`, every step of a commit, and the proof that the checker can object. */
+/**
+ * Runs some rounds of `npm run sim:store`, interrupts a commit at every step, and proves with mutants that the checker
+ * can fail.
+ */
 import { describe, expect, it } from 'vitest';
 import { changedBy, mostRounds, roundsUntilCaught, storeMutants } from './mutants.ts';
 import { runRound } from './round.ts';
@@ -17,23 +20,23 @@ describe('the configuration store', () => {
     expect(committed).toBeGreaterThan(rounds);
   });
 
-  it('loses nothing when the power goes or the process dies at any step of a commit, on either node', () => {
+  it('loses nothing if the power fails or the process dies at any step of a commit, on either node', () => {
     const reached = new Set<string>();
     everyStep(1, ({ objections, wasCut }, plan) => {
       expect(objections, JSON.stringify(plan)).toEqual([]);
       if (wasCut) reached.add(`${plan.asked} ${plan.cut} ${plan.how} ${plan.steps}`);
       return false;
     });
-    // Two files of three steps, each with a moment before it and one in its middle, for each of the ways.
+    // Two files of three steps, each with two points of interruption, for each combination.
     expect(reached.size).toBe(4 * 4 * 12);
   });
 
-  it('is the same every time', () => {
+  it('is deterministic', () => {
     expect(runRound(5)).toEqual(runRound(5));
   });
 });
 
-describe('a wrong version of the store is caught:', () => {
+describe('a mutant of the store is caught:', () => {
   it.each(storeMutants.map((mutant) => [mutant.name, mutant] as const))('%s', async (_, mutant) => {
     expect(changedBy(mutant).size).toBe(1);
     expect(await roundsUntilCaught(mutant, mostRounds)).toBeDefined();

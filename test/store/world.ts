@@ -1,6 +1,8 @@
 /**
- * Two nodes with a configuration store each, the network between them, and virtual time. Membership is an oracle that is late, and
- * late on each side by itself: for a while one node may think that it is alone when the other does not.
+ * The world of the configuration store's simulation: two nodes, the network between them, and virtual time.
+ *
+ * Each node learns of membership changes after its own random delay, so for a while one node may consider itself alone
+ * while the other does not.
  */
 import type { StoreMessage } from '../../src/core/cib/store/messages.ts';
 import type { StoreEffect } from '../../src/core/cib/store/state.ts';
@@ -29,7 +31,7 @@ export class World implements StoreWorld {
   readonly nodes: readonly [StoreNode, StoreNode];
   readonly network: Network = { isUp: true, loss: 0, duplicates: 0, delayUs: [50, 2000] };
   readonly draw: Draw;
-  /** Index of the node that coordinates while both are members. */
+  /** The index of the node that is the coordinator while both are members. */
   leader: number;
   #planned: Planned[] = [];
   #order = 0;
@@ -46,7 +48,7 @@ export class World implements StoreWorld {
     ];
   }
 
-  /** `undefined`: nobody reads along. */
+  /** Receives a line for each event, if tracing is on. */
   tell: ((line: string) => void) | undefined;
 
   trace(who: StoreNode, line: () => string): void {
@@ -106,7 +108,7 @@ export class World implements StoreWorld {
     this.plan(node.draw.between(50_000, 3_000_000), () => node.powerOn());
   }
 
-  /** Somebody came, went, or lost sight: each side notices in its own time. */
+  /** Tells each node, after a random delay, that its peer has become reachable or unreachable. */
   membershipChanged(): void {
     for (const node of this.nodes) {
       const { life } = node;
@@ -134,7 +136,7 @@ export class World implements StoreWorld {
   readonly #toldLife = new Map<string, string>();
 }
 
-/** Digests by their first digits, data by nothing. */
+/** Formats a value for the trace, with digests shortened and binary data left out. */
 export function short(value: unknown): string {
   return JSON.stringify(value, (name, each: unknown) =>
     typeof each === 'string' && /^[0-9a-f]{64}$/.test(each)

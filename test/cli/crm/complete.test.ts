@@ -1,4 +1,4 @@
-/** What the tab key offers, level by level. */
+/** Tests tab completion at the prompt, for each level. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { completionsFor } from '../../../src/cli/crm/complete.ts';
 import { defaultPreferences } from '../../../src/cli/crm/context/preferences.ts';
@@ -51,7 +51,7 @@ it.each([
   expect(await completionsFor(context, levelNamed(level) ?? root, line)).toEqual(words);
 });
 
-it('leaves the draft alone', async () => {
+it('does not change the draft', async () => {
   const bench = await context.workbench();
   const before = bench.ok && bench.value.session.draft.root;
   await completionsFor(context, levelNamed('configure')!, 'delete web ');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { completionScript } from '../../../src/cli/crm/completion-script.ts';
 
-/** A home with the names that an earlier crm has left behind. */
+/** A home directory with the names file of an earlier run of crm. */
 let home: string;
 const left = 'resource web\nresource web-db\nnode node1\n';
 
@@ -39,18 +39,18 @@ describe.each([
   ['bash', inBash],
   ['fish', inFish],
 ] as const)('completion of crm in %s', (shell, complete) => {
-  it.skipIf(!has(shell))('offers commands, and the names that the last crm has seen', () => {
+  it.skipIf(!has(shell))('offers commands, and the names from the last run of crm', () => {
     expect(complete('crm configure prim')).toEqual(['primitive']);
     expect(complete('crm resource locate w').sort()).toEqual(['web', 'web-db']);
     expect(complete('crm resource locate o', { XDG_STATE_HOME: join(home, 'elsewhere') })).toEqual(['other']);
   });
 
-  it.skipIf(!has(shell))('says nothing where no crm has run yet', () => {
+  it.skipIf(!has(shell))('offers no names if crm has never run', () => {
     expect(complete('crm resource locate w', { XDG_STATE_HOME: join(home, 'nowhere') })).toEqual([]);
   });
 });
 
-it('has no braces around variables in the script for fish, which refuses all of it for one', () => {
+it('has no braces around variables in the fish script, because fish would reject the whole script', () => {
   expect(completionScript('fish')).not.toContain('${');
 });
 

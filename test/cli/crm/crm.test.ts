@@ -1,4 +1,4 @@
-/** `crm configure` upon files: what it writes, and what it leaves alone. */
+/** Tests how `crm configure` reads, validates and commits a CIB file. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -17,7 +17,7 @@ const dummy = (name: string): string => `primitive ${name} ocf:heartbeat:Dummy`;
 
 const epoch = (): string | undefined => / epoch="(\d+)"/.exec(readFileSync(room.cib, 'utf8'))?.[1];
 
-it('writes a commit whole, for its owner alone, and counts each one', async () => {
+it('writes each commit atomically, readable only by the owner, with the next epoch', async () => {
   expect(await room.crm(['configure', ...dummy('a').split(' ')])).toEqual({ code: 0, out: '', error: '' });
   expect([epoch(), statSync(room.cib).mode & 0o777]).toEqual(['1', 0o600]);
   const script = join(room.folder, 'script');
@@ -28,7 +28,7 @@ it('writes a commit whole, for its owner alone, and counts each one', async () =
   expect(readdirSync(room.folder).sort()).toEqual(['cib.xml', 'home', 'script']);
 });
 
-it('does not write over what somebody else has committed meanwhile', async () => {
+it('does not overwrite a concurrent commit', async () => {
   await room.crm(['configure', ...dummy('a').split(' ')]);
   const theirs = readFileSync(room.cib, 'utf8').replace('epoch="1"', 'epoch="7"');
   const answer = await room.crm(['configure'], function* () {
@@ -55,13 +55,13 @@ it.each([
     ['-c', '/nonexistent/cib', 'configure', 'primitive', 'a', 'ocf:heartbeat:Dummy'],
     '/nonexistent/cib cannot be written: ENOENT',
   ],
-])('says of %s what is wrong', async (_, argv, words) => {
+])('reports %s', async (_, argv, words) => {
   const { code, error } = await room.crm(argv);
   expect(code).toBe(1);
   expect(error).toContain(words);
 });
 
-it('warns of what it takes although it does nothing, and once only', async () => {
+it('warns once about a setting that has no effect', async () => {
   await room.crm(['configure'], 'node 1: alpha\nnode 2: beta\ncommit\n');
   const told = async (line: string) => (await room.crm(['configure', ...line.split(' ')])).error;
   expect(await told('property stonith-enbled=false')).toBe(
@@ -74,12 +74,12 @@ it('warns of what it takes although it does nothing, and once only', async () =>
   expect(await told('group g a meta target-rloe=Stopped')).toContain('target-rloe of g is not a known option');
   expect(await told('location l a 100: bta')).toContain('did you mean beta?');
   expect(await told('primitive b Dummy')).toBe('');
-  // One command gives one answer, though it is a statement and a commit.
+  // One command prints one JSON answer, although it is a statement and a commit.
   const answer = await room.crm(['--json', 'configure', 'property', 'maintenance-mod=true']);
   expect(JSON.parse(answer.out)).toMatchObject({ warnings: [expect.stringContaining('maintenance-mode')] });
 });
 
-it('commits at the end of a script what is still open, and says once what is refused', async () => {
+it('commits the draft at the end of a script, and reports a refusal once', async () => {
   expect((await room.crm(['configure'], `${dummy('a')}\n`)).code).toBe(0);
   expect((await room.crm([], `configure\n${dummy('b')}\nquit\n${dummy('never')}\n`)).code).toBe(0);
   expect((await room.crm(['configure', 'show'])).out.match(/primitive \w+/g)).toEqual(['primitive a', 'primitive b']);
@@ -92,7 +92,7 @@ it('commits at the end of a script what is still open, and says once what is ref
   expect([refused.code, refused.error.match(/no such resource agent/g)]).toEqual([1, ['no such resource agent']]);
 });
 
-it('keeps the draft when a line hits a fault of its own, and reads the lines behind it', async () => {
+it('keeps the draft after an internal error, and runs the remaining lines', async () => {
   const said: string[] = [];
   const system = room.around(
     (text) => said.push(text),
@@ -106,7 +106,7 @@ it('keeps the draft when a line hits a fault of its own, and reads the lines beh
   expect(said.join('')).toMatch(/internal error on this line: out of order.*verify.*primitive a Dummy/s);
 });
 
-it('advises fencing together with a device: without one nothing would start any more', async () => {
+it('advises a fence device along with enabling fencing, because nothing would start without one', async () => {
   await room.crm(['configure'], `property stonith-enabled=false no-quorum-policy=ignore\n${dummy('a')}\n`);
   expect((await room.crm(['doctor'])).out).toMatch(
     /-> crm configure primitive fence-NODE .*; then .*stonith-enabled=true/,
@@ -115,7 +115,7 @@ it('advises fencing together with a device: without one nothing would start any 
   expect((await room.crm(['doctor'])).out).toMatch(/-> crm configure property stonith-enabled=true/);
 });
 
-it('says that no cluster runs before anything that only a running one could tell', async () => {
+it('reports first that no cluster is running', async () => {
   let said = '';
   const system = room.around(
     (text) => {
@@ -129,27 +129,27 @@ it('says that no cluster runs before anything that only a running one could tell
   expect(said).not.toContain('one-node');
 });
 
-it('takes lines as handbooks print them, with prompts and with "crm" in front', async () => {
+it('accepts lines from manuals, with a prompt or a leading "crm"', async () => {
   const lines = [
     'crm configure',
     'crm(live)configure# primitive a Dummy',
     'crm(live/alpha)configure# crm configure primitive b Dummy',
     'crm resource stop a',
   ];
-  // The last one commits what is there, and changes it.
+  // The last line changes a resource that the commit has just created.
   expect(await room.crm([], `${lines.slice(0, 3).join('\n')}\ncommit\n${lines[3]}\n`)).toMatchObject({ code: 0 });
   expect((await room.crm(['configure', 'show'])).out).toMatch(
     /primitive a Dummy \\\n\tmeta target-role=Stopped\nprimitive b /,
   );
 });
 
-it('knows that a node that has never been up has no failures', async () => {
+it('shows a fail count of 0 for a node that has never been up', async () => {
   await room.crm(['configure'], `node alpha\n${dummy('a')}\n`);
   expect((await room.crm(['resource', 'failcount', 'a', 'show', 'alpha'])).out).toContain('value=0');
   expect((await room.crm(['resource', 'failcount', 'a', 'show', 'gamma'])).code).not.toBe(0);
 });
 
-it('warns of values that its agent would refuse, once all that it needs is there', async () => {
+it('warns about values that the agent would reject, once all required parameters are given', async () => {
   const told = async (...words: string[]) => {
     const system = room.around(
       () => {},

@@ -1,4 +1,7 @@
-/** Mistakes that pairs are lost by, each planted into a good configuration; and good configurations, with which it has no quarrel. */
+/**
+ * Tests `crm doctor`: each mistake is added to a good configuration and must be found, and good configurations must
+ * have no findings.
+ */
 import { expect, it } from 'vitest';
 import { ConfigureSession } from '../../../src/cli/crm/configure/session.ts';
 import { emptyConfiguration } from '../../../src/cli/crm/configure/working-copy.ts';
@@ -92,7 +95,7 @@ it.each<[string, readonly string[]]>([
       'clone cl-nfs nfs',
     ],
   ],
-])('has nothing to say about %s', (_, lines) => {
+])('has no findings for %s', (_, lines) => {
   expect(findingsIn(lines)).toEqual([]);
 });
 
@@ -158,12 +161,12 @@ it.each<[string, Parameters<typeof statusFixture>[0]]>([
   ['link-down', { links: ['eth0', 'eth1'], down: 'eth1' }],
   ['deadtime-too-short', { links: ['eth0', 'eth1'], deadtimeMs: 200 }],
   ['weak-key', { links: ['eth0', 'eth1'], weak: ['key 1 uses crc'] }],
-])('finds %s in what the pair says of itself', (id, differently) => {
+])('finds %s in the status of the running cluster', (id, differently) => {
   expect(clusterFindings(statusFixture({ links: ['eth0', 'eth1'] }))).toEqual([]);
   expect(clusterFindings(statusFixture(differently)).map((finding) => finding.id)).toContain(id);
 });
 
-it('misses no fence device where ha.cf has one', () => {
+it('does not report a missing fence device if ha.cf defines one', () => {
   const missing = { id: 'fencing-without-device', severity: 'error', about: '', reason: '', fix: '' } as const;
   const status = statusFixture({ links: ['eth0', 'eth1'] });
   const devices = [{ name: 'power', type: 'external/ipmi', state: 'ok' }] as const;

@@ -1,4 +1,4 @@
-/** Questions that people ask on mailing lists again and again, with the cause that those who know have named. */
+/** Tests `crm explain` on common placement questions. Each case must name the real cause. */
 import { expect, it } from 'vitest';
 import { previewCluster } from '../../../src/admin/preview/preview.ts';
 import { ConfigureSession } from '../../../src/cli/crm/configure/session.ts';
@@ -23,7 +23,10 @@ const replicated = [
   'clone db-clone db meta promotable=true notify=true target-role=Promoted',
 ];
 
-/** @param events - `alpha down`, `vip_start_0@alpha=1`: in this order, in a cluster with both nodes up. */
+/**
+ * @param events - such as `alpha down` or `vip_start_0@alpha=1`. They are applied in order to a cluster with both nodes
+ * up.
+ */
 function why(lines: readonly string[], events: readonly string[], resource = 'vip', node?: string): string {
   const session = new ConfigureSession(emptyConfiguration());
   for (const line of [...begun, ...lines]) expect(session.run(line).error?.message, line).toBeUndefined();

@@ -1,4 +1,4 @@
-/** The shell where the pair runs haresources: old habits lead to what does the same there. */
+/** Tests that crm commands are translated or refused on a cluster in haresources mode. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
 import { success } from '../../../src/core/base/result.ts';
@@ -42,7 +42,7 @@ it.each([
   expect(room.started).toEqual([program]);
 });
 
-it('says of the rest why not', async () => {
+it('refuses a command without an equivalent, and gives the reason', async () => {
   const { code, said } = await crm('resource move web beta');
   expect(code).not.toBe(0);
   expect(said).toContain('This pair runs in haresources mode');

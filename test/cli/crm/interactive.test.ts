@@ -1,4 +1,4 @@
-/** Somebody sits at the prompt: keys go in one by one, and what appears is read back. */
+/** Tests the interactive prompt by typing keys one by one and reading the screen. */
 import { PassThrough, Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
@@ -16,7 +16,7 @@ const tab = '\t';
 const enter = '\r';
 const controlC = '\u0003';
 
-it('completes, asks, and loses nothing to Ctrl-C', async () => {
+it('completes words, asks questions, and keeps the draft after Ctrl-C', async () => {
   let screen = '';
   const show = (text: string): void => {
     screen += text;
@@ -32,7 +32,10 @@ it('completes, asks, and loses nothing to Ctrl-C', async () => {
     { isTTY: true, columns: 100 },
   );
   const done = runCrm(['-c', room.cib], { ...room.around(show, show), input, output });
-  /** What is typed in one go counts as pasted, and is not completed: so key by key, and on when it is there. */
+  /**
+   * Types key by key, because readline treats a burst as pasted text and does not complete it. Then waits for
+   * `appears`.
+   */
   const type = async (keys: string, appears: string): Promise<void> => {
     screen = '';
     for (const key of keys) input.write(key);
@@ -54,7 +57,7 @@ it('completes, asks, and loses nothing to Ctrl-C', async () => {
   await type(`commit${enter}`, 'load update mine.crm');
   await type(`refresh${enter}`, 'configure# ');
   await type(`show type:node${enter}`, 'standby=on');
-  // Nothing was changed in this draft yet: what others do is in it.
+  // The draft is still unchanged, so it picks up this change by another user.
   await room.crm(['node', 'online', 'alpha']);
   await type(`primitive db Dummy${enter}`, 'configure# ');
   await type(`quit${enter}`, 'Commit them?');

@@ -1,4 +1,4 @@
-/** What a daemon answers to `status`, as far as the doctor looks at it. */
+/** A status report of the daemon for tests, with the fields that `crm doctor` reads. */
 import type { StatusReport } from '../../../src/protocol/status.ts';
 
 export interface Differently {

@@ -1,4 +1,7 @@
-/** The shell upon files in a folder of its own: what it says, and what it left behind. */
+/**
+ * A test fixture that runs the crm shell on a CIB file in a temporary folder, with fake agents and programs, and
+ * captures its output.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,7 +19,7 @@ export interface Said {
   readonly error: string;
 }
 
-/** Agents of the tests: some that are known to everybody, with what matters of them. */
+/** The meta-data of a few common agents. A star marks a required parameter. */
 export const agents: AskAgent = (standard, _, type) => {
   if (standard !== 'ocf') return {};
   const actions = ['start', 'stop', 'monitor'].map((name) => ({ name, timeout: '20s' }));
@@ -37,12 +40,12 @@ export const agents: AskAgent = (standard, _, type) => {
 export class Room {
   readonly folder = mkdtempSync(join(tmpdir(), 'pairbeat-crm-'));
   readonly cib = join(this.folder, 'cib.xml');
-  /** Programs that were to be started, and what they answer. */
+  /** The command lines that the shell has started. Each exits with `programCode`. */
   readonly started: string[] = [];
   programCode = 0;
   hasSystemd = false;
   runDir = join(this.folder, 'home', 'run');
-  /** Of programs whose output is read; they get what `input` says. */
+  /** Replaces the programs whose output the shell reads. */
   programOutput: SystemAccess['programOutput'] = async () => ({ code: 1, output: '' });
 
   around(out: (text: string) => void, error: (text: string) => void, input: Iterable<string> = []): SystemAccess {
@@ -83,7 +86,7 @@ export class Room {
     };
   }
 
-  /** On the file of this room. */
+  /** Runs crm on the CIB file of this fixture. */
   async crm(argv: readonly string[], input: string | (() => Iterable<string>) = ''): Promise<Said> {
     const said = { out: '', error: '' };
     const say = (where: keyof typeof said) => (text: string) => {

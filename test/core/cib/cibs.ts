@@ -1,10 +1,10 @@
-/** CIBs for the tests, written as short as they are read. */
+/** Helpers that build small CIBs for the tests. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { parseCib } from '../../../src/core/cib/xml.ts';
 
-/** One of everything, in our layout. */
+/** A CIB with one element of every kind, in the layout that `printCib` produces. */
 export const everything = readFileSync(join(import.meta.dirname, 'everything.xml'), 'utf8');
 
 export function parsed(text: string): Cib {
@@ -13,7 +13,7 @@ export function parsed(text: string): Cib {
   return result.value.cib;
 }
 
-/** The sections' contents, in a CIB that is otherwise as small as can be. */
+/** Returns a minimal CIB with these contents in its sections. */
 export function cibWith(parts: {
   properties?: string;
   nodes?: string;

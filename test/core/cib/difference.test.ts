@@ -11,13 +11,13 @@ function lines(after: typeof cib): readonly string[] {
 }
 
 describe('the difference of two configurations', () => {
-  it('is empty for the same, whatever the order of attributes', () => {
+  it('is empty for equal configurations, whatever the order of attributes', () => {
     expect(lines(cib)).toEqual([]);
     expect(lines(parsed(everything.replace('id="vip" class="ocf"', 'class="ocf" id="vip"')))).toEqual([]);
     expect(lines(parsed(everything.replace('epoch="7"', 'epoch="8"')))).toEqual([]);
   });
 
-  it('shows no password, new, changed or gone', () => {
+  it('masks a password that was added, changed or removed', () => {
     const withPassword = (value: string) =>
       parsed(
         everything.replace('value="10"', `value="10"/><nvpair id="new-password" name="password" value="${value}"`),
@@ -31,7 +31,7 @@ describe('the difference of two configurations', () => {
     expect(told.join(' ')).not.toMatch(/s3cret|0ther/);
   });
 
-  it('is one line for a value', () => {
+  it('is one line for a changed value', () => {
     expect(lines(setProperty(cib, 'stonith-enabled', 'true'))).toEqual([
       '~ properties cib-bootstrap-options: stonith-enabled false -> true',
     ]);
@@ -47,7 +47,7 @@ describe('the difference of two configurations', () => {
     expect(lines(parsed(everything.replace('first="m"', 'first="cl"')))).toEqual(['~ order o1: first m -> cl']);
   });
 
-  it('shows what came and what went, with what it says', () => {
+  it('lists added and removed elements with their values', () => {
     expect(lines(setAttribute(cib, 'vip', 'meta', 'target-role', 'Stopped'))).toEqual([
       '+ primitive vip, meta, target-role: Stopped',
     ]);
@@ -63,7 +63,7 @@ describe('the difference of two configurations', () => {
     ]);
   });
 
-  it('shows a new order where nothing else changed', () => {
+  it('reports a change of order', () => {
     const before = cibWith({
       resources: '<group id="g"><primitive id="a"/><primitive id="b"/><primitive id="c"/></group>',
     });
@@ -75,13 +75,13 @@ describe('the difference of two configurations', () => {
     ]);
   });
 
-  it('names the section where there is nothing else to name', () => {
+  it('names the section if the change has no other owner', () => {
     expect(lines(parsed(everything.replace('<crm_config>', '<crm_config note="x">')))).toEqual([
       '~ crm_config: note (nothing) -> x',
     ]);
   });
 
-  it('ends somewhere', () => {
+  it('is cut off at the limit', () => {
     const many = cibWith({
       resources: Array.from({ length: 9 }, (_, index) => `<primitive id="p${index}"/>`).join(''),
     });
@@ -107,7 +107,7 @@ describe('the digest of a configuration', () => {
     expect(text(parsed(other))).toBe(text(cib));
   });
 
-  it('changes with everything else', () => {
+  it('changes with any other change', () => {
     for (const [from, to] of [
       ['value="10"', 'value="11"'],
       ['a note', 'another note'],
@@ -118,7 +118,7 @@ describe('the digest of a configuration', () => {
     }
   });
 
-  it('cannot be made equal by quotes in a value', () => {
+  it('cannot be made equal for two configurations by quotes in a value', () => {
     const one = { name: 'a', attributes: { x: '1" "y"="2' }, children: [] };
     const two = { name: 'a', attributes: { x: '1', y: '2' }, children: [] };
     expect(canonicalText(one)).not.toBe(canonicalText(two));

@@ -6,7 +6,7 @@ import { cibWith, everything, parsed } from './cibs.ts';
 
 const cib = parsed(everything);
 
-/** The lines that one print has and the other has not. */
+/** Returns the printed lines that differ between two CIBs. */
 function changed(before: Cib, after: Cib): string[] {
   const [left, right] = [printCib(before).split('\n'), printCib(after).split('\n')];
   return [
@@ -45,7 +45,7 @@ describe('finding by id', () => {
     expect(findById(cib, id)?.kind).toBe(kind);
   });
 
-  it('finds nothing that is not there, nor in the status section', () => {
+  it('finds neither an unknown ID nor one in the status section', () => {
     expect(findById(cib, 'nobody')).toBeUndefined();
     expect(findById(cib, 'vip_last_0')).toBeUndefined();
     expect(idsOf(cib).has('vip_last_0')).toBe(false);
@@ -65,7 +65,7 @@ describe('replacing and removing', () => {
     expect(replaceById(cib, 'nobody', vip)).toBe(cib);
   });
 
-  it('reaches parts of every depth', () => {
+  it('reaches parts at every depth', () => {
     expect(changed(cib, removeById(cib, 'l1-rule-expression'))).toEqual([
       '- <expression id="l1-rule-expression" attribute="#uname" operation="eq" value="alpha"/>',
     ]);
@@ -74,7 +74,7 @@ describe('replacing and removing', () => {
     expect(removeById(cib, 'operator')).toBe(cib);
   });
 
-  it('takes a clone along with its child', () => {
+  it('removes a clone together with its child', () => {
     const next = removeById(cib, 'db');
     expect(findById(next, 'm')).toBeUndefined();
     expect(next.configuration.resources).toHaveLength(cib.configuration.resources.length - 1);
@@ -82,7 +82,7 @@ describe('replacing and removing', () => {
 });
 
 describe('setting a property', () => {
-  it('changes the value, or makes the pair, or the set with it', () => {
+  it('changes the value, or creates the pair and, if necessary, its set', () => {
     expect(changed(cib, setProperty(cib, 'stonith-enabled', 'true'))).toEqual([
       '- <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>',
       '+ <nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="true"/>',
@@ -99,7 +99,7 @@ describe('setting a property', () => {
     ]);
   });
 
-  it('keeps the name of 3.0 where it is used', () => {
+  it('keeps the Pacemaker 3.0 name if the CIB uses it', () => {
     const modern = cibWith({
       properties:
         '<cluster_property_set id="x"><nvpair id="y" name="fencing-enabled" value="true"/></cluster_property_set>',
@@ -108,7 +108,7 @@ describe('setting a property', () => {
     expect(pairs).toEqual([{ id: 'y', name: 'fencing-enabled', value: 'false' }]);
   });
 
-  it('leaves sets with a rule alone, and does nothing when there is nothing to do', () => {
+  it('skips sets with a rule, and returns the same CIB if nothing changes', () => {
     const night = cibWith({
       properties: `<cluster_property_set id="night"><rule id="r" score="1"><date_expression id="d" operation="gt" start="2026"/></rule>
         <nvpair id="n" name="maintenance-mode" value="true"/></cluster_property_set>`,
@@ -123,7 +123,7 @@ describe('setting a property', () => {
 });
 
 describe('setting an attribute', () => {
-  it('knows the sets of resources, operations and nodes', () => {
+  it('works for resources, operations and nodes', () => {
     expect(changed(cib, setAttribute(cib, 'b', 'meta', 'target-role', 'Stopped'))).toContain(
       '+ <nvpair id="b-meta_attributes-target-role" name="target-role" value="Stopped"/>',
     );
@@ -139,13 +139,13 @@ describe('setting an attribute', () => {
     );
   });
 
-  it('does nothing to what is not there or has no such set', () => {
+  it('returns the same CIB if the part is missing or cannot have such a set', () => {
     expect(setAttribute(cib, 'nobody', 'meta', 'priority', '1')).toBe(cib);
     expect(setAttribute(cib, 'l1', 'meta', 'priority', '1')).toBe(cib);
     expect(setAttribute(cib, 'vip-monitor-10s', 'attributes', 'x', '1')).toBe(cib);
   });
 
-  it('makes ids that nobody has', () => {
+  it('generates unused IDs', () => {
     const taken = cibWith({
       resources: '<primitive id="a" class="ocf" type="x"/><primitive id="a-meta_attributes" class="ocf" type="x"/>',
     });

@@ -3,8 +3,8 @@ import { completeIds, isWellFormedId, newId, operationId } from '../../../src/co
 import { printCib } from '../../../src/core/cib/xml.ts';
 import { cibWith, everything, parsed } from './cibs.ts';
 
-describe('ids that nobody gave', () => {
-  it('are made as the crm shell makes them', () => {
+describe('generated IDs', () => {
+  it('are the same as those of crmsh', () => {
     const cib = cibWith({
       properties: '<cluster_property_set><nvpair name="stonith-enabled" value="no"/></cluster_property_set>',
       nodes: '<node id="1" uname="alpha"><utilization><nvpair name="cpu" value="4"/></utilization></node>',
@@ -65,18 +65,18 @@ describe('ids that nobody gave', () => {
     ]);
   });
 
-  it('are not needed where there are ids', () => {
+  it('do not replace existing IDs', () => {
     const cib = parsed(everything);
     expect(completeIds(cib)).toBe(cib);
   });
 
-  it('avoid what is taken', () => {
+  it('avoid IDs that are in use', () => {
     expect(newId(new Set(), 'x')).toBe('x');
     expect(newId(new Set(['x', 'x-0']), 'x')).toBe('x-1');
     expect(operationId('vip', 'start', undefined)).toBe('vip-start-0');
   });
 
-  it('are well-formed whatever they are made of', () => {
+  it('are valid whatever characters the names contain', () => {
     expect(newId(new Set(), '9 lives!')).toBe('id-9_lives_');
     expect(['a', '_b', 'ä1', 'a.b-c_1'].every(isWellFormedId)).toBe(true);
     expect(['', '1', '-a', 'a b', 'a:b', 'a/b'].some(isWellFormedId)).toBe(false);

@@ -16,8 +16,8 @@ import { sourceFiles } from '../../tidy/imports.ts';
 
 const everyOption = Object.values(optionsByScope).flat();
 
-describe('one meaning under two names', () => {
-  it('holds for options of the cluster, and the name of 3.0 holds where both are given', () => {
+describe('alternative names and spellings', () => {
+  it('are read for cluster properties, where the Pacemaker 3.0 name takes precedence', () => {
     expect(optionNamed('cluster', 'fencing-enabled')).toBe(optionNamed('cluster', 'stonith-enabled'));
     expect(canonicalName('cluster', 'fencing-timeout')).toBe('stonith-timeout');
     expect(optionValue('cluster', { 'fencing-enabled': 'false' }, 'stonith-enabled')).toBe('false');
@@ -26,19 +26,19 @@ describe('one meaning under two names', () => {
     );
   });
 
-  it('holds for clones, and the old name counts only alone', () => {
+  it('are read for clones, where the old name applies only by itself', () => {
     expect(optionValue('clone', { 'master-max': '2' }, 'promoted-max')).toBe('2');
     expect(optionValue('clone', { 'master-max': '2', 'promoted-max': '1' }, 'promoted-max')).toBe('1');
   });
 
-  it('holds for words', () => {
+  it('are read for the values of a choice', () => {
     expect(optionValue('resource', { 'target-role': 'slave' }, 'target-role')).toBe('Unpromoted');
     expect(optionValue('cluster', { 'no-quorum-policy': 'fence' }, 'no-quorum-policy')).toBe('suicide');
     expect(optionValue('cluster', { 'fencing-action': 'poweroff' }, 'stonith-action')).toBe('off');
     expect(canonicalValue(optionNamed('cluster', 'placement-strategy')!, 'toString')).toBe('toString');
   });
 
-  it('gives the default when nothing is said, and the value as it is of what is not known', () => {
+  it('yield the default for an unset option, and the plain value for an unknown one', () => {
     expect(optionValue('cluster', {}, 'stonith-enabled')).toBe('true');
     expect(optionValue('resource', {}, 'requires')).toBeUndefined();
     expect(optionValue('resource', { colour: 'red' }, 'colour')).toBe('red');
@@ -64,7 +64,7 @@ describe('a value', () => {
 });
 
 describe('the table', () => {
-  it('has defaults that are valid themselves', () => {
+  it('has only valid defaults', () => {
     const wrong = everyOption.filter((option) => option.default !== undefined && !isValidValue(option, option.default));
     expect(wrong.map(({ name }) => name)).toEqual([]);
   });
@@ -82,14 +82,14 @@ describe('the table', () => {
     }
   });
 
-  it('has words for a choice, and old words that lead to one of them', () => {
+  it('lists the values of each choice, and maps each alias to one of them', () => {
     for (const option of everyOption.filter(({ type }) => type === 'choice')) {
       expect(option.values?.length, option.name).toBeGreaterThan(1);
       for (const word of Object.values(option.valueAliases ?? {})) expect(option.values).toContain(word);
     }
   });
 
-  it('marks as ignored the cluster options that no source file outside the vocabulary names, and no others', () => {
+  it('marks exactly those cluster options as ignored that no other source file names', () => {
     const root = join(import.meta.dirname, '../../..');
     const source = sourceFiles(root, ['src'])
       .filter((file) => !file.startsWith('src/core/cib/options'))
@@ -107,7 +107,7 @@ describe('the table', () => {
     );
   });
 
-  it('is what docs/reference/cluster-options.md says', () => {
+  it('matches docs/reference/cluster-options.md', () => {
     expectGolden(join(import.meta.dirname, '../../../docs/reference/cluster-options.md'), clusterOptionsReference());
   });
 });

@@ -1,4 +1,4 @@
-/** What goes in comes out: CIBs of every kind, sensible ones and such as nobody would write. */
+/** Tests that parsing and printing loses nothing, for generated CIBs both valid and invalid. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findById, idsOf, removeById } from '../../../src/core/cib/edit.ts';
@@ -12,7 +12,7 @@ import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { casesFolder, loadCases } from '../../scheduler/cases.ts';
 import { everything } from './cibs.ts';
 
-/** An element without its place, attributes in alphabetical order: what must be the same before and after. */
+/** Returns an element without its offset and with sorted attributes, for comparison. */
 function comparable({ name, attributes, children, text }: RawElement): object {
   return {
     name,
@@ -56,7 +56,7 @@ const attributes = fc.dictionary(
 
 const comment: RawElement = { name: '#comment', attributes: {}, children: [], text: ' a note ' };
 
-/** Any element anywhere: what fits is taken into the model, what does not must be kept. */
+/** Generates any element at any position. The model must keep those that it cannot interpret. */
 function anything(depth: number): fc.Arbitrary<RawElement> {
   const children = depth === 0 ? fc.constant([]) : fc.array(anything(depth - 1), { maxLength: 3 });
   const element = fc.record({ name: names, attributes, children });
@@ -65,7 +65,7 @@ function anything(depth: number): fc.Arbitrary<RawElement> {
 
 const stranger = anything(2);
 
-/** Elements mostly where they belong, so that the model is filled deeply. */
+/** Generates elements mostly at valid positions, so that the deep parts of the model are reached. */
 function fitting(type: string, depth: number): fc.Arbitrary<RawElement['children']> {
   const children = Object.entries(schema[type]?.children ?? {}).filter(([, [child]]) => schema[child] !== undefined);
   if (depth === 0 || children.length === 0) return fc.constant([]);
@@ -96,7 +96,7 @@ describe('the round trip of any tree', () => {
     );
   });
 
-  it('ends in findings with places inside the text, the same with and without the text', () => {
+  it('yields findings with positions inside the text, and the same findings without the text', () => {
     fc.assert(
       fc.property(cib, (root) => {
         const text = writeXml(root);
@@ -113,7 +113,7 @@ describe('the round trip of any tree', () => {
     );
   });
 
-  it('leaves every id findable, and removable', () => {
+  it('can find and remove every ID', () => {
     fc.assert(
       fc.property(cib, (root) => {
         const result = parseCib(writeXml(root));
@@ -130,7 +130,7 @@ describe('the round trip of any tree', () => {
     );
   });
 
-  it('notices what is lost', () => {
+  it('has a comparison that detects a loss', () => {
     const lost = printedOf(everything.replace('<thing/>', ''));
     expect(treeOf(lost)).not.toEqual(treeOf(everything));
     expect(treeOf(everything.replace(' unheard-of="yes"', ''))).not.toEqual(treeOf(everything));
@@ -140,7 +140,7 @@ describe('the round trip of any tree', () => {
 const folder = casesFolder();
 
 describe.skipIf(folder === undefined)('the round trip of the development cases', () => {
-  it('keeps every one of them', () => {
+  it('loses nothing of any case', () => {
     const cases = loadCases(folder!);
     expect(cases.length).toBeGreaterThan(300);
     const changed = cases.filter(({ xml }) => {

@@ -17,7 +17,7 @@ function findingsOf(text: string): readonly CibFinding[] {
   return validateCib(result.value.cib, result.value.positions);
 }
 
-/** Of a small CIB with those resources and constraints, as `code id`. */
+/** Returns the findings of a small CIB with these sections, each as `code id`. */
 function codesOf(parts: Parameters<typeof cibWith>[0]): string[] {
   return validateCib(cibWith(parts)).map(({ code, id }) => `${code} ${id ?? ''}`.trim());
 }
@@ -29,11 +29,11 @@ function shown({ severity, code, fields, line, column, againstSchema }: CibFindi
 }
 
 describe('a configuration full of mistakes', () => {
-  it('is told all of them at once, with places and what was perhaps meant', () => {
+  it('yields all findings at once, with positions and suggestions', () => {
     expectGolden(join(import.meta.dirname, 'broken.findings.txt'), findingsOf(broken).map(shown).join('\n'));
   });
 
-  it('meets every finding there is but the one about too many', () => {
+  it('triggers every kind of finding, except the one about too many', () => {
     const met = new Set(findingsOf(broken).map(({ code }) => code));
     const known = Object.keys(cibMessages).filter(
       (code) => !/^cib-(xml|not-a|file)-/.test(code) && code !== 'cib-too-many-findings',
@@ -41,7 +41,7 @@ describe('a configuration full of mistakes', () => {
     expect(known.filter((code) => !met.has(code))).toEqual([]);
   });
 
-  it('is told the same without places when there is no text', () => {
+  it('yields the same findings without positions if there is no text', () => {
     const withPlaces = findingsOf(broken)
       .map(({ code, id }) => `${code} ${id}`)
       .sort();
@@ -51,7 +51,7 @@ describe('a configuration full of mistakes', () => {
     expect(words(without[0]!).what).not.toContain('Line');
   });
 
-  it('is not told more than can be read', () => {
+  it('yields no more findings than the limit', () => {
     const many = cibWith({
       resources: Array.from({ length: 500 }, (_, index) => `<primitive id="p${index}"/>`).join(''),
     });
@@ -63,7 +63,7 @@ describe('a configuration full of mistakes', () => {
 });
 
 describe('a configuration without mistakes', () => {
-  it('has nothing to be said about it', () => {
+  it('has no findings', () => {
     const clean = everything
       .replace(' unheard-of="yes"', '')
       .replace(/<future[\s\S]*<\/future>/, '')
@@ -80,7 +80,7 @@ describe('a configuration without mistakes', () => {
     expect(hasCibErrors(findingsOf(broken))).toBe(true);
   });
 
-  it('may use either vocabulary', () => {
+  it('may use old or new names', () => {
     expect(
       codesOf({
         properties: `<cluster_property_set id="cib-bootstrap-options"><nvpair id="a" name="fencing-enabled" value="no"/>
@@ -93,7 +93,7 @@ describe('a configuration without mistakes', () => {
     ).toEqual([]);
   });
 
-  it('needs no versions as long as the store has not given any', () => {
+  it('needs no version numbers before the store has assigned them', () => {
     expect(findingsOf('<configuration><crm_config/><nodes/><resources/><constraints/></configuration>')).toEqual([]);
     expect(
       findingsOf('<cib><configuration><crm_config/><nodes/><resources/><constraints/></configuration></cib>'),
@@ -104,15 +104,15 @@ describe('a configuration without mistakes', () => {
     ).toBe(2);
   });
 
-  it('may say of the status section what it likes', () => {
+  it('may have any status section', () => {
     const text =
       '<cib><configuration><crm_config/><nodes/><resources/><constraints/></configuration><status><whatever/></status></cib>';
     expect(findingsOf(text)).toEqual([]);
   });
 });
 
-describe('a place', () => {
-  it('is that of the attribute in question', () => {
+describe('the position of a finding', () => {
+  it('is that of the offending attribute', () => {
     const text =
       '<configuration>\n<crm_config/><nodes>\n  <node\n    uname = "a"\n\tid=\'1\'\n    kinds="x"/></nodes><resources/><constraints/></configuration>';
     expect(findingsOf(text).map(({ code, line, column }) => [code, line, column])).toEqual([
@@ -130,7 +130,7 @@ describe('a place', () => {
 });
 
 describe('references', () => {
-  it('may mean a template or a tag where they mean a resource', () => {
+  it('may name a template or a tag in place of a resource', () => {
     expect(
       codesOf({
         resources:
@@ -141,7 +141,7 @@ describe('references', () => {
     ).toEqual([]);
   });
 
-  it('must mean something of the right kind', () => {
+  it('must name an element of the right kind', () => {
     expect(
       codesOf({
         resources:

@@ -35,7 +35,7 @@ describe('a score', () => {
     expect(parseScore(text)).toBe(score);
   });
 
-  it('adds up with minus infinity above all, then plus infinity, then clamped', () => {
+  it('is added with -INFINITY first, then INFINITY, and is clamped', () => {
     expect(addScores(infinity, -infinity)).toBe(-infinity);
     expect(addScores(-infinity, 5)).toBe(-infinity);
     expect(addScores(infinity, -5)).toBe(infinity);
@@ -49,7 +49,7 @@ describe('a score', () => {
   });
 });
 
-describe('yes and no', () => {
+describe('a boolean', () => {
   it.each(['true', 'on', 'yes', 'y', '1', 'YES', 'True'])('%s is yes', (word) => {
     expect(parseBoolean(word)).toBe(true);
   });
@@ -61,7 +61,7 @@ describe('yes and no', () => {
   });
 });
 
-describe('a length of time', () => {
+describe('a duration', () => {
   it.each([
     ['30', 30_000],
     ['30s', 30_000],
@@ -113,7 +113,7 @@ describe('the other values', () => {
     ]);
   });
 
-  it('roles have two vocabularies and one meaning', () => {
+  it('roles are parsed under their old and new names', () => {
     expect(['Master', 'promoted', 'Slave', 'Unpromoted', 'Started', 'STOPPED'].map(parseRole)).toEqual([
       'Promoted',
       'Promoted',

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { everything, parsed } from './cibs.ts';
 
-describe('a configuration in our layout', () => {
-  it('comes out as it went in, with what is not understood', () => {
+describe('a configuration in the printed layout', () => {
+  it('is printed as it was read, including unknown parts', () => {
     expect(printCib(parsed(everything))).toBe(everything);
   });
 });
 
-describe('what a CIB may look like', () => {
+describe('a CIB', () => {
   it('needs no status', () => {
     const text = '<cib epoch="1">\n  <configuration/>\n</cib>\n';
     expect(parsed(text).status).toEqual({ nodes: [], tickets: [] });
@@ -23,13 +23,13 @@ describe('what a CIB may look like', () => {
     expect(printCib(cib)).toContain('<cib>\n  <configuration>');
   });
 
-  it('may not be something else', () => {
+  it('may not have another root element', () => {
     expect(parseCib('<html/>')).toEqual({ ok: false, problem: { code: 'cib-not-a-cib', fields: { found: 'html' } } });
   });
 });
 
-describe('what the model has no field for', () => {
-  it('is kept where it was found', () => {
+describe('a part that the model has no field for', () => {
+  it('keeps its position', () => {
     const { status, configuration } = parsed(everything);
     expect(status.nodes[0]?.rest).toEqual({
       order: ['transient_attributes', 'lrm'],
@@ -43,8 +43,8 @@ describe('what the model has no field for', () => {
   });
 });
 
-describe('what is changed in the model', () => {
-  it('is printed, also where the attributes are kept as they were read', () => {
+describe('a change of the model', () => {
+  it('is printed, even for elements whose attributes are kept as they were read', () => {
     const cib = parsed(everything);
     const [node] = cib.status.nodes;
     const [resource] = node!.history;

@@ -1,4 +1,7 @@
-/** haresources as a CIB: the groups, what is told of the rest, and that the policy puts everything where haresources mode has it. */
+/**
+ * Tests the conversion of haresources to a CIB: the resources, the notes, and that the scheduler places everything as
+ * haresources mode does.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -52,7 +55,7 @@ const imported = (
   more: Partial<HaresourcesCluster> = {},
 ): ImportResult => importHaresources(clusterOf(haresources, more), { ...nothingHere, ...places });
 
-/** `id agent name=value ...` of every primitive, groups in front of their members. */
+/** Returns `id agent name=value ...` for every primitive, with each group before its members. */
 function outline({ cib }: ImportResult): string[] {
   return cib.configuration.resources.flatMap((resource) => {
     const primitives = resource.kind === 'group' ? resource.members : resource.kind === 'primitive' ? [resource] : [];
@@ -67,7 +70,7 @@ function outline({ cib }: ImportResult): string[] {
   });
 }
 
-describe('what a word becomes', () => {
+describe('the agent of an imported resource', () => {
   it.each([
     [
       '192.168.1.100/24/eth0:0/192.168.1.255',
@@ -91,7 +94,7 @@ describe('what a word becomes', () => {
     ['httpd', 'httpd service:httpd'],
   ])('%s', (word, expected) => expect(outline(imported(`node1 ${word}\n`))).toEqual([expected]));
 
-  it('is what this machine runs for it', () => {
+  it('is the one that this machine would run for it', () => {
     const of = (places: Partial<InstalledScripts>, word = 'httpd'): string[] =>
       outline(imported(`node1 ${word}\n`, places));
     expect(of({ initScript: () => true })).toEqual(['httpd lsb:httpd']);
@@ -101,7 +104,7 @@ describe('what a word becomes', () => {
   });
 });
 
-it('keeps lines in their order, names each thing once, and prefers the owners', () => {
+it('keeps the order of lines, gives unique IDs, and prefers the node of each line', () => {
   const result = imported('node1 192.168.1.100 httpd\nnode2 httpd2 httpd\nnode2 192.168.1.101\n');
   expect(outline(result).map((line) => line.split(' ocf:')[0]?.split(' service:')[0])).toEqual([
     'group-1',
@@ -117,7 +120,7 @@ it('keeps lines in their order, names each thing once, and prefers the owners', 
   ).toEqual(['group-1 node1', 'group-2 node2', 'ip-192.168.1.101 node2']);
 });
 
-it('asks as often as pairbeat.conf says, and not at all where it says so', () => {
+it('uses the monitor intervals of pairbeat.conf, and no monitor where they are disabled', () => {
   const monitoring = { intervalMs: 5000, intervalsMs: { httpd: 0 }, failuresMax: 3, failureWindowMs: 0 };
   const { tuning } = clusterOf('');
   const { cib } = imported('node1 192.168.1.100 httpd\n', {}, { tuning: { ...tuning, monitoring } });
@@ -136,7 +139,7 @@ describe('fence devices', () => {
     return imported('node1 192.168.1.100\n', {}, { fenceLines });
   };
 
-  it('switch off the node that the line does not name, and do not run there', () => {
+  it('fence the peer of the node that the line names, and do not run on their target', () => {
     const result = fencing(
       'stonith_host node1 fence_ipmilan ip=10.0.0.2 password=x\nstonith_host node2 rhcs/ipmilan ip=10.0.0.1\n',
     );
@@ -148,14 +151,14 @@ describe('fence devices', () => {
     expect(printCib(result.cib)).toContain('rsc="fence-node2" score="-INFINITY" node="node2"');
   });
 
-  it('are told of where their parameters have no names', () => {
+  it('get a note if their parameters are positional', () => {
     const result = fencing('stonith_host * external/ipmi node2 10.0.0.2 admin x\n');
     expect(result.canFence, 'by its line in ha.cf').toBe(true);
     expect(result.remarks).toContainEqual({ code: 'import-fence-line', fields: { type: 'external/ipmi' } });
   });
 });
 
-it('tells what has no equivalent', () => {
+it('adds notes for settings that have no equivalent', () => {
   const result = imported('node1 CLUSTERIP::192.168.1.100/24/eth0\nnode1 app::x\n', {}, { helpers: ['ipfail'] });
   expect(result.remarks.map(({ code }) => code)).toEqual([
     'import-arguments-lost',
@@ -165,7 +168,7 @@ it('tells what has no equivalent', () => {
   ]);
 });
 
-/** What haresources mode has where: the lines, one after another. */
+/** The node on which each line runs in haresources mode. */
 type Places = Readonly<Record<string, string>>;
 
 function placesIn(cib: Cib): { readonly after: Cib; readonly places: Places } {
@@ -187,7 +190,7 @@ const withNode = (cib: Cib, node: string, state: 'up' | 'down'): Cib => {
   return changed.value;
 };
 
-describe('the policy puts everything where haresources mode has it', () => {
+describe('the scheduler places resources as haresources mode does', () => {
   const files = [
     readFileSync(new URL('../../data/seed-config/haresources', import.meta.url), 'utf8'),
     'node1 192.168.1.100 Filesystem::/dev/sdb1::/srv::ext4 systemd::postgresql\nnode2 192.168.1.101 nginx\n',
@@ -223,7 +226,7 @@ describe('the policy puts everything where haresources mode has it', () => {
   });
 });
 
-it('is a configuration without a finding', () => {
+it('yields a configuration without findings', () => {
   const { cib } = imported('node1 192.168.1.100 httpd\nnode2 Filesystem::/dev/sdb1::/srv\n');
   const read = parseCib(printCib(cib));
   if (!read.ok) throw new Error(read.problem.code);

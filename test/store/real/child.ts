@@ -1,8 +1,9 @@
 /**
- * One node of the real rounds: a process with a configuration store on real files. It talks to the process that started it in lines of
- * JSON: its messages for the other node go out, those of the other node come in, and so do membership and commits. It says what was
- * answered only after it was answered, so that whoever reads it may rely on it. It dies when it is killed, or, with `--die-at N`, by
- * its own SIGKILL before the N-th step that it takes on the disk.
+ * One node of the store's real rounds: a process with a configuration store on real files.
+ *
+ * It exchanges lines of JSON with its parent, which relays messages between the nodes and sends membership changes and
+ * commits. It reports a commit's result only after the store has answered, so the parent can rely on it. With `--die-at
+ * N`, it kills itself with SIGKILL before its N-th disk step.
  */
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
@@ -74,7 +75,7 @@ async function commit(id: number, token: string, bytes: number): Promise<void> {
   else say({ what: 'refused', id, token, code: result.problem.code });
 }
 
-/** Dies before a step, so that the one before it is the last that happened. */
+/** Returns file operations that kill the process before step number `dieAt`. */
 function dyingFiles(dieAt: number): FileOperations {
   if (dieAt === 0) return realFileOperations;
   let steps = 0;

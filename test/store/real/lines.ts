@@ -1,12 +1,12 @@
-/** What the processes of the real rounds say to each other, one line of JSON each. */
+/** The JSON lines that the parent and the node processes of the store's real rounds exchange. */
 
-/** Name, value, and `bytes` where the value is base64. */
+/** A message as a list of name, value, and `bytes` if the value is base64. */
 export type PackedMessage = readonly (readonly string[])[];
 
 export type ParentLine =
   | { readonly what: 'peer'; readonly isMember: boolean; readonly leads: boolean }
   | { readonly what: 'message'; readonly message: PackedMessage }
-  /** `bytes`: how much to add to the document. */
+  /** `bytes` is the amount of padding in the document. */
   | { readonly what: 'commit'; readonly id: number; readonly token: string; readonly bytes: number };
 
 export type ChildLine =

@@ -1,6 +1,8 @@
 /**
- * `npm run test:store [-- --rounds N --first S]`: real rounds, each with two processes, real files and SIGKILL. Needs the build. Ends with
- * status 1 when a round objected, or when nothing was committed or killed.
+ * The program behind `npm run test:store [-- --rounds N --first S]`, which runs rounds of the configuration store with
+ * two processes, real files and SIGKILL.
+ *
+ * It needs the build. It exits with 1 if a round found a violation, or if nothing was committed or killed.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

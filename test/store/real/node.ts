@@ -1,4 +1,7 @@
-/** A process with a store, as the real rounds see it: started, spoken to, killed, and what it has said so far. */
+/**
+ * The parent's handle on one node process of the store's real rounds: it starts and kills the process, sends it lines
+ * and collects its output.
+ */
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -11,7 +14,7 @@ export class RealNode {
   readonly name: string;
   readonly directory: string;
   readonly parity: 0 | 1;
-  /** Every line that it said, in this life and those before. */
+  /** Every line that the node has sent, across restarts. */
   readonly heard: ChildLine[] = [];
   onLine: (line: ChildLine) => void = () => {};
   #child: ChildProcessByStdio<Writable, Readable, null> | undefined;
@@ -27,7 +30,7 @@ export class RealNode {
     return this.#child !== undefined;
   }
 
-  /** Resolves once it has read its disk, or died on the way. */
+  /** Resolves when the process has read its disk, or has died. */
   async start(dieAt = 0): Promise<void> {
     const given = ['--directory', this.directory, '--node', this.name, '--parity', String(this.parity)];
     const child = spawn(process.execPath, [program, ...given, '--die-at', String(dieAt)], {
@@ -57,7 +60,7 @@ export class RealNode {
     this.#child?.stdin.write(`${JSON.stringify(line)}\n`);
   }
 
-  /** Resolves when all that it said before has been heard. */
+  /** Resolves when all output of the killed process has been read. */
   async kill(): Promise<void> {
     this.#child?.kill('SIGKILL');
     await this.#ended;

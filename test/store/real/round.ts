@@ -1,7 +1,10 @@
 /**
- * One real round: two processes with real files commit as fast as they can, on both nodes or with one of them alone, and are killed with
- * SIGKILL at a random moment or before a random step on the disk, again and again. After each killing the files are read with nothing
- * but the form of a version file: whatever somebody was told is committed must be there, whole, and must be or lie before what is current.
+ * One real round of the configuration store: two processes commit to real files as fast as they can, together or
+ * partitioned.
+ *
+ * They are repeatedly killed with SIGKILL, at a random time or before a random disk step. After each kill, the files
+ * are checked using only the format of a version file. Every commit that was answered with success must be intact, and
+ * must be the current version or an ancestor of it.
  */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +30,7 @@ interface Confirmed {
 }
 
 const restMs = 15_000;
-/** The ring keeps 64. */
+/** The number of newer versions after which an old one may have left the ring of 64. */
 const newerThatPushOut = 60;
 
 export async function realRound(seed: number, directory: string, lives = 3): Promise<RealResult> {
@@ -62,7 +65,7 @@ class Round {
     await this.#rest();
   }
 
-  /** Both run, commit and see each other, until one or both are killed. */
+  /** Lets both nodes run and commit until one or both are killed. */
   async #live(): Promise<void> {
     const draw = this.#draw;
     const victims = draw.chance(0.4) ? [...this.#nodes] : [draw.pick(this.#nodes)];
@@ -93,12 +96,12 @@ class Round {
       this.#judge(node);
     }
     this.#meet();
-    // A slow disk may have confirmed nothing in those short lives, and there would be nothing to look for.
+    // On a slow disk, those short runs may have confirmed no commit, which would leave nothing to check.
     for (let passedMs = 0; passedMs < restMs && this.#confirmed.length === 0; passedMs += 50) {
       if (passedMs % 1000 === 0) this.#commitSomewhere();
       await sleep(50);
     }
-    // Not asked again afterwards: a node that lived on may still be working through its commits.
+    // The result is not checked again later, because a surviving node may still be processing its commits.
     let isEqual = this.#isEqual();
     for (let passedMs = 0; passedMs < restMs && !isEqual; passedMs += 50) {
       await sleep(50);
@@ -144,7 +147,7 @@ class Round {
     if (this.#highest.has(node) && condition !== 'loaded') this.#object(`${node.name} starts ${condition}`);
   }
 
-  /** From the files alone. */
+  /** Checks a node using only its files. */
   #judge(node: RealNode): void {
     const versions = this.#versions(node);
     const current = versions.get(currentFile);

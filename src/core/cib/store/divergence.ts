@@ -5,7 +5,7 @@
  * Nothing is merged, because a mixture of two configurations is one that no administrator intended. The coordinator
  * fetches the peer's current version and picks the winner (ancestry.ts). It then commits the winner's content under a
  * version number above both. The losing version is reported and kept on both nodes, so it can be committed again. This
- * is part of S13 (no committed configuration is lost).
+ * is part of S13 (no silent merge).
  */
 import type { Problem } from '../../base/result.ts';
 import { decideWinner, relationTo } from './ancestry.ts';

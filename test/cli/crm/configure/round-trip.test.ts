@@ -1,4 +1,6 @@
-/** What `show` prints, `load replace` makes again: for configurations that are drawn, and for one that somebody else wrote. */
+/**
+ * Tests that `load replace` recreates what `show` prints, for generated configurations and for one from another tool.
+ */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { load } from '../../../../src/cli/crm/configure/load.ts';
@@ -50,7 +52,10 @@ const parts = fc.tuple(
   ),
 );
 
-/** Lines about primitives a to d: what is refused is left out, what is taken has to come back. */
+/**
+ * Generates lines about the primitives a to d. Refused lines are skipped, and accepted ones must survive the round
+ * trip.
+ */
 const lines = fc.array(
   fc.oneof(
     parts.map((some) => `primitive x Dummy${some.join('')}`),
@@ -122,7 +127,7 @@ const begun = [
   ...['a', 'b', 'c', 'd'].map((id) => `primitive ${id} Dummy`),
 ];
 
-it('is read back as it was, and printed the same again', () => {
+it('is read back unchanged, and printed identically', () => {
   let taken = 0;
   fc.assert(
     fc.property(lines, (drawn) => {
@@ -136,11 +141,11 @@ it('is read back as it was, and printed the same again', () => {
     }),
     { numRuns: 300 },
   );
-  // Refused lines prove nothing.
+  // Enough lines must be accepted, or the test proves nothing.
   expect(taken).toBeGreaterThan(300 * begun.length + 500);
 });
 
-it('is complete where nothing of it is known yet, with what others refer to', () => {
+it('can be loaded into an empty configuration, with the IDs that references need', () => {
   const session = new ConfigureSession(emptyConfiguration());
   for (const line of [
     ...begun,
@@ -154,7 +159,7 @@ it('is complete where nothing of it is known yet, with what others refer to', ()
   expect(canonical(other.draft.root)).toEqual(canonical(session.draft.root));
 });
 
-it('says as XML what no statement knows', () => {
+it('prints as XML what no statement can express', () => {
   const written = `<cib><configuration><crm_config/><nodes/><resources>
     <primitive id="a" class="ocf" provider="heartbeat" type="Dummy"><operations><op id="a-x" name="monitor" interval="5s" special="yes"/></operations></primitive>
     </resources><constraints><rsc_order id="o" first="a" then="a" require-all="false"/></constraints>
@@ -170,7 +175,7 @@ it('says as XML what no statement knows', () => {
   expect(canonical(session.draft.root)).toEqual(canonical(before));
 });
 
-/** Without the order of objects that stand beside each other, which `show` sorts. */
+/** Returns the tree with sibling objects sorted, because `show` does not keep their order. */
 function canonical({ name, attributes, children }: RawElement, depth = 0): unknown {
   const inside = children.map((child) => canonical(child, depth + 1));
   const isSorted = depth <= 1 && name !== 'fencing-topology';

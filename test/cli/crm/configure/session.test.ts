@@ -67,7 +67,7 @@ describe('a statement', () => {
     'role r \\\n\twrite meta:a:target-role \\\n\tread ref:b \\\n\tread cib \\\n\tread node:alpha',
     'acl_target pete \\\n\tr1 \\\n\tr2',
     'alert al "/bin/true" \\\n\tselect attributes { pingd standby } \\\n\tto "ops@example.org" meta timeout=30s',
-  ])('is shown as it can be written: %s', (statement) => {
+  ])('is shown as it was written: %s', (statement) => {
     const [line] = logicalLines(statement);
     expect(shown(sessionWith(line!.text))).toBe(statement);
   });
@@ -89,11 +89,11 @@ describe('a statement', () => {
     ['role r write tag:primitive ref:a attribute:id', 'role r \\\n\twrite ref:a \\\n\twrite attr:id type:primitive'],
     ['fencing_topology attr:rack=1 a b attr:rack=2 c', 'fencing_topology \\\n\tattr:rack=1 a b \\\n\tattr:rack=2 c'],
     ['primitive d Dummy params password=x', 'primitive d Dummy \\\n\tparams password="******"'],
-  ])('%s is shown as people know it', (line, text) => {
+  ])('%s is shown as crmsh shows it', (line, text) => {
     expect(shown(sessionWith(line))).toBe(text);
   });
 
-  // As handbooks of others have them, typed into a shell that takes the quotation marks away.
+  // These lines are from other manuals, after a system shell has removed their quotes.
   it.each([
     'primitive ip IPaddr2 meta target-role=Started operations $id=ip-operations op monitor interval=10s timeout=20s params ip=192.0.2.13',
     'primitive nc anything params binfile=/usr/bin/socat cmdline_options="-U TCP-LISTEN:61000,fork /dev/null" op monitor timeout=20s interval=10 depth=0',
@@ -111,7 +111,7 @@ describe('a statement', () => {
     'rsc_defaults $id=rsc-options resource-stickiness=100',
     'op_defaults timeout=600 record-pending=true',
     'node $id=1702537408 gamma attributes standby=off',
-  ])('is taken, shown and taken again: %s', (line) => {
+  ])('is accepted, shown and accepted again: %s', (line) => {
     const session = sessionWith(line);
     const text = configurationText(session.draft);
     expect(load(session, 'replace', text).faults).toEqual([]);
@@ -172,7 +172,7 @@ describe('a statement', () => {
     ['primitive d Dummy params x="oops', 'No closing quotation'],
     ['rename a b', 'b: id is already in use'],
     ['show nosuch', 'object nosuch does not exist'],
-  ])('%s changes nothing, and says why', (line, message) => {
+  ])('%s changes nothing, and gives an error', (line, message) => {
     const session = sessionWith();
     const before = session.draft.root;
     expect(session.run(line).error?.message).toBe(message);
@@ -180,15 +180,15 @@ describe('a statement', () => {
   });
 });
 
-it.each(statements.flatMap((statement) => statement.examples))('the example of the help is right: %s', (example) => {
+it.each(statements.flatMap((statement) => statement.examples))('the example in the help is valid: %s', (example) => {
   const session = sessionWith('rsc_template vm Dummy', 'group web c', 'clone ms-drbd b');
   const { error: fault } = session.run(example);
-  // What the examples name is not all there.
+  // Some examples name objects that do not exist here.
   expect(fault?.message ?? '').toMatch(/^$|refers to missing object|Found existing/);
 });
 
 describe('a change', () => {
-  it('takes references along to a new name', () => {
+  it('updates references when an object is renamed', () => {
     const session = sessionWith(
       'group g a b',
       'location l g 100: alpha',
@@ -199,22 +199,22 @@ describe('a change', () => {
     expect(shown(session)).toBe('primitive first Dummy\ngroup web first b\nlocation l web 100: alpha\norder o web c');
   });
 
-  it('frees the members of a deleted group, and gives its constraints to the only one', () => {
+  it('keeps the members of a deleted group, and moves its constraints to the only member', () => {
     const session = sessionWith('group g a', 'clone cl g', 'location l g 10: alpha', 'delete g');
     expect(shown(session)).toBe('location l a 10: alpha');
   });
 
-  it('shrinks a set, and makes a pair of the last two', () => {
+  it('shrinks a set, and turns the last two resources into a pair', () => {
     const session = sessionWith('colocation co inf: a b c', 'order o a ( b c )', 'delete c');
     expect(shown(session)).toBe('colocation co inf: b a\norder o a b');
   });
 
-  it('leaves a node its id when it is told by its name', () => {
+  it('keeps the ID of a node that is given by name', () => {
     const session = sessionWith('node beta attributes rack=2');
     expect(session.draft.find('2')?.attributes).toEqual({ id: '2', uname: 'beta' });
   });
 
-  it('is all that "show changed" shows, also when everything was read anew', () => {
+  it('is all that "show changed" lists, even after the configuration is loaded again', () => {
     const session = sessionWith('group g a b');
     session.committed = session.draft.root;
     expect(load(session, 'replace', `${configurationText(session.draft)}primitive d Dummy\n`).faults).toEqual([]);
@@ -232,15 +232,15 @@ describe('a change', () => {
   });
 });
 
-describe('what refers to something else', () => {
+describe('a reference', () => {
   const q = ({ draft }: ConfigureSession) => JSON.stringify(draft.find('q'));
 
-  it('may name the resource that has it', () => {
+  it('may name the resource that owns the set', () => {
     const session = sessionWith('primitive p Dummy meta $id=pm priority=1', 'primitive q Dummy meta $id-ref=p');
     expect(q(session)).toContain('"id-ref":"pm"');
   });
 
-  it('finds a pair by its own name, and a rule by the id that is shown with it', () => {
+  it('finds a pair by its name, and a rule by the ID that show prints', () => {
     expect(q(sessionWith('primitive p Dummy params $fake=1', 'primitive q Dummy params @fake'))).toContain(
       '"id-ref":"fake"',
     );
@@ -250,7 +250,7 @@ describe('what refers to something else', () => {
 });
 
 describe('the fencing topology', () => {
-  it('is made once, and anew when it was deleted', () => {
+  it('can be defined once, and again after it is deleted', () => {
     const session = sessionWith('fencing_topology a');
     expect(session.run('fencing_topology b').error?.message).toContain('Found existing fencing_topology');
     expect(session.run('show fencing_topology').output).toBe('fencing_topology a\n');
@@ -261,7 +261,7 @@ describe('the fencing topology', () => {
   });
 });
 
-it('shows what a pattern names, and what holds where nothing is set', () => {
+it('shows the objects that match a pattern, and the default of an unset property', () => {
   const session = sessionWith('primitive web-1 Dummy', 'primitive web-2 Dummy');
   expect(session.run('show web-*').output).toBe('primitive web-1 Dummy\nprimitive web-2 Dummy\n');
   expect(session.run('show x*').error?.message).toBe('object x* does not exist');
@@ -269,7 +269,7 @@ it('shows what a pattern names, and what holds where nothing is set', () => {
   expect(session.run('get_property nosuch').error?.message).toContain('Property not set');
 });
 
-it('deletes with a template what is made of it', () => {
+it('deletes the primitives that use a deleted template', () => {
   const session = sessionWith('rsc_template t Dummy', 'primitive p @t', 'location l p 10: alpha');
   expect(session.run('delete t').remarks.map(({ text }) => text)).toContain('hanging primitive:p deleted');
   expect(shown(session)).toBe('');

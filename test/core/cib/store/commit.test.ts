@@ -9,8 +9,8 @@ const onAlpha = ({ code, fields }: { code: string; fields: object }) => ({
 const diskFull = { code: 'disk-full', fields: { file: 'x', unchanged: true } };
 const directoryFailed = { code: 'disk-failed', fields: { file: 'x' } };
 
-describe('a commit on a node alone', () => {
-  it('is durable in the ring and in cib.xml before it is answered, and says that it is here only', () => {
+describe('a commit without the peer', () => {
+  it('is in the ring and in cib.xml before it is answered, and reports that only this node has it', () => {
     const store = new OneStore('alpha', 0);
     expect(store.commit(cib('<a/>'))).toMatchObject({
       ok: true,
@@ -21,7 +21,7 @@ describe('a commit on a node alone', () => {
     expect(store.document).toBe(cib('<a/>', ' admin_epoch="0" epoch="2" num_updates="0"'));
   });
 
-  it('is there after a restart, with who made it and what changed', () => {
+  it('survives a restart, with its author and changes', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     store.commit(cib('<b/>'), { who: 'ines', tool: 'crm configure -- x' });
@@ -36,7 +36,7 @@ describe('a commit on a node alone', () => {
     expect(store.reports).toEqual([]);
   });
 
-  it('made from another version is refused with what changed since', () => {
+  it('that is based on an older version is refused with the changes since then', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     const first = store.state.current!.entry.digest;
@@ -52,14 +52,14 @@ describe('a commit on a node alone', () => {
     expect(store.document).toContain('<b/>');
   });
 
-  it('that changes nothing makes no version', () => {
+  it('that changes nothing creates no version', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     expect(store.commit(cib('<a/>', ' epoch="77"'))).toMatchObject({ ok: true, value: { version: { epoch: 2 } } });
     expect(store.changes).toHaveLength(1);
   });
 
-  it('with a higher admin_epoch keeps that and its own epoch', () => {
+  it('with a higher admin_epoch keeps that value and its own epoch', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     store.commit(cib('<a/>', ' admin_epoch="3" epoch="8"'));
@@ -90,7 +90,7 @@ describe('a commit on a node alone', () => {
 });
 
 describe('a commit on a failing disk', () => {
-  it('that could not begin to be written is refused, and its number is free', () => {
+  it('whose write never began is refused, and its number stays free', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     store.fails = () => diskFull;
@@ -99,7 +99,7 @@ describe('a commit on a failing disk', () => {
     expect(store.commit(cib('<c/>'))).toMatchObject({ ok: true, value: { version: { epoch: 4 } } });
   });
 
-  it('that may have got its name is taken away again, and its number is never used again', () => {
+  it('whose file may exist is removed again, and its number is never reused', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     const removed: string[] = [];
@@ -113,7 +113,7 @@ describe('a commit on a failing disk', () => {
     expect(store.commit(cib('<c/>'))).toMatchObject({ ok: true, value: { version: { epoch: 6 } } });
   });
 
-  it('that cannot even be taken away is unknown', () => {
+  it('whose file cannot be removed has an unknown outcome', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     store.fails = () => directoryFailed;
@@ -121,7 +121,7 @@ describe('a commit on a failing disk', () => {
     expect(store.document).toContain('<a/>');
   });
 
-  it('stands when only cib.xml cannot be written, which a restart mends', () => {
+  it('succeeds if only cib.xml cannot be written, which a restart repairs', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     store.fails = (name) => (name === 'cib.xml' ? diskFull : undefined);
@@ -133,7 +133,7 @@ describe('a commit on a failing disk', () => {
     expect(text(store.files.get('cib.xml'))).toContain('<b/>');
   });
 
-  it('that hangs is answered as unknown when its time is over, and once', () => {
+  it('that hangs is answered once, as unknown, at its timeout', () => {
     const store = new OneStore('alpha', 0);
     let hung: (() => void) | undefined;
     const write = store.handle.bind(store);
@@ -148,7 +148,7 @@ describe('a commit on a failing disk', () => {
     expect(store.document).toContain('<a/>');
   });
 
-  it('lets eight others wait and no more', () => {
+  it('lets at most eight other commits queue', () => {
     const store = new OneStore('alpha', 0);
     store.handle = ((handle) => (event) => {
       if (event.type !== 'written') handle(event);
@@ -160,7 +160,7 @@ describe('a commit on a failing disk', () => {
 });
 
 describe('a commit with the peer', () => {
-  it('on the coordinator is answered when the peer has it durable', () => {
+  it('on the coordinator is answered when the peer has it on disk', () => {
     const pair = new Pair();
     pair.meet();
     expect(pair.alpha.commit(cib('<a/>'))).toBe(undefined);
@@ -169,7 +169,7 @@ describe('a commit with the peer', () => {
     expect(pair.beta.files.get('cib.xml')).toEqual(pair.alpha.files.get('cib.xml'));
   });
 
-  it('on the other node is made by the coordinator, and known on both when it is answered', () => {
+  it('on the other node is made by the coordinator, and is on both nodes when it is answered', () => {
     const pair = new Pair();
     pair.meet();
     pair.beta.commit(cib('<a/>'), { who: 'ines' });
@@ -178,7 +178,7 @@ describe('a commit with the peer', () => {
     expect(pair.alpha.state.current?.entry).toMatchObject({ who: 'ines', node: 'beta' });
   });
 
-  it('that both ask for at once is carried out for one and refused for the other', () => {
+  it('that both nodes request at once succeeds for one and is refused for the other', () => {
     const pair = new Pair();
     pair.meet();
     pair.beta.commit(cib('<b/>'));
@@ -189,7 +189,7 @@ describe('a commit with the peer', () => {
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
-  it('is here only when the peer goes away, and reaches it when it comes back', () => {
+  it('is local only if the peer leaves, and reaches the peer when it returns', () => {
     const pair = new Pair();
     pair.meet();
     pair.alpha.commit(cib('<a/>'));
@@ -199,7 +199,7 @@ describe('a commit with the peer', () => {
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
-  it('is here only when the peer does not confirm in time, and offered until it does', () => {
+  it('is local only if the peer does not acknowledge in time, and is offered until it does', () => {
     const pair = new Pair();
     pair.meet();
     pair.alpha.commit(cib('<a/>'));
@@ -210,7 +210,7 @@ describe('a commit with the peer', () => {
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
-  it('is here only when the peer cannot write it, which is reported once', () => {
+  it('is local only if the peer cannot write it, which is reported once', () => {
     const pair = new Pair();
     pair.meet();
     pair.beta.fails = () => diskFull;
@@ -230,7 +230,7 @@ describe('a commit with the peer', () => {
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
-  it('whose answer is lost is carried out once, whatever comes twice', () => {
+  it('whose answer is lost is made once, even if messages are repeated', () => {
     const pair = new Pair();
     pair.meet();
     pair.alpha.fails = () => diskFull;
@@ -245,7 +245,7 @@ describe('a commit with the peer', () => {
     expect(pair.alpha.state.current).toBe(undefined);
   });
 
-  it('of a proposer whose coordinator goes away is unknown', () => {
+  it('has an unknown outcome for the proposer if the coordinator leaves', () => {
     const pair = new Pair();
     pair.meet();
     pair.beta.commit(cib('<b/>'));
@@ -253,7 +253,7 @@ describe('a commit with the peer', () => {
     expect(pair.beta.lastAnswer()).toMatchObject({ problem: { code: 'configuration-outcome-unknown' } });
   });
 
-  it('of several parts arrives whole, though parts are lost', () => {
+  it('of several parts arrives complete although parts are lost', () => {
     const pair = new Pair();
     pair.meet();
     const large = cib(Array.from({ length: 9000 }, (_, number) => `<a n="${number}" id="a-${number}-x"/>`).join('\n'));

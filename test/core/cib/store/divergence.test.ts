@@ -8,7 +8,7 @@ import {
 import { nodeSha256 } from '../../../../src/io/files/configuration-store.ts';
 import { cib, Pair } from './pair.ts';
 
-/** Both know a common version and then commit alone, beta more often. */
+/** Both nodes start from a common version and then commit during a partition, beta more often. */
 function diverged(prepare: (pair: Pair) => void = () => {}): Pair {
   const pair = new Pair();
   pair.meet();
@@ -36,7 +36,7 @@ describe('diverged histories', () => {
     expect(pair.alpha.state.current?.entry.settled?.reason).toBe(reason);
   });
 
-  it('end in a version above both, and what lost is kept and reported on both', () => {
+  it('end in a version above both, and both nodes keep and report the loser', () => {
     const pair = diverged();
     const lost = pair.beta.state.current!.entry;
     pair.meet();
@@ -53,14 +53,14 @@ describe('diverged histories', () => {
     }
   });
 
-  it('count what spoke for a node also after it has started again', () => {
+  it('count the precedence facts of a node even after its restart', () => {
     const pair = diverged((each) => each.beta.stand({ fenced: true }));
     pair.beta.restart();
     pair.meet();
     expect(pair.alpha.document).toContain('<beta n="3"/>');
   });
 
-  it('count nothing from before the last version that both know', () => {
+  it('count no facts from before the last common version', () => {
     const pair = diverged((each) => each.beta.stand({ fenced: true }));
     pair.beta.stand({});
     pair.meet();
@@ -71,7 +71,7 @@ describe('diverged histories', () => {
     expect(pair.alpha.document).toContain('<alpha n="later"/>');
   });
 
-  it('are settled again when the settlement was lost on the way', () => {
+  it('are settled again if the settlement was lost in transit', () => {
     const pair = diverged();
     pair.alpha.handle({ type: 'peer', isMember: true, leads: true });
     pair.beta.handle({ type: 'peer', isMember: true, leads: false });
@@ -90,7 +90,7 @@ describe('diverged histories', () => {
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
-  /** Beta has won and has the settling version whole; it has to fetch what lost, and alpha's copies do not get through. */
+  /** Beta has won and has received the settling version. It must fetch the loser, but alpha's copies are dropped. */
   function fetching(content = '<last/>'): {
     pair: Pair;
     lost: string;
@@ -114,7 +114,7 @@ describe('diverged histories', () => {
     return { pair, lost, mend: () => Object.assign(pair.alpha, { deliver }), wait };
   }
 
-  it('keep what lost on both nodes, also where the link is cut while it is fetched', () => {
+  it('keep the loser on both nodes even if the link fails while it is fetched', () => {
     const { pair, lost, mend, wait } = fetching();
     pair.alpha.deliver = () => {};
     wait(8);
@@ -124,7 +124,7 @@ describe('diverged histories', () => {
     expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
   });
 
-  it('keep what lost on both nodes, also where its copy is slow to come', () => {
+  it('keep the loser on both nodes even if its copy arrives slowly', () => {
     const { pair, lost, mend, wait } = fetching(`<alpha text="${'x'.repeat(100_000)}"/>`);
     mend();
     const { deliver } = pair.alpha;
@@ -138,14 +138,14 @@ describe('diverged histories', () => {
     expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
   });
 
-  it('are not held up by a peer that answers, but has no copy of what lost', () => {
+  it('are not blocked by a peer that answers but has no copy of the loser', () => {
     const { pair, wait } = fetching();
     expect(pair.beta.document).not.toBe(pair.alpha.document);
     wait(4);
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
-  it('let what lost be committed again by one call', () => {
+  it('let the loser be committed again with one call', () => {
     const pair = diverged();
     const lost = pair.beta.state.current!.entry;
     pair.meet();
@@ -159,7 +159,7 @@ describe('diverged histories', () => {
   });
 
   it.each(['lost', 'winner'] as const)(
-    'never count as confirmed what the other node has no file of: the %s',
+    'never count a version as acknowledged if the peer has no file of it: the %s',
     (side) => {
       const pair = diverged((each) => each.alpha.stand(side === 'winner' ? {} : { fenced: true }));
       const digest = pair.beta.state.current!.entry.digest;
@@ -172,7 +172,7 @@ describe('diverged histories', () => {
     },
   );
 
-  it('refuse nothing to a commit that waits, and make it stale', () => {
+  it('keep a commit queued until they are settled, and then refuse it as stale', () => {
     const pair = diverged();
     pair.alpha.handle({ type: 'peer', isMember: true, leads: true });
     expect(pair.alpha.commit(cib('<c/>'))).toBe(undefined);
@@ -185,7 +185,7 @@ describe('a node that is only behind', () => {
   it.each([
     ['a node without anything', (pair: Pair) => pair.beta.files.clear()],
     ['an older version', () => {}],
-  ])('takes over what the other has: %s', (_, prepare) => {
+  ])('adopts the version of its peer: %s', (_, prepare) => {
     const pair = new Pair();
     pair.meet();
     pair.alpha.commit(cib('<a/>'));

@@ -6,12 +6,12 @@ import { cib, OneStore, Pair } from './pair.ts';
 
 const encoder = new TextEncoder();
 
-describe('the files at start', () => {
-  it('that are not there are an empty store', () => {
+describe('loading the store', () => {
+  it('yields an empty store if there are no files', () => {
     expect(new OneStore('alpha', 0).state.condition).toBe('empty');
   });
 
-  it('lose nothing with one rotten copy of the current version, whichever it is', () => {
+  it('loses nothing if either copy of the current version is damaged', () => {
     for (const name of ['cib-01.xml', 'cib.xml']) {
       for (const spoil of [flipBit, cutOff, zeros, () => new Uint8Array()]) {
         const store = withTwoVersions();
@@ -27,7 +27,7 @@ describe('the files at start', () => {
     }
   });
 
-  it('go back to the last good version when both copies are gone, say so, and leave out the number that was used', () => {
+  it('falls back to the last valid version if both copies are damaged, reports it, and skips the used number', () => {
     const store = withTwoVersions();
     for (const name of ['cib-01.xml', 'cib.xml']) store.files.set(name, flipBit(store.files.get(name)!));
     store.restart();
@@ -39,7 +39,7 @@ describe('the files at start', () => {
     expect(store.commit(cib('<c/>'))).toMatchObject({ value: { version: { epoch: 6 } } });
   });
 
-  it('are never empty when none of them verifies: nothing is committed, unless somebody says that it replaces them', () => {
+  it('never treats damaged files as empty, and accepts only a commit that explicitly replaces them', () => {
     const store = withTwoVersions();
     for (const [name, bytes] of store.files) store.files.set(name, flipBit(bytes));
     store.restart();
@@ -49,7 +49,7 @@ describe('the files at start', () => {
     expect(store.commit(cib('<c/>'), { adopts: true })).toMatchObject({ ok: true });
   });
 
-  it('that do not verify are replaced by what the other node has', () => {
+  it('replaces damaged files with the version of the peer', () => {
     const pair = new Pair();
     pair.meet();
     pair.alpha.commit(cib('<a/>'));
@@ -62,7 +62,7 @@ describe('the files at start', () => {
     expect(pair.beta.files.has('cib.xml.rejected')).toBe(true);
   });
 
-  it('with a cib.xml of another program alone wait for somebody to adopt it', () => {
+  it('waits for a cib.xml from another program to be adopted', () => {
     const store = new OneStore('alpha', 0);
     const theirs = cib('<theirs/>', ' admin_epoch="1" epoch="57" num_updates="9"');
     store.files.set('cib.xml', encoder.encode(theirs));
@@ -73,7 +73,7 @@ describe('the files at start', () => {
     expect(store.files.get('cib.xml.rejected')).toEqual(encoder.encode(theirs));
   });
 
-  it('that the disk cannot read count as damaged', () => {
+  it('treats unreadable files as damaged', () => {
     const store = withTwoVersions();
     const loader = createLoader(nodeSha256);
     for (const name of allFiles) {

@@ -1,4 +1,7 @@
-/** Two stores that hear each other at once, on disks that always work unless a test says otherwise. */
+/**
+ * A test fixture: two configuration stores with instant messages, and with disks that work unless a test makes them
+ * fail.
+ */
 
 import type { Problem, Result } from '../../../../src/core/base/result.ts';
 import { allFiles } from '../../../../src/core/cib/store/file-layout.ts';
@@ -29,7 +32,7 @@ export class OneStore {
   reports: Problem[] = [];
   changes: string[] = [];
   sent: StoreMessage[] = [];
-  /** Called for each write; a problem is its outcome. */
+  /** Called for each write. If it returns a problem, the write fails with it. */
   fails: (name: string, what: 'replace' | 'remove') => Problem | undefined = () => undefined;
   deliver: (message: StoreMessage) => void = () => {};
   #ids = 0;
@@ -40,7 +43,7 @@ export class OneStore {
     this.restart();
   }
 
-  /** A new process on the same files. */
+  /** Starts a new store on the same files. */
   restart(): void {
     const loader = createLoader(nodeSha256);
     for (const name of allFiles) loader.add(name, this.files.get(name) ?? 'missing');
@@ -56,7 +59,7 @@ export class OneStore {
     this.#carryOut(stepStore(this.state, event, this.nowUs));
   }
 
-  /** The answer, if there is one at once. */
+  /** Commits, and returns the answer if it is immediate. */
   commit(document: string, more: Partial<Candidate> = {}): Result<Committed> | undefined {
     const id = ++this.#ids;
     const parent = this.state.current?.entry.digest ?? '';
@@ -114,7 +117,7 @@ export class OneStore {
 export class Pair {
   readonly alpha = new OneStore('alpha', 0);
   readonly beta = new OneStore('beta', 1);
-  /** Messages wait until `run`. */
+  /** The messages that `run` has not delivered yet. */
   readonly #waiting: (() => void)[] = [];
 
   constructor() {
@@ -122,7 +125,7 @@ export class Pair {
     this.beta.deliver = (message) => this.#waiting.push(() => this.alpha.handle({ type: 'message', message }));
   }
 
-  /** Both are members; alpha coordinates. */
+  /** Makes both nodes members, with alpha as the coordinator. */
   meet(): void {
     this.alpha.handle({ type: 'peer', isMember: true, leads: true });
     this.beta.handle({ type: 'peer', isMember: true, leads: false });
@@ -134,7 +137,7 @@ export class Pair {
     this.#waiting.length = 0;
   }
 
-  /** Delivers everything that waits, and what comes of it. */
+  /** Delivers all queued messages, and those that they cause. */
   run(): void {
     for (let count = 0; count < 1000; count++) {
       const next = this.#waiting.shift();
@@ -144,7 +147,7 @@ export class Pair {
     throw new Error('the stores never stop talking');
   }
 
-  /** Everything that waits is lost. */
+  /** Drops all queued messages. */
   lose(): void {
     this.#waiting.length = 0;
   }

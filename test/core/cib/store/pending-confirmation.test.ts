@@ -1,4 +1,4 @@
-/** A configuration that is there for now: what the store keeps of that, on both nodes, whatever follows it. */
+/** Tests what the stores of both nodes record about a commit that awaits `crm confirm`. */
 import { expect, it } from 'vitest';
 import { fileOfVersion } from '../../../../src/core/cib/store/history.ts';
 import { versionText } from '../../../../src/core/cib/store/version.ts';
@@ -11,7 +11,7 @@ const trialOn = ({ state }: OneStore): string | undefined => {
     : `${versionText(trial.version)} back to ${versionText(trial.beforeVersion)} after ${trial.withinMs}`;
 };
 
-it('a further commit is on trial with the one before it, and a further trial goes back as far', () => {
+it('later commits are unconfirmed too, and revert to the same version', () => {
   const store = new OneStore('alpha', 0);
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
@@ -23,7 +23,7 @@ it('a further commit is on trial with the one before it, and a further trial goe
   expect(trialOn(store)).toBe('0.8.0 back to 0.2.0 after 5000');
 });
 
-it('is confirmed by a version of its own, although nothing else changes', () => {
+it('a confirmation creates a version although nothing else changes', () => {
   const store = new OneStore('alpha', 0);
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
@@ -33,7 +33,7 @@ it('is confirmed by a version of its own, although nothing else changes', () => 
   expect(trialOn(store)).toBeUndefined();
 });
 
-it('is known to both nodes, whichever was asked, and confirmed on either', () => {
+it('both nodes know of an unconfirmed commit, and either can confirm it', () => {
   const pair = new Pair();
   pair.meet();
   pair.alpha.commit(cib('<a/>'));
@@ -46,7 +46,7 @@ it('is known to both nodes, whichever was asked, and confirmed on either', () =>
   expect([trialOn(pair.alpha), trialOn(pair.beta)]).toEqual([undefined, undefined]);
 });
 
-it('the version that may come back is kept, however many follow', () => {
+it('the version to revert to is kept, however many commits follow', () => {
   const store = new OneStore('alpha', 0);
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
@@ -58,7 +58,7 @@ it('the version that may come back is kept, however many follow', () => {
 it.each([
   ['alpha', 'beta'],
   ['beta', 'alpha'],
-] as const)('made on %s alone, it comes to %s with the version that may come back', (first, later) => {
+] as const)('an unconfirmed commit on %s alone reaches %s with the version to revert to', (first, later) => {
   const pair = new Pair();
   pair[first].commit(cib('<a/>'));
   pair[first].commit(cib('<b/>'), { confirmWithinMs: 60_000 });

@@ -23,7 +23,7 @@ describe.each([
     return { pair, sick, healthy };
   }
 
-  it('the healthy node commits, and the sick node runs by that version without confirming it', () => {
+  it('the healthy node commits, and the failing node uses that version without acknowledging it', () => {
     const { sick, healthy } = sickPair();
     expect(healthy.lastAnswer()).toMatchObject({ ok: true, value: { where: 'here' } });
     expect(activeText(sick)).toContain('<second/>');
@@ -31,7 +31,7 @@ describe.each([
     expect(sick.reports).toContainEqual({ code, fields: expect.objectContaining({ node: sickName }) });
   });
 
-  it('the sick node writes the version by itself, also after its peer has gone, and reports each event once', () => {
+  it('the failing node retries the write, even after its peer has left, and reports each event once', () => {
     const { pair, sick } = sickPair();
     pair.part();
     sick.passTime(100 * secondUs);
@@ -42,7 +42,7 @@ describe.each([
     expect(codes(sick).slice(-3)).toEqual([code, 'configuration-unwritten', 'configuration-caught-up']);
   });
 
-  it('the sick node gets the version again after a restart', () => {
+  it('the failing node receives the version again after a restart', () => {
     const { pair, sick, healthy } = sickPair();
     pair.part();
     sick.restart();
@@ -50,14 +50,14 @@ describe.each([
     expect(activeDigest(sick.state)).toBe(currentDigest(healthy.state));
   });
 
-  it('the sick node alone refuses a commit at once and names itself', () => {
+  it('without its peer, the failing node refuses a commit at once and names itself', () => {
     const { pair, sick } = sickPair();
     pair.part();
     const answer = sick.commit(cib('<third/>'), { parent: activeDigest(sick.state) });
     expect(answer).toMatchObject({ ok: false, problem: { code, fields: { node: sickName } } });
   });
 
-  it('a commit on the sick node follows the version of the peer as soon as the disk works', () => {
+  it('a commit on the failing node follows the version of the peer as soon as the disk works', () => {
     const { pair, sick, healthy } = sickPair();
     sick.fails = () => undefined;
     sick.commit(cib('<third/>'), { parent: activeDigest(sick.state) });
@@ -66,7 +66,7 @@ describe.each([
     expect(healthy.document).toContain('<third/>');
   });
 
-  it('more commits than the ring holds do not let the old version of the sick node win', () => {
+  it('the old version of the failing node does not win after more commits than the ring holds', () => {
     const { pair, sick, healthy } = sickPair();
     sick.stand({ held: 5 });
     for (let number = 0; number < 70; number++) {
@@ -83,7 +83,7 @@ describe.each([
   });
 });
 
-it('a commit on a sick follower is answered at once as durable on the peer only', () => {
+it('a commit on a failing node that is not the coordinator is answered at once as stored on the peer only', () => {
   const pair = new Pair();
   pair.meet();
   pair.beta.fails = (file) => ({ code: 'disk-full', fields: { file, unchanged: true } });
@@ -95,7 +95,7 @@ it('a commit on a sick follower is answered at once as durable on the peer only'
   }
 });
 
-it('a node that was away for more commits than the ring holds is behind, and not a rival', () => {
+it('a node that was away for more commits than the ring holds is behind, and has not diverged', () => {
   const pair = new Pair();
   pair.meet();
   pair.alpha.commit(cib('<first/>'));

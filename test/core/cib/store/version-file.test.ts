@@ -30,7 +30,7 @@ function file(document: string, more: Partial<VersionEntry> = {}): Uint8Array {
 }
 
 describe('a version file', () => {
-  it('is the document with one comment behind it that is allowed in XML', () => {
+  it('is the document followed by one valid XML comment', () => {
     const text = new TextDecoder().decode(
       file(cib('<a/>'), { tool: 'crm -- x --- y-', difference: ['- <a b="--"/>'] }),
     );
@@ -53,7 +53,7 @@ describe('a version file', () => {
     'x\n<!-- pairbeat ',
     '"\\"',
     '\u0001',
-  ])('gives back what was put in: %j', (text) => {
+  ])('is decoded to what was encoded: %j', (text) => {
     const document = cib(text.replace(/[\ud800-\udbff](?![\udc00-\udfff])|\u0001/g, '?'));
     const read = decodeVersionFile(
       file(document, { who: sanitizeName(text), difference: [sanitizeName(text)] }),
@@ -63,7 +63,7 @@ describe('a version file', () => {
     expect(read?.entry).toMatchObject({ who: sanitizeName(text), difference: [sanitizeName(text)] });
   });
 
-  it('does not verify with any bit of it changed, or any of it missing', () => {
+  it('is invalid if any bit is changed or any part is missing', () => {
     const whole = file(cib('<a/>'));
     for (let at = 0; at < whole.length; at++) {
       const changed = whole.slice();
@@ -76,7 +76,7 @@ describe('a version file', () => {
 });
 
 describe('the difference', () => {
-  it('has lines that went and came, not those that moved, nor the version', () => {
+  it('has removed and added lines, but neither moved lines nor the version', () => {
     expect(lineDifference(cib('<a/>\n<b/>\n<c/>', ' epoch="1"'), cib('<c/>\n<a/>\n<d/>\n<d/>', ' epoch="2"'))).toEqual([
       '- <b/>',
       '+ <d/>',
@@ -84,7 +84,7 @@ describe('the difference', () => {
     ]);
   });
 
-  it('is that of a plain comparison of all lines, whatever both begin and end with', () => {
+  it('equals that of a comparison of all lines, whatever the common start and end', () => {
     const line = fc.constantFrom('a', 'ab', 'b', 'ba', '');
     const text = fc.array(line, { maxLength: 6 }).map((lines) => lines.join('\n'));
     fc.assert(
@@ -98,7 +98,7 @@ describe('the difference', () => {
     );
   });
 
-  it('is bounded and says so', () => {
+  it('is limited, and counts the omitted lines', () => {
     const many = Array.from({ length: 100 }, (_, number) => `<a n="${number}" x="${'y'.repeat(500)}"/>`).join('\n');
     const lines = lineDifference(cib(''), cib(many));
     expect(lines).toHaveLength(40);
@@ -107,7 +107,7 @@ describe('the difference', () => {
   });
 });
 
-/** Lines of `text` that `other` has not, each as often as it is missing. */
+/** Returns the lines of `text` that `other` lacks, each as often as it is missing. */
 function missingIn(other: string, text: string): readonly string[] {
   const left = other.split('\n');
   return text.split('\n').filter((line) => {
@@ -121,14 +121,14 @@ describe('the parts of a file', () => {
   const whole = Uint8Array.from({ length: 2 * partBytes + 100 }, (_, at) => at % 251);
   const name = nodeSha256(whole);
 
-  it('make it whole in any order, and each once', () => {
+  it('are reassembled in any order, and duplicates are ignored', () => {
     const reassembly = beginReassembly(name, whole.length)!;
     const taken = [3, 1, 1, 2, 3].map((number) => addPart(reassembly, cutPart(whole, number, nodeSha256), nodeSha256));
     expect(taken).toEqual([true, true, false, true, false]);
     expect(Buffer.compare(assemble(reassembly, nodeSha256)!, whole)).toBe(0);
   });
 
-  it('are not taken when spoilt, too long, too short, or of no such number', () => {
+  it('are rejected if they are damaged, or have a wrong length or number', () => {
     const reassembly = beginReassembly(name, whole.length)!;
     const part = cutPart(whole, 1, nodeSha256);
     const spoilt = part.bytes.slice();
@@ -145,13 +145,13 @@ describe('the parts of a file', () => {
     expect(assemble(reassembly, nodeSha256)).toBe(undefined);
   });
 
-  it('that make another file than was promised make none', () => {
+  it('yield no file if the result does not match the announced digest', () => {
     const reassembly = beginReassembly('0'.repeat(64), whole.length)!;
     for (const number of [1, 2, 3]) addPart(reassembly, cutPart(whole, number, nodeSha256), nodeSha256);
     expect(assemble(reassembly, nodeSha256)).toBe(undefined);
   });
 
-  it.each([0, -1, 1.5, Number.NaN, 17 * 1024 * 1024])('are not expected of a file of %d bytes', (bytes) => {
+  it.each([0, -1, 1.5, Number.NaN, 17 * 1024 * 1024])('are not accepted for a file of %d bytes', (bytes) => {
     expect(beginReassembly(name, bytes)).toBe(undefined);
   });
 });

@@ -20,12 +20,12 @@ describe('the next version', () => {
     ['0.17.0', '0.0.0', 0, 3, '0.24.0'],
     ['0.2147483647.0', '0.0.0', 0, 0, '1.2.0'],
     ['2147483647.2147483647.0', '0.0.0', 0, 0, undefined],
-  ] as const)('above %s, wished %s, parity %i, %i skipped', (below, wished, parity, skipped, expected) => {
+  ] as const)('above %s, requested %s, parity %i, %i skipped', (below, wished, parity, skipped, expected) => {
     const next = nextVersion([version(below)], version(wished), { parity, skipped });
     expect(next === undefined ? undefined : versionText(next)).toBe(expected);
   });
 
-  it('is above all of several', () => {
+  it('is above each of several versions', () => {
     const next = nextVersion([version('0.20.0'), version('1.3.0')], noVersion, { parity: 1, skipped: 0 });
     expect(versionText(next)).toBe('1.5.0');
   });
@@ -47,7 +47,7 @@ describe('the version in the root element', () => {
     expect(found === undefined ? undefined : versionText(found)).toBe(expected);
   });
 
-  it('is changed in its place and nothing else is', () => {
+  it('is replaced without changing any other byte', () => {
     const document = `<?xml version="1.0"?>\n<cib crm_feature_set='3.16' num_updates='5' epoch="7" have-quorum="1">\n  <a epoch="1"/>\n</cib>`;
     expect(withRootVersion(document, version('2.30.0'))).toBe(
       `<?xml version="1.0"?>\n<cib admin_epoch="2" crm_feature_set='3.16' num_updates='0' epoch="30" have-quorum="1">\n  <a epoch="1"/>\n</cib>`,

@@ -43,11 +43,14 @@ const messages: readonly StoreMessage[] = [
 ];
 
 describe('messages on the wire', () => {
-  it.each(messages.map((message) => [message.kind, message] as const))('%s comes back as it was', (_, message) => {
-    expect(fromMessage(toMessage(message))).toEqual(message);
-  });
+  it.each(messages.map((message) => [message.kind, message] as const))(
+    '%s survives encoding and decoding',
+    (_, message) => {
+      expect(fromMessage(toMessage(message))).toEqual(message);
+    },
+  );
 
-  it('fit into a packet, also in the form that is longest', () => {
+  it('fit into a packet, even in the longest encoding', () => {
     const large = messages.map((message) =>
       'data' in message ? { ...message, data: new Uint8Array(partBytes) } : message,
     );
@@ -56,7 +59,7 @@ describe('messages on the wire', () => {
     expect(Math.max(...sizes)).toBeLessThan(50_000);
   });
 
-  it('are nothing when a field is missing, doubled in meaning, or nonsense', () => {
+  it('are rejected if a field is missing or invalid', () => {
     for (const message of messages) {
       const { fields } = toMessage(message);
       const type = fields[0]!;
@@ -68,7 +71,7 @@ describe('messages on the wire', () => {
             at === index ? { name, value: typeof value === 'string' ? '\u0000;' : '' } : field,
           ),
         };
-        // Free text and what has no meaning of its own may be anything.
+        // Free text, and fields that are not checked, may have any value.
         if (!['reason', 'sum', 'ask', 'facts', 'fact-current'].includes(name))
           expect(fromMessage(changed), `${message.kind} ${name}`).toBe(undefined);
       }

@@ -17,8 +17,8 @@ function faultOf(text: string): string {
   return `${line}:${column} ${fault}`;
 }
 
-describe('what is read', () => {
-  it('is elements with attributes in either quotes, in their order, and comments', () => {
+describe('the XML reader', () => {
+  it('reads elements, comments, and attributes in order and in either kind of quotes', () => {
     const { root, prolog, epilog } = read(
       '\ufeff<?xml version="1.0" encoding="UTF-8"?>\r\n<!--a--><x b = "1" a=\'2"\'>\n<!-- c\r\nd --><y/>\n<z></z></x >\n<!--e-->\n',
     );
@@ -30,23 +30,23 @@ describe('what is read', () => {
     expect(root.children.map(({ name, text }) => text ?? name)).toEqual([' c\nd ', 'y', 'z']);
   });
 
-  it('has entities and references replaced, and line ends in values made spaces', () => {
+  it('replaces entities and references, and turns line ends in values into spaces', () => {
     const { root } = read('<x a="&lt;&gt;&amp;&quot;&apos;&#65;&#x1F600;&#10;" b="1\r\n2\n3\t4"/>');
     expect(root.attributes).toEqual({ a: '<>&"\'A\u{1F600}\n', b: '1 2 3 4' });
   });
 
-  it('knows where each element stood', () => {
+  it('records the offset of each element', () => {
     const text = '<x>\n  <y/>\n</x>';
     const { root } = read(text);
     expect(text.slice(root.children[0]!.offset)).toBe('<y/>\n</x>');
   });
 
-  it('may have attributes called like methods of objects', () => {
+  it('accepts attributes that are named like methods of Object', () => {
     expect(read('<x constructor="1" toString="2"/>').root.attributes).toEqual({ constructor: '1', toString: '2' });
   });
 });
 
-describe('what is refused, and where', () => {
+describe('errors and their positions', () => {
   it.each([
     ['', '1:1 there is no element'],
     ['  \n ', '2:2 there is no element'],
@@ -85,7 +85,7 @@ describe('what is refused, and where', () => {
     expect(faultOf(text)).toBe(fault);
   });
 
-  it('is what is too deep, too wide or too much', () => {
+  it('include a document that exceeds a limit', () => {
     const deep = (levels: number) => `${'<x>'.repeat(levels)}${'</x>'.repeat(levels)}`;
     expect(faultOf(deep(xmlLimits.depth))).toBe('none');
     expect(faultOf(deep(xmlLimits.depth + 1))).toContain('nested deeper than');
@@ -101,14 +101,14 @@ describe('what is refused, and where', () => {
 describe('places', () => {
   const text = 'a\nbc\n\nd';
 
-  it('are counted the same one by one and by index', () => {
+  it('are the same with and without a line index', () => {
     const index = new LineIndex(text);
     for (let offset = 0; offset <= text.length; offset += 1)
       expect(index.at(offset), `${offset}`).toEqual(lineAndColumn(text, offset));
     expect(lineAndColumn(text, 6)).toEqual({ line: 4, column: 1 });
   });
 
-  it('of an attribute are found in its own start tag only', () => {
+  it('of an attribute are searched only in its own start tag', () => {
     const tag = '<x a="b=\'1\'" \n bb = \'2\' b="3"><y c="4"/></x>';
     expect(tag.slice(attributeOffset(tag, 0, 'b'))).toBe('b="3"><y c="4"/></x>');
     expect(tag.slice(attributeOffset(tag, 0, 'bb'))).toMatch(/^bb = /);
@@ -138,7 +138,7 @@ describe('any text', () => {
     '<x a="1"/>',
   );
 
-  it('is read or refused with a place inside it, and what is read can be written and read again', () => {
+  it('is either refused with a position inside it, or survives writing and reading', () => {
     fc.assert(
       fc.property(
         fc.array(piece, { maxLength: 30 }).map((parts) => parts.join('')),
@@ -159,7 +159,7 @@ describe('any text', () => {
     );
   });
 
-  it('in a value comes back as it was, but for what XML cannot carry', () => {
+  it('in a value survives, except for characters that XML cannot hold', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 20 }), (value) => {
         const back = read(writeXml({ name: 'x', attributes: { a: value }, children: [] })).root.attributes['a'];
