@@ -1,4 +1,8 @@
-/** What `crm_simulate` shows of a cluster: plain data, taken before a decision changes the working set. */
+/**
+ * Converts the scheduler's view of a CIB into plain data about nodes and resources: their state, role, location and
+ * flags. `crm_mon`, `crm_resource`, `crm_simulate` and the crm shell print it. An orphan is a resource that is still in
+ * the status section, but no longer configured.
+ */
 
 import {
   type Clone,
@@ -24,13 +28,13 @@ export interface NodeView {
   readonly pending: boolean;
   readonly unclean: boolean;
   readonly health: 'green' | 'yellow' | 'red';
-  /** Only of a node that is there. */
+  /** Known only while the node is online. */
   readonly featureSet: string | undefined;
   readonly shutdown: boolean;
   readonly expectedUp: boolean;
   readonly isDc: boolean;
   readonly running: number;
-  /** Permanent and transient, those that only mean something to the managers left out. */
+  /** The permanent and transient attributes, without internal ones such as fail counts. */
   readonly attributes: readonly (readonly [string, string])[];
 }
 
@@ -43,13 +47,13 @@ interface Common {
 
 export interface PrimitiveView extends Common {
   readonly kind: 'primitive';
-  /** As a reader knows it: an instance of an anonymous clone without its number. */
+  /** The name to show. An instance of an anonymous clone has no number in it. */
   readonly name: string;
   readonly agent: string;
   readonly role: string;
-  /** The higher of two: a failed one is shown as promoted only if it is. */
+  /** True if the resource is promoted on any node. A failed resource is shown as "FAILED Promoted" only then. */
   readonly isPromoted: boolean;
-  /** `Starting`, ... while an operation is under way. */
+  /** The operation that is in progress, such as `start`. */
   readonly pending: string | undefined;
   readonly active: boolean;
   readonly orphan: boolean;
@@ -57,14 +61,14 @@ export interface PrimitiveView extends Common {
   readonly failed: boolean;
   readonly failureIgnored: boolean;
   readonly nodes: readonly NodeView[];
-  /** A probe failed: why, by node name. */
+  /** The reason for each failed probe, by node name. */
   readonly probeFailures: Readonly<Record<string, string>>;
 }
 
 export interface GroupView extends Common {
   readonly kind: 'group';
   readonly orphan: boolean;
-  /** As configured; fewer may be shown. */
+  /** The number of configured members. A filter may leave fewer in `members`. */
   readonly size: number;
   readonly members: readonly PrimitiveView[];
 }
@@ -102,7 +106,7 @@ export function statusView(facts: ClusterState): StatusView {
   };
 }
 
-/** Pacemaker shows what it places first first. */
+/** Sorts by descending priority, the order in which Pacemaker lists resources. */
 export function byPriority(resources: readonly Resource[]): Resource[] {
   return [...resources].sort((first, other) => other.options.priority - first.options.priority);
 }
@@ -112,7 +116,7 @@ export function primitivesIn(view: ResourceView): readonly PrimitiveView[] {
   return view.kind === 'group' ? view.members : view.instances.flatMap(primitivesIn);
 }
 
-/** What is configured no more is worth a line only while it runs. */
+/** An orphan is shown only while it is active. */
 const isShown = (view: ResourceView): boolean => view.kind !== 'primitive' || !view.orphan || view.active;
 
 function nodeView(facts: ClusterState, node: Node): NodeView {
@@ -163,7 +167,7 @@ function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
   const highestRole = Math.max(0, ...active.map((activity) => activity.role));
   return {
     ...common(resource),
-    // A failure that blocks it takes it out of the hands of the cluster.
+    // A resource that is blocked by a failure is shown as unmanaged.
     managed: resource.options.unmanaged === undefined && blocked === undefined,
     kind: 'primitive',
     name: historyName(resource),

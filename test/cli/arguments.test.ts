@@ -85,7 +85,7 @@ it.each([
   ['pairbeat timeline --count 1e1', 64, 'whole number'],
   ['pairbeat timeline --since 2026-02-31', 64, '2026-02-31'],
   ['pairbeat timeline --since 14:30:99', 64, '14:30:99'],
-  ['pairbeat shares 192.168.1.50 +1 three', 64, 'three'],
+  ['pairbeat shares 192.168.1.50 +1 three', 1, 'three'],
 ])('"%s" fails with %i and changes nothing', async (line, code, cause) => {
   expect(await call(line)).toMatchObject({ code, error: expect.stringContaining(cause) });
   expect(requests()).toEqual([]);

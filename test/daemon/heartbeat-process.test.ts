@@ -352,7 +352,7 @@ describe('heartbeat in the background', () => {
     const text = said.mock.calls.join('');
     said.mockRestore();
     expect(code).toBe(expected);
-    expect(text).toContain('it ended as soon as it was started');
+    expect(text).toContain('the daemon exited right after its start');
   });
 
   it('hands its options on', async () => {

@@ -39,7 +39,11 @@ async function joinsWithAnotherKey(context: LabTestContext): Promise<void> {
     await stage.rest();
     await stage.expectNothingTwice();
     const status = await statusText(node2);
-    expectTrue(status.includes('node1 signs with 1 and does not say what it accepts'), 'status says so', status);
+    expectTrue(
+      status.includes('node1 signs with 1 and does not report which keys it accepts'),
+      'status says so',
+      status,
+    );
     context.note(`the real node refused ${refusals(node1)} packets, from before it was heard`);
   } finally {
     stage.wire.close();

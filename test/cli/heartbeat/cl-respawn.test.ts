@@ -32,7 +32,7 @@ it('starts the program again until it ends with the magic exit code', async () =
   const { code, error } = await respawn(['-m', '7', script(body), 'a b', '-p']);
   expect(code).toBe(0);
   expect(lives()).toEqual(['a b|-p', 'a b|-p']);
-  expect(error).toMatch(/program ended \(exit code 1\): it is started again\n$/);
+  expect(error).toMatch(/program exited \(exit code 1\); restarting it\n$/);
 });
 
 it('100 is the magic exit code unless another one is given', async () => {
@@ -56,7 +56,10 @@ it('refuses to run twice with the same PID file', async () => {
   const pidFile = join(directory, 'pid');
   writeFileSync(pidFile, `${process.ppid}\n`);
   const { code, error } = await respawn(['-p', pidFile, '/bin/true']);
-  expect([code, error]).toEqual([1, `cl_respawn: ${pidFile} belongs to process ${process.ppid}, which runs\n`]);
+  expect([code, error]).toEqual([
+    1,
+    `cl_respawn: ${pidFile} belongs to process ${process.ppid}, which is still running\n`,
+  ]);
   writeFileSync(pidFile, 'nonsense');
   expect((await respawn(['-p', pidFile, script('exit 100')])).code).toBe(0);
 });

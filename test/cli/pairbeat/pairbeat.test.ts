@@ -436,6 +436,7 @@ describe('pairbeat check', () => {
     expect(JSON.parse((await pairbeat('check --ha-dir /tmp/y')).out)).toEqual({
       asHeartbeat: false,
       json: false,
+      columns: 80,
       directory: '/tmp/y',
     });
   });

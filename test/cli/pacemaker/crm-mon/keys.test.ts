@@ -14,7 +14,7 @@ describe('a key at crm_mon', () => {
     ]);
     expect(applyKey(more, 'r')!.has('inactive')).toBe(false);
     expect(keysText(more)).toContain('* A: node attributes');
-    expect(keysText(more)).toContain('  b: resources of one agent in one line');
+    expect(keysText(more)).toContain('  b: one line per agent');
   });
 
   it('ends it, or changes nothing', () => {

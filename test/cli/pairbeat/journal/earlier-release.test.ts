@@ -23,7 +23,7 @@ it.each(['node1', 'node2'])(
     expect(replay.divergence).toMatchObject({ step: 1, what: 'effects' });
     const told = await pairbeat('replay', join(directory, node));
     expect(told.out.replaceAll(/\s+/g, ' ')).toContain(
-      'Recorded by version 0.1.0 (an earlier build); this is 0.1.0: a difference may be no more',
+      'Recorded by version 0.1.0 (an earlier build); this is 0.1.0. A difference may be due to',
     );
   },
 );
