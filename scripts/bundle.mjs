@@ -1,9 +1,10 @@
 /**
- * The second step of a build: every program in `dist/bin`, in a few files instead of some hundred modules, which Node would
- * find, read and link one by one: half of the time that a command or a restart of the daemon takes.
+ * The second step of the build: bundles the programs of `src/bin` into `dist/bin` with esbuild. Loading hundreds of
+ * separate modules would take half the run time of a command or of a daemon restart. It also copies the libraries that
+ * are loaded on demand to `dist/native`, and writes the commands for agents to `dist/commands`.
  *
- * `pairbeat simulate` and `crm_simulate` are one file each, with what V8 compiled of it in one run beside it
- * (src/bin/cached-bundle.ts).
+ * The crm shell, the Pacemaker commands and the simulators are also built as single files, each with a V8 code cache
+ * from a warm-up run (`src/bin/cached-bundle.ts`).
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +16,10 @@ const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const sources = here('../src/bin/');
 const output = here('../dist/bin/');
 const sample = here('warm-up.cib.xml');
-/** With the commands that warm them up: what runs then is compiled already when a user runs it. */
+/**
+ * The single-file programs, each with the command lines of its warm-up run. The code that these execute is in the
+ * cache.
+ */
 const single = {
   'simulate-process': [['simulate', '--cib', sample, '--steps', '--json']],
   'crm-simulate-process': [['-x', sample, '-S']],
@@ -33,24 +37,35 @@ const common = {
   logLevel: 'warning',
 };
 
-/** Loaded when it is needed, which may be after an upgrade: under a name that stays. */
-const besides = {
-  name: 'besides',
-  setup: ({ onResolve }) => onResolve({ filter: /^execa$/ }, () => ({ path: '../native/execa.js', external: true })),
+/**
+ * Keeps execa out of the programs, and loads it from `dist/native` when it is first called. Most runs never call it, and loading
+ * it takes longer than a short command does. The file name never changes, because a running program may load it after an upgrade.
+ */
+const lazyExeca = {
+  name: 'lazy-execa',
+  setup: ({ onResolve, onLoad }) => {
+    onResolve({ filter: /^execa$/ }, ({ path }) => ({ path, namespace: 'lazy-execa' }));
+    onLoad({ filter: /./, namespace: 'lazy-execa' }, () => ({
+      contents: `import { createRequire } from 'node:module';
+        const load = () => createRequire(import.meta.url)('../native/execa.cjs');
+        export const execa = (...args) => load().execa(...args);
+        export const execaSync = (...args) => load().execaSync(...args);`,
+    }));
+  },
 };
 
 /**
- * What a short command seldom needs is loaded when something of it is used for the first time. The names come from the
- * prototype, as that is what is left of such a module when it is imported.
+ * Loads Node's built-in modules that a short command seldom needs on first use. The proxy is the prototype, because
+ * esbuild's import of a CommonJS module keeps only the prototype and the own properties.
  */
-const late = {
-  name: 'late',
+const lazyBuiltIns = {
+  name: 'lazy-built-ins',
   setup: ({ onResolve, onLoad }) => {
     onResolve({ filter: /^node:(child_process|crypto|net|readline|timers\/promises|os)$/ }, ({ path }) => ({
       path,
-      namespace: 'late',
+      namespace: 'lazy-built-ins',
     }));
-    onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
+    onLoad({ filter: /./, namespace: 'lazy-built-ins' }, ({ path }) => ({
       contents: `module.exports = Object.create(new Proxy({}, { get: (_, name) => process.getBuiltinModule('${path}')[name] }));`,
     }));
   },
@@ -61,9 +76,12 @@ const precompiledSchemas = await precompiledSchemasPlugin();
 await bundlePrograms();
 await bundleLibraries();
 for (const [name, runs] of Object.entries(single)) await bundleSingle(name, runs);
-putCommands();
+writeAgentCommands();
 
-/** What several programs need is in files of its own. The text stays as readable as it was: stack traces lead into it. */
+/**
+ * Bundles all programs, with shared code in separate chunks. The output is not minified, so that stack traces stay
+ * readable.
+ */
 async function bundlePrograms() {
   const { metafile } = await build({
     ...common,
@@ -74,21 +92,22 @@ async function bundlePrograms() {
     sourcemap: true,
     metafile: true,
     external: ['koffi'],
-    plugins: [besides, precompiledSchemas],
+    plugins: [lazyExeca, precompiledSchemas],
     banner: {
       js: "import {createRequire as requireFrom} from 'node:module';const require=requireFrom(import.meta.url);",
     },
   });
-  removeOthers(new Set(Object.keys(metafile.outputs).map((path) => path.slice(path.lastIndexOf('/') + 1))));
-  for (const path of Object.values(manifest.bin)) putGatekeeper(path.slice(path.lastIndexOf('/') + 1, -'.js'.length));
+  removeStaleFiles(new Set(Object.keys(metafile.outputs).map((path) => path.slice(path.lastIndexOf('/') + 1))));
+  for (const path of Object.values(manifest.bin))
+    writeVersionCheck(path.slice(path.lastIndexOf('/') + 1, -'.js'.length));
   writeFileSync(`${output}LICENSES.txt`, licensesOf(Object.keys(metafile.inputs)));
 }
 
 /**
- * An old Node.js ends a program that uses what it lacks with a page of its insides. So each command is a few words that every
- * version understands, and the program is loaded behind them.
+ * Makes a command's entry file a version check that any Node.js can parse, and that then loads the program. An old
+ * Node.js would otherwise fail with an obscure syntax error.
  */
-function putGatekeeper(name) {
+function writeVersionCheck(name) {
   renameSync(`${output}${name}.js`, `${output}${name}.main.js`);
   const needed = /\d+\.\d+/.exec(manifest.engines.node)[0];
   const [major, minor] = needed.split('.');
@@ -106,34 +125,33 @@ else {
   );
 }
 
-/** Of the libraries whose code is in the programs: their terms travel with it. */
+/** Returns the licence texts of the bundled libraries, which must be distributed with their code. */
 function licensesOf(inputs) {
   const folders = inputs.map((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0]);
   return [...new Set(folders.filter((folder) => folder !== undefined))]
     .sort()
     .map((folder) => {
       const { name, version } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'));
-      const file = readdirSync(folder).find((one) => /^licen[cs]e/i.test(one));
-      if (file === undefined) throw new Error(`${name} has no licence that could be passed on`);
+      const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
+      if (file === undefined) throw new Error(`${name} has no licence file`);
       return `${name} ${version}\n\n${readFileSync(`${folder}/${file}`, 'utf8').trim()}\n`;
     })
     .join(`\n${'-'.repeat(80)}\n\n`);
 }
 
-/** What the programs use and no package manager is to fetch (src/io/system/koffi.ts). */
+/** Copies execa, pino and koffi to `dist/native`, so that an installation needs no package manager. */
 async function bundleLibraries() {
   const native = here('../dist/native/');
   rmSync(native, { recursive: true, force: true });
   const { metafile } = await build({
     ...common,
-    stdin: { contents: "export { execa } from 'execa';", resolveDir: here('..') },
-    outfile: `${native}execa.js`,
-    format: 'esm',
+    stdin: { contents: "export { execa, execaSync } from 'execa';", resolveDir: here('..') },
+    outfile: `${native}execa.cjs`,
+    format: 'cjs',
     metafile: true,
-    banner: {
-      js: "import {createRequire as requireFrom} from 'node:module';const require=requireFrom(import.meta.url);",
-    },
   });
+  // A daemon or agent host of an earlier release that is still running imports this file.
+  writeFileSync(`${native}execa.js`, "import library from './execa.cjs';\nexport const { execa } = library;\n");
   const logging = await build({
     ...common,
     stdin: { contents: "module.exports = require('pino');", resolveDir: here('..') },
@@ -161,21 +179,21 @@ async function bundleSingle(name, runs) {
     minifySyntax: true,
     define: { 'import.meta.url': 'bundleUrl' },
     banner: { js: "const bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
-    plugins: [late, besides, precompiledSchemas],
+    plugins: [lazyBuiltIns, lazyExeca, precompiledSchemas],
   });
   const { status } = spawnSync(process.execPath, [here('warm-bundle.mjs'), name, JSON.stringify(runs)], {
     stdio: ['ignore', 'ignore', 'inherit'],
     env: { ...process.env, CIB_file: sample },
   });
-  // Without it the program only starts slower, but a bundle that cannot run must not leave the build.
+  // A missing code cache would only slow the start, but a bundle that cannot run must fail the build.
   if (status !== 0) process.exit(status ?? 1);
 }
 
 /**
- * What agents find first in their PATH: the commands that they call by the names that they call. Those of their monitors do most by
- * themselves, the others are a line that starts the program.
+ * Writes the commands that agents find first in their PATH. Those that monitors call are the shell script `quick.sh`,
+ * which mostly avoids starting Node.js. The others only start the real program.
  */
-function putCommands() {
+function writeAgentCommands() {
   const folder = here('../dist/commands/');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -192,8 +210,8 @@ function putCommands() {
   }
 }
 
-/** Of earlier builds. What runs has read its files long ago. */
-function removeOthers(written) {
+/** Removes the output of earlier builds. Running programs have already read their files. */
+function removeStaleFiles(written) {
   const old = readdirSync(output).filter((name) => !written.has(name) && !name.includes('.bundle.cjs'));
   for (const name of old) rmSync(`${output}${name}`);
 }

@@ -4,11 +4,13 @@
  * exits with 1.
  */
 
+import { parseAlertMessage } from '../cli/pairbeat/alerts/alert-message.ts';
 import { sendMail } from '../cli/pairbeat/alerts/mail.ts';
 import { callWebhook } from '../cli/pairbeat/alerts/webhook.ts';
-import type { Message } from '../protocol/alerts.ts';
 
-const message = JSON.parse(process.env['PAIRBEAT_ALERT'] ?? '') as Message;
+const parsed = parseAlertMessage(process.env['PAIRBEAT_ALERT'] ?? '');
+if (!parsed.ok) throw new Error(`PAIRBEAT_ALERT does not hold a valid alert (${parsed.problem.kind} error)`);
+const message = parsed.value;
 const { to } = message;
 try {
   await (to.kind === 'mail' ? sendMail(message, to.address) : callWebhook(message, to.url));

@@ -2,9 +2,12 @@
  * The main program of `crm`. It connects the shell in src/cli/crm to this machine: the terminal, signals, files,
  * resource agents and other programs. The build makes one bundle of this file, which crm.ts starts.
  */
+
+// `spawnDetached` starts a process that must outlive this one, so it does not use execa.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
+import { execa } from 'execa';
 import { openCib } from '../admin/open-cib.ts';
 import { replaceFile } from '../admin/replace-file.ts';
 import { processTerminal } from '../cli/common/terminal.ts';
@@ -60,27 +63,29 @@ function releaseTerminal(): () => void {
   };
 }
 
-function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe', input?: string | Uint8Array) {
+async function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe', input?: string | Uint8Array) {
   const restoreTerminal = releaseTerminal();
   // Ctrl-C is meant for the child. The shell continues with the child's exit code.
   const ignore = (): void => undefined;
   process.on('SIGINT', ignore);
-  return new Promise<{ code: number; output: string }>((resolve) => {
-    const from = input === undefined ? 'inherit' : 'pipe';
-    const child = spawn(...commandFor(program, argv), { stdio: [from, output, 'inherit'] });
-    // The child may exit without reading all of its input.
-    child.stdin?.on('error', () => undefined).end(input);
-    const chunks: Buffer[] = [];
-    child.stdout?.on('data', (chunk: Buffer) => chunks.push(chunk));
-    child.once('error', (error: NodeJS.ErrnoException) => {
-      terminal.error(`ERROR: ${program} cannot be started: ${error.code ?? error.message}\n`);
-      resolve({ code: 127, output: '' });
+  try {
+    const result = await execa(...commandFor(program, argv), {
+      ...(input === undefined ? { stdin: 'inherit' } : { input }),
+      stdout: output,
+      stderr: 'inherit',
+      stripFinalNewline: false,
+      // With `cleanup`, execa would install a SIGINT handler of its own.
+      cleanup: false,
+      reject: false,
     });
-    child.once('close', (code) => resolve({ code: code ?? 1, output: Buffer.concat(chunks).toString('utf8') }));
-  }).finally(() => {
+    const hasRun = result.exitCode !== undefined || result.signal !== undefined;
+    if (hasRun) return { code: result.exitCode ?? 1, output: result.stdout ?? '' };
+    terminal.error(`ERROR: ${program} cannot be started: ${result.code ?? result.originalMessage}\n`);
+    return { code: 127, output: '' };
+  } finally {
     process.off('SIGINT', ignore);
     restoreTerminal();
-  });
+  }
 }
 
 /** Each agent's metadata is fetched only once, because that runs a program. */

@@ -2,6 +2,7 @@
  * The configuration of the cluster itself: through the planner that runs here, or, where nothing runs, the versions that this node
  * keeps on its disk.
  */
+// The planner is a co-process that is talked to over pipes, not awaited, so execa is not used.
 import { spawn } from 'node:child_process';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';

@@ -3,9 +3,14 @@
  * when they do, and is the same on both nodes. Names appear in journals and in packets, where an attacker could try to
  * guess a short password from them. So parameters that look like secrets first pass through scrypt, which is slow.
  */
+
 import { createHash, scryptSync } from 'node:crypto';
+import { assert } from '../core/base/assert.ts';
+import { jsonParser } from '../core/base/json.ts';
 import type { RawElement } from '../core/cib/model.ts';
 import { isSecretName } from '../core/cib/secret.ts';
+
+const parseDefinition = jsonParser({});
 
 const scryptCost = { N: 4096, r: 8, p: 1 };
 const nameDigits = 24;
@@ -15,7 +20,9 @@ export class CallNames {
 
   /** @param definition - JSON in which each object with `name` and `value` is a parameter. */
   name(definition: string): string {
-    const text = JSON.stringify(JSON.parse(definition), (_, part: unknown) => this.#withoutSecret(part));
+    const parsed = parseDefinition(definition);
+    assert(parsed.ok, 'the definition of a call must be JSON');
+    const text = JSON.stringify(parsed.value, (_, part: unknown) => this.#withoutSecret(part));
     return createHash('sha256').update(text).digest('hex').slice(0, nameDigits);
   }
 

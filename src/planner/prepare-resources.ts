@@ -188,8 +188,7 @@ function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unkn
   const resolved = sets.flatMap((set) =>
     set.idRef === undefined ? [set] : (cibReader.references.get<NvSet>(set.idRef) ?? []),
   );
-  const withoutIds = (name: string, value: unknown): unknown => (name === 'id' ? undefined : value);
-  if (resolved.some(({ rule }) => rule !== undefined)) return JSON.parse(JSON.stringify(resolved, withoutIds));
+  if (resolved.some(({ rule }) => rule !== undefined)) return withoutIds(resolved);
   const pairs = [...cibReader.pairs(resolved)].map(([name, value]) => ({ name, value }));
   return pairs.sort((left, right) => compareText(left.name, right.name));
 }
@@ -197,3 +196,11 @@ function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unkn
 /** The scheduler also evaluates defaults that a rule selects by agent. */
 const isUnmanagedByRule = (cluster: ClusterState, id: string): boolean =>
   ['maintenance', 'is-managed'].includes(primitiveFor(cluster, id)?.options.unmanaged?.rule ?? '');
+
+/** Returns a deep copy of plain data without the properties called `id`. */
+function withoutIds(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutIds);
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).filter(([name]) => name !== 'id');
+  return Object.fromEntries(entries.map(([name, part]) => [name, withoutIds(part)]));
+}

@@ -3,7 +3,10 @@
  * `cib.sock` of the planner, the process that stores the CIB. A connection carries one request and one answer, each a
  * line of JSON. All other requests go to the daemon's control sockets (`verbs.ts`).
  */
+import { jsonParser } from '../core/base/json.ts';
 import type { Problem } from '../core/base/result.ts';
+
+const parseJsonObject = jsonParser({ type: 'object' });
 
 export const cibSocket = { name: 'cib.sock', mode: 0o660, group: 'haclient' } as const;
 
@@ -75,10 +78,6 @@ export function readCibAnswer(line: string): CibAnswer | undefined {
 }
 
 function objectIn(line: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(line);
-    return typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>) : undefined;
-  } catch {
-    return undefined;
-  }
+  const parsed = parseJsonObject(line);
+  return parsed.ok ? parsed.value : undefined;
 }

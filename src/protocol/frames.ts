@@ -3,7 +3,11 @@
  * reader fails as soon as a frame exceeds the size limit, so the other end cannot make the daemon or a command use
  * unbounded memory.
  */
+import { jsonParser } from '../core/base/json.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
+
+/** A frame may hold any JSON value. The reader of requests or responses checks its shape, and reports a problem of its own. */
+const parseFrame = jsonParser({});
 
 export const maximumFrameBytes = 1024 * 1024;
 
@@ -89,7 +93,9 @@ export function createFrameSplitter(limitBytes = maximumFrameBytes): FrameSplitt
 function parseLine(bytes: Uint8Array): Result<unknown> {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes).trim();
-    return success(text === '' ? undefined : JSON.parse(text));
+    if (text === '') return success(undefined);
+    const frame = parseFrame(text);
+    return frame.ok ? frame : failure('frame-malformed', { bytes: bytes.byteLength });
   } catch {
     return failure('frame-malformed', { bytes: bytes.byteLength });
   }

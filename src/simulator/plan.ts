@@ -3,11 +3,29 @@
  * disks, agents and clocks. A plan fully determines a run. It is usually drawn from a seed, and can be written to a
  * JSON file, edited and run again.
  */
+
 import { readFileSync } from 'node:fs';
+import { type JsonParser, type JsonResult, jsonParser } from '../core/base/json.ts';
 import type { Fault } from './faults/fault.ts';
 import { describeFault } from './faults/injector.ts';
 import { faultNames } from './faults/kinds.ts';
 import { plainSetup, type Setup } from './world/setup.ts';
+
+const faultsSchema = {
+  type: 'array',
+  items: { type: 'object', properties: { kind: { type: 'string' } }, required: ['kind'] },
+} as const;
+const planSchema = {
+  type: 'object',
+  properties: { seed: { type: 'number' }, setup: { type: 'object' }, faults: faultsSchema },
+} as const;
+const parseWrittenPlan: JsonParser<WrittenPlan> = jsonParser(planSchema);
+const parseEditedPlan: JsonParser<readonly Fault[] | WrittenPlan> = jsonParser({ anyOf: [faultsSchema, planSchema] });
+
+function valueOrThrow<Value>(parsed: JsonResult<Value>): Value {
+  if (!parsed.ok) throw new Error(parsed.problem.reason);
+  return parsed.value;
+}
 
 export interface Plan {
   readonly seed: number;
@@ -28,7 +46,7 @@ export interface Plan {
  * rest.
  */
 export function editedPlan(base: Plan, text: string): Plan {
-  const edited = JSON.parse(text) as readonly Fault[] | WrittenPlan;
+  const edited = valueOrThrow(parseEditedPlan(text));
   const plan = Array.isArray(edited)
     ? { ...withoutTheme(base), faults: edited }
     : readPlan(edited as WrittenPlan, withoutTheme(base));
@@ -64,7 +82,7 @@ const emptyPlan: Plan = {
 };
 
 export function loadPlan(file: string): Plan {
-  return planOf(JSON.parse(readFileSync(file, 'utf8')) as WrittenPlan);
+  return planOf(valueOrThrow(parseWrittenPlan(readFileSync(file, 'utf8'))));
 }
 
 /** Formats a plan as JSON with one fault per line, so that faults are easy to delete. */

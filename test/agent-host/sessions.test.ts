@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createSessions, type Session } from '../../src/agent-host/sessions.ts';
 import { hostProtocolVersion, type MessageToHost } from '../../src/io/agent-host/host-messages.ts';
+import { initialHostSettings } from '../../src/io/agents/host-settings.ts';
 import { until } from '../io/agent-host/real-harness.ts';
 
 let directory: string;
@@ -45,7 +46,15 @@ class Daemon {
   }
 
   say(type: string): void {
-    this.socket.write(`${JSON.stringify({ type, version: hostProtocolVersion })}\n`);
+    const properties = {
+      version: hostProtocolVersion,
+      terms: { deadtimeMs: 1000, marginMs: 100 },
+      settings: initialHostSettings,
+      number: 1,
+      sentUs: 1,
+      keep: false,
+    };
+    this.socket.write(`${JSON.stringify({ type, ...properties })}\n`);
   }
 
   read(): void {

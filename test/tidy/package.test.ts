@@ -30,6 +30,7 @@ describe('the published package', () => {
   it('brings its libraries: no registry, no compiler, no script of anybody else', () => {
     expect(manifest.dependencies).toBeUndefined();
     expect(paths).toContain('dist/native/execa.js');
+    expect(paths).toContain('dist/native/execa.cjs');
     expect(paths).toContain('dist/native/koffi/src/koffi/index.cjs');
     expect(paths.some((path) => /^dist\/native\/@koromix\/.*\.node$/.test(path))).toBe(true);
   });

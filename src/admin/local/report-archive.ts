@@ -3,7 +3,7 @@
  * request. Keys, passwords of fence devices and the values of `env` lines are taken from the configuration, and masked
  * wherever they occur, also in logs. A journal that contains one is left out.
  */
-import { spawnSync } from 'node:child_process';
+
 import {
   closeSync,
   fstatSync,
@@ -17,6 +17,7 @@ import {
 } from 'node:fs';
 import { arch, hostname, release, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { isSecretName } from '../../core/config/fencing/fence-device.ts';
@@ -85,10 +86,22 @@ export async function collectReport({
       writeFileSync(join(inside, 'other-node.tar.gz'), peer);
       files.push('other-node.tar.gz');
     }
-    const packed = spawnSync('tar', ['-czf', '-', '-C', scratch, folder], { maxBuffer: 1 << 30 });
-    if (packed.status !== 0)
-      return failure('report-failed', { reason: packed.error?.message ?? packed.stderr.toString().trim() });
-    return success({ bytes: packed.stdout, folder, files });
+    const packed = execaSync('tar', ['-czf', '-', '-C', scratch, folder], {
+      encoding: 'buffer',
+      stripFinalNewline: false,
+      maxBuffer: 1 << 30,
+      reject: false,
+    });
+    if (packed.failed)
+      return failure('report-failed', {
+        reason:
+          Buffer.from(packed.stderr ?? [])
+            .toString()
+            .trim() ||
+          packed.shortMessage ||
+          'tar failed',
+      });
+    return success({ bytes: Buffer.from(packed.stdout), folder, files });
   } catch (error) {
     return failure('report-failed', { reason: error instanceof Error ? error.message : String(error) });
   } finally {

@@ -4,6 +4,7 @@
  * delayed by a second, so that a broken program does not keep the machine busy. There is no limit on restarts.
  */
 
+// The program is supervised and signalled, not awaited, so execa is not used.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { describeLine } from '../../messages/catalogue.ts';

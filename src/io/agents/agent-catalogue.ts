@@ -2,9 +2,12 @@
  * Lists the agents that are available on this machine by class and provider, and fetches their XML metadata. Commands
  * such as `crm ra list` and `crm_resource --list-agents` use it. The lists include Pairbeat's built-in agents.
  */
-import { execFileSync, spawnSync } from 'node:child_process';
+
+// Agents are queried without execa, whose loading would slow down every such command.
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { metaData } from '../../../resource-agents/meta-data.ts';
 import {
   builtInAgent,
@@ -67,13 +70,10 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
 }
 
 function installedUnits(): string[] {
-  const { stdout } = spawnSync(
+  const { stdout } = execaSync(
     'systemctl',
-    'list-unit-files --type=service --no-legend --no-pager --plain'.split(' '),
-    {
-      encoding: 'utf8',
-      timeout: timeoutMs,
-    },
+    ['list-unit-files', '--type=service', '--no-legend', '--no-pager', '--plain'],
+    { timeout: timeoutMs, reject: false },
   );
   return [...(stdout ?? '').matchAll(/^(\S+)\.service\s/gm)].map((match) => match[1]!);
 }

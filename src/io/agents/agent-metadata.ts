@@ -3,9 +3,11 @@
  * validate primitives. An installed agent is run with `meta-data`; a built-in agent is described in this process.
  */
 
-import { execFileSync, spawnSync } from 'node:child_process';
+// Agents are queried without execa, whose loading would slow down every validation of a primitive.
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { metaData } from '../../../resource-agents/meta-data.ts';
 import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
@@ -105,7 +107,7 @@ function withParameterCheck(
 }
 
 function isUnknownUnit(unit: string): boolean {
-  const { stdout } = spawnSync('systemctl', loadStateArguments(unit), { encoding: 'utf8', timeout: timeoutMs });
+  const { stdout } = execaSync('systemctl', loadStateArguments(unit), { timeout: timeoutMs, reject: false });
   return refusedLoadState(stdout ?? '') !== undefined;
 }
 

@@ -4,6 +4,7 @@
  * so that a configuration that crashes it cannot use up the CPU.
  */
 
+// The planner is a supervised co-process, not a command that is awaited, so execa is not used.
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';

@@ -3,7 +3,6 @@
  * /etc/group first. `findUser` then falls back to the `id` command, which consults a directory service such as LDAP and
  * is given a timeout.
  */
-import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
 export interface User {
@@ -61,14 +60,26 @@ async function findDirectoryUser(name: string): Promise<User | undefined> {
   return { name, uid: uid[0]!, gid: gid[0]!, groups };
 }
 
-function id(option: string, name: string): Promise<number[] | undefined> {
-  // `--` keeps the name from being read as an option.
-  return new Promise((resolve) => {
-    execFile('/usr/bin/id', [option, '--', name], { timeout: directoryTimeoutMs, env: {} }, (error, output) => {
-      const numbers = output.trim().split(/\s+/).map(Number);
-      resolve(error === null && numbers.every(isId) ? numbers : undefined);
-    });
-  });
+/** Runs `id` and returns the numbers that it prints, or undefined if it fails. */
+async function id(option: string, name: string): Promise<number[] | undefined> {
+  try {
+    // The import is inside the `try`, because the agent host may outlive the package that it would load execa from.
+    const { execa } = await import('execa');
+    // Without `cleanup`, execa installs no signal handlers in the agent host.
+    const options = {
+      timeout: directoryTimeoutMs,
+      env: {},
+      extendEnv: false,
+      stdin: 'ignore',
+      cleanup: false,
+    } as const;
+    // `--` keeps the name from being read as an option.
+    const { stdout } = await execa('/usr/bin/id', [option, '--', name], options);
+    const numbers = stdout.trim().split(/\s+/).map(Number);
+    return numbers.every(isId) ? numbers : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 const isId = (value: number): boolean => Number.isInteger(value) && value >= 0 && value < 0xffffffff;

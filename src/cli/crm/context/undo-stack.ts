@@ -2,10 +2,24 @@
  * What `crm undo` goes back to: each commit of this shell leaves the configuration before and after it in a folder that only its
  * user can read. The cluster's own store keeps versions too; this one also knows files, and what a person did last.
  */
+
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import type { SystemAccess } from './system-access.ts';
+
+const parseEntry: JsonParser<UndoEntry> = jsonParser({
+  type: 'object',
+  properties: {
+    before: { type: 'string' },
+    after: { type: 'string' },
+    tool: { type: 'string' },
+    at: { type: 'string' },
+    token: { type: 'string' },
+  },
+  required: ['before', 'after', 'tool', 'at'],
+});
 
 export interface UndoEntry {
   readonly before: string;
@@ -48,7 +62,8 @@ export class UndoStack {
   list(source: string): readonly UndoEntry[] {
     return this.#names(source).flatMap((name) => {
       try {
-        return [JSON.parse(readFileSync(join(this.#folderOf(source), name), 'utf8')) as UndoEntry];
+        const entry = parseEntry(readFileSync(join(this.#folderOf(source), name), 'utf8'));
+        return entry.ok ? [entry.value] : [];
       } catch {
         return [];
       }

@@ -1,10 +1,32 @@
 /** `history`: what has happened, from the journal of the pair, and how the configuration has changed. */
+
 import { isSameNodeName } from '../../../admin/nodes.ts';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Command, Level } from '../context/command.ts';
 import { delegated } from './delegated.ts';
+
+const parseTimelineReport: JsonParser<{ readonly timeline?: { readonly incidents: readonly Told[] } }> = jsonParser({
+  type: 'object',
+  properties: {
+    timeline: {
+      type: 'object',
+      properties: {
+        incidents: {
+          type: 'array',
+          items: {
+            type: 'object',
+            properties: { fromWallSeconds: { type: 'number' }, moments: { type: 'array', items: { type: 'object' } } },
+            required: ['fromWallSeconds', 'moments'],
+          },
+        },
+      },
+      required: ['incidents'],
+    },
+  },
+});
 
 export const history: Level = {
   name: 'history',
@@ -98,13 +120,8 @@ interface Told {
 }
 
 function incidentsIn(output: string): readonly Told[] | undefined {
-  try {
-    return (
-      (JSON.parse(output) as { readonly timeline?: { readonly incidents: readonly Told[] } }).timeline?.incidents ?? []
-    );
-  } catch {
-    return undefined;
-  }
+  const report = parseTimelineReport(output);
+  return report.ok ? (report.value.timeline?.incidents ?? []) : undefined;
 }
 
 const timeText = (seconds: number): string => new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ');

@@ -2,6 +2,7 @@
  * The real implementation of `HeartbeatServices` for the `heartbeat` command: it loads the configuration files, starts
  * the daemon in this process or in the background, and sends signals.
  */
+// The daemon needs its own session and must outlive this command, so execa is not used.
 import { spawn } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Problem } from '../../../core/base/result.ts';

@@ -2,6 +2,7 @@
  * The options of `crm_resource` that deal with the resource agents of this machine. Some list agents or print their
  * metadata. Others, such as `--force-start` and `--force-check`, run an OCF agent directly, bypassing the cluster.
  */
+// This runs a resource agent, whose service must outlive the command, so execa is not used.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { ClusterView } from '../../../admin/cluster-view.ts';

@@ -4,8 +4,8 @@
  * history for fencing its peer.
  */
 
-import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
+import { execa } from 'execa';
 import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -222,19 +222,17 @@ async function query(call: Call, device: string): Promise<number> {
   return exitCodes.error;
 }
 
-function printMetadata(call: Call): Promise<number> {
+async function printMetadata(call: Call): Promise<number> {
   const agent = call.options.get('agent');
   if (agent === undefined || !/^fence_[a-z0-9_]+$/.test(agent)) {
     call.printError('Please specify an agent to query using -a,--agent [value]');
-    return Promise.resolve(exitCodes.usage);
+    return exitCodes.usage;
   }
-  return new Promise((resolve) =>
-    execFile(`/usr/sbin/${agent}`, ['-o', 'metadata'], { timeout: timeoutOf(call) }, (error, text) => {
-      if (error !== null) return resolve(call.fail(exitCodes['not-installed']));
-      call.print(text.trimEnd(), { name: 'metadata', attributes: {}, children: [], text });
-      resolve(exitCodes.ok);
-    }),
-  );
+  const options = { timeout: timeoutOf(call), stdin: 'ignore', stripFinalNewline: false, reject: false } as const;
+  const { failed, stdout: text } = await execa(`/usr/sbin/${agent}`, ['-o', 'metadata'], options);
+  if (failed) return call.fail(exitCodes['not-installed']);
+  call.print(text.trimEnd(), { name: 'metadata', attributes: {}, children: [], text });
+  return exitCodes.ok;
 }
 
 function listInstalled(call: Call): number {

@@ -2,6 +2,7 @@
  * `crm_mon`: shows the status of the cluster. A single status is printed by `common/cluster-status/print-status.ts`. This file adds the
  * modes that keep running: redrawing a terminal, rewriting an output file, and doing that in the background (`--daemonize`).
  */
+// The background process must outlive this command, so execa is not used.
 import { spawn } from 'node:child_process';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -3,6 +3,7 @@
  * last update. The operation is described in `CRM_notify_*` variables. This exists for old setups: the CIB's alerts are
  * immediate and miss no operation.
  */
+// The agent gets its own session and is not awaited, so execa is not used.
 import { spawn } from 'node:child_process';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import type { NodeHistory, ShownOperation } from '../../common/cluster-status/histories.ts';

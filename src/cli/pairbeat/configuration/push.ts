@@ -7,9 +7,9 @@
  * prompts.
  */
 
-import { spawn } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { withoutFenceSecrets } from '../../../core/config/parse/fence-line.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
@@ -137,33 +137,27 @@ const outputMax = 1 << 20;
  * Runs a shell command on the peer. The caller must quote its paths. An exit code outside `allowed` is a failure, and
  * so is ssh's own 255.
  */
-function ssh(
+async function ssh(
   target: Target,
   command: string,
   input = '',
   allowed: readonly number[] | 'any' = [0],
 ): Promise<Result<Answer>> {
   const { host } = target;
-  return new Promise((resolve) => {
-    const child = spawn('ssh', ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '--', host, command], {
-      stdio: ['pipe', 'pipe', 'pipe'],
-      timeout: answerTimeoutMs,
-    });
-    let [stdout, output] = ['', ''];
-    child.stdout.setEncoding('utf8').on('data', (text: string) => {
-      if (stdout.length < outputMax) [stdout, output] = [stdout + text, output + text];
-    });
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      if (output.length < outputMax) output += text;
-    });
-    child.stdin.on('error', () => undefined);
-    child.on('error', (error) => resolve(failure('ssh-failed', { host, reason: error.message })));
-    child.on('close', (code, signal) => {
-      if (code !== null && code !== 255 && (allowed === 'any' || allowed.includes(code)))
-        return resolve(success({ code, stdout, output }));
-      resolve(failure('ssh-failed', { host, reason: lastLines(output) || `exit ${code ?? signal}` }));
-    });
-    child.stdin.end(input);
+  const result = await execa('ssh', ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '--', host, command], {
+    input,
+    all: true,
+    stripFinalNewline: false,
+    maxBuffer: outputMax,
+    timeout: answerTimeoutMs,
+    reject: false,
+  });
+  const { exitCode: code, stdout, all: output = '' } = result;
+  if (code !== undefined && code !== 255 && (allowed === 'any' || allowed.includes(code)))
+    return success({ code, stdout, output });
+  return failure('ssh-failed', {
+    host,
+    reason: lastLines(output) || result.originalMessage || `exit ${code ?? result.signal}`,
   });
 }
 

@@ -4,6 +4,7 @@
  * `--decisions`.
  */
 
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import {
   type Divergence,
   type Gap,
@@ -17,6 +18,12 @@ import { effectText, eventText } from '../../common/journal-text.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, paint, wrap } from '../../common/text.ts';
 import { formatTime } from '../../common/time.ts';
+
+const parseEffect: JsonParser<NodeEffect> = jsonParser({
+  type: 'object',
+  properties: { type: { type: 'string' } },
+  required: ['type'],
+});
 
 export interface Decision {
   readonly step: number;
@@ -127,8 +134,10 @@ function differences(terminal: Terminal, { what, recorded, replayed }: Divergenc
 }
 
 function serializedEffectText(effect: string): string {
+  const parsed = parseEffect(effect);
+  if (!parsed.ok) return plainText(effect);
   try {
-    return plainText(effectText(JSON.parse(effect) as NodeEffect, 'the peer'));
+    return plainText(effectText(parsed.value, 'the peer'));
   } catch {
     return plainText(effect);
   }

@@ -3,9 +3,9 @@
  * `--peer`, it runs the same command on the peer over ssh, and includes that archive.
  */
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Command } from 'commander';
+import { execaSync } from 'execa';
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
@@ -73,10 +73,14 @@ export function addReport(program: Command, session: Session): void {
 function fetchFrom(host: string, hours: number): { readonly archive?: Buffer; readonly reason?: string } {
   const options = ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '--', host];
   const command = `pairbeat report --hours ${hours} --output -`;
-  const { status, stdout, stderr, error } = spawnSync('ssh', [...options, command], {
+  const ssh = execaSync('ssh', [...options, command], {
+    encoding: 'buffer',
+    stripFinalNewline: false,
     maxBuffer: 1 << 30,
     timeout: 120_000,
+    reject: false,
   });
-  if (status === 0 && stdout.length > 0) return { archive: stdout };
-  return { reason: error?.message ?? (stderr.toString().trim().split('\n').at(-1) || `exit ${status}`) };
+  if (!ssh.failed && ssh.stdout.length > 0) return { archive: Buffer.from(ssh.stdout) };
+  if (ssh.exitCode === undefined) return { reason: ssh.originalMessage || `ended by ${ssh.signal}` };
+  return { reason: Buffer.from(ssh.stderr).toString().trim().split('\n').at(-1) || `exit ${ssh.exitCode}` };
 }

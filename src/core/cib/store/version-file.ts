@@ -8,8 +8,11 @@
  *     <cib ...> ... </cib>
  *     <!-- pairbeat {"version":"0.18.0","digest":"...","parent":"...","who":"root","when":"...", ...} 0f3a... -->
  */
+import { jsonParser } from '../../base/json.ts';
 import { decodeText, hasTextAt } from '../../transport/codec/bytes.ts';
 import { parseVersion, type Version, versionText } from './version.ts';
+
+const parseJsonObject = jsonParser({ type: 'object' });
 
 /** Computes SHA-256 in lower-case hexadecimal. It is passed in because the core imports no crypto library. */
 export type Sha256 = (bytes: Uint8Array) => string;
@@ -209,12 +212,8 @@ function entryFromJson(json: string): VersionEntry | undefined {
 }
 
 function parseObject(json: string): UnknownObject | undefined {
-  try {
-    const value: unknown = JSON.parse(json);
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as UnknownObject) : undefined;
-  } catch {
-    return undefined;
-  }
+  const parsed = parseJsonObject(json);
+  return parsed.ok ? parsed.value : undefined;
 }
 
 function settlementFrom(value: unknown): Settlement | undefined {
