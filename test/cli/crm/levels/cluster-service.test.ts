@@ -111,3 +111,15 @@ it.each([
   await daemon.end();
   expect(order).toBe(expected);
 });
+
+it('waits for the daemon of the peer with --wait, and fails if it does not answer', async () => {
+  expect(await cluster('start beta --wait')).toMatchObject({ code: 0, out: 'Heartbeat runs on beta.\n' });
+  expect(overSsh).toEqual(['beta: systemctl start heartbeat', 'beta: crm cluster wait_for_startup 60']);
+  sshCode = (command) => (command.includes('wait_for_startup') ? 124 : 0);
+  expect((await cluster('start beta --wait')).code).toBe(124);
+});
+
+it.each([0, 5])('prints one JSON document when the service command exits with %i', async (code) => {
+  room.programCode = code;
+  expect(JSON.parse((await cluster('start --all --json')).out)).toMatchObject({ status: { code } });
+});
