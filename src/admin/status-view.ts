@@ -91,9 +91,9 @@ export interface StatusView {
   readonly counts: { readonly instances: number; readonly disabled: number; readonly blocked: number };
 }
 
-export function statusView(facts: ClusterState): StatusView {
-  const nodes = new Map(facts.nodes.map((node) => [node, nodeView(facts, node)]));
-  const all = byPriority(facts.resources).map((resource) => resourceView(resource, nodes));
+export function statusView(cluster: ClusterState): StatusView {
+  const nodes = new Map(cluster.nodes.map((node) => [node, nodeView(cluster, node)]));
+  const all = byPriority(cluster.resources).map((resource) => resourceView(resource, nodes));
   const counted = all.flatMap(primitivesIn).filter(({ orphan, active }) => !orphan || active);
   return {
     nodes: [...nodes.values()],
@@ -119,8 +119,8 @@ export function primitivesIn(view: ResourceView): readonly PrimitiveView[] {
 /** An orphan is shown only while it is active. */
 const isShown = (view: ResourceView): boolean => view.kind !== 'primitive' || !view.orphan || view.active;
 
-function nodeView(facts: ClusterState, node: Node): NodeView {
-  const state = facts.cib.status.nodes.find(({ id }) => id === node.id);
+function nodeView(cluster: ClusterState, node: Node): NodeView {
+  const state = cluster.cib.status.nodes.find(({ id }) => id === node.id);
   return {
     name: node.name,
     id: node.id,
@@ -130,12 +130,12 @@ function nodeView(facts: ClusterState, node: Node): NodeView {
     maintenance: node.maintenance && node.seen,
     pending: node.pending,
     unclean: isLost(node),
-    health: nodeHealth(facts, node),
+    health: nodeHealth(cluster, node),
     featureSet: node.online ? (node.attributes.get('#feature-set') ?? '<3.15.1') : undefined,
     shutdown: node.leaving,
     expectedUp: state?.attributes['expected'] === 'member',
-    isDc: facts.cib.attributes['dc-uuid'] === node.id,
-    running: facts.primitives.filter(({ active }) => active.some((activity) => activity.node === node)).length,
+    isDc: cluster.cib.attributes['dc-uuid'] === node.id,
+    running: cluster.primitives.filter(({ active }) => active.some((activity) => activity.node === node)).length,
     attributes: [...node.attributes]
       .filter(([name]) => isShownAttribute(name))
       .sort(([first], [other]) => (first < other ? -1 : 1)),

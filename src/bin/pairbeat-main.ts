@@ -99,7 +99,7 @@ await runAsProcess((argv, terminal) =>
       const { answer } = await import('../prove/answer.ts');
       return answer(directory, question);
     },
-    async tellGanglia(options) {
+    async sendToGanglia(options) {
       const { tellGanglia } = await import('../serve/ganglia.ts');
       return tellGanglia(options);
     },

@@ -17,8 +17,8 @@ const script = join(import.meta.dirname, '../../src/commands/quick.sh');
 let folder = '';
 let files: AttributeFiles;
 let fifo: Fifo | undefined;
-let wishes: unknown[] = [];
-let owed: PendingAttributes;
+let requests: unknown[] = [];
+let pending: PendingAttributes;
 let commits = true;
 /** If set, this is called instead of applying a change. Its argument applies it. */
 let instead: ((take: () => void) => void) | undefined;
@@ -27,11 +27,11 @@ const committed: unknown[] = [];
 /** Commits like the planner: it first publishes the value, and then removes the pending entry. */
 function commitSoon(): void {
   setTimeout(() => {
-    for (const { id, ...wish } of owed.list) {
-      const place = wish.node === undefined ? 'crm_config' : `forever/${wish.node}`;
-      writeFileSync(join(folder, 'known', place, wish.name), `${wish.value}\n`);
-      committed.push(wish);
-      owed.settle([id]);
+    for (const { id, ...request } of pending.list) {
+      const place = request.node === undefined ? 'crm_config' : `forever/${request.node}`;
+      writeFileSync(join(folder, 'known', place, request.name), `${request.value}\n`);
+      committed.push(request);
+      pending.settle([id]);
     }
   }, 100);
 }
@@ -47,24 +47,24 @@ beforeEach(() => {
   files = createAttributeFiles(join(folder, 'known'), { self: 'node1', peer: 'node2' }, (error) => {
     throw error;
   });
-  wishes = [];
+  requests = [];
   commits = true;
   instead = undefined;
   committed.length = 0;
-  owed = new PendingAttributes(join(folder, 'owed'), (error) => {
+  pending = new PendingAttributes(join(folder, 'owed'), (error) => {
     throw error;
   });
   const stream = createClassicStream();
   const opened = openFifo(join(folder, 'fifo'), {
     data(bytes) {
       for (const item of readClassicStream(stream, bytes)) {
-        const wish = item.kind === 'refused' ? undefined : readScriptMessage(item.message);
-        if (wish?.ok && wish.value.kind === 'permanent') {
-          owed.add(wish.value.wish);
+        const request = item.kind === 'refused' ? undefined : readScriptMessage(item.message);
+        if (request?.ok && request.value.kind === 'permanent') {
+          pending.add(request.value.wish);
           if (commits) commitSoon();
         }
-        const command = wish?.ok && wish.value.kind === 'command' ? wish.value.command : undefined;
-        wishes.push(command ?? (wish?.ok ? wish.value : undefined));
+        const command = request?.ok && request.value.kind === 'command' ? request.value.command : undefined;
+        requests.push(command ?? (request?.ok ? request.value : undefined));
         if (command?.verb !== 'attribute') continue;
         const { name, value, node = 'node1' } = command;
         const take = (): void => {
@@ -113,7 +113,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     ['ping', 'attrd_updater -n pingd -B 1000 -d 5s', 'pingd', '1000'],
   ])('%s sets its attribute and reads it at once', async (_agent, line, name, value) => {
     expect(await call(line)).toBe('0');
-    expect(wishes).toMatchObject([{ verb: 'attribute', name, value }]);
+    expect(requests).toMatchObject([{ verb: 'attribute', name, value }]);
     expect(await call(`attrd_updater -n ${name} -Q`)).toBe(`name="${name}" host="node1" value="${value}"\n0`);
     expect(await call(`crm_attribute -N node1 -l reboot -n ${name} -q`)).toBe(`${value}\n0`);
   });
@@ -122,7 +122,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     files.write({ node: 'node1', name: 'master-db', value: '5' });
     expect(await call('crm_attribute --promotion -v 5')).toBe('0');
     expect(await call('attrd_updater -n gone -D')).toBe('0');
-    expect(wishes).toEqual([]);
+    expect(requests).toEqual([]);
   });
 
   const score = (value: string): void => files.write({ node: 'node1', name: 'master-db', value });
@@ -138,7 +138,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
       score(later);
     };
     expect(await call(`crm_attribute --promotion ${change}`)).toBe('0');
-    expect(wishes).toHaveLength(1);
+    expect(requests).toHaveLength(1);
   });
 
   it('does not mistake the change of another process for the receipt of its own', async () => {
@@ -163,13 +163,13 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     writeFileSync(join(folder, 'known/forever/node1/site'), 'cellar\n');
     expect(await call('crm_attribute -N node1 -l forever -n site -G -q')).toBe('cellar\n0');
     expect(await call('crm_attribute -N node1 -l forever -n site -v cellar')).toBe('0');
-    expect(wishes).toEqual([]);
+    expect(requests).toEqual([]);
     expect(await call('crm_attribute -N node1 -l forever -n site -v roof')).toBe('0');
-    expect(wishes).toEqual([{ kind: 'permanent', wish: { node: 'node1', name: 'site', value: 'roof' } }]);
+    expect(requests).toEqual([{ kind: 'permanent', wish: { node: 'node1', name: 'site', value: 'roof' } }]);
     expect(await call('crm_attribute -N node1 -l forever -n site -G -q')).toBe('roof\n0');
     expect(await call('crm_attribute -l forever -n site -G')).toBe('scope=nodes  name=site value=roof\n0');
     expect(await call('crm_attribute -N node1 -l forever -n site -v roof')).toBe('0');
-    expect(wishes).toHaveLength(1);
+    expect(requests).toHaveLength(1);
     expect(await call('crm_attribute -N node1 -l forever -n site -D')).toBe('whole crm_attribute.js\n99');
     expect(await call('crm_attribute -N node1 -l forever -n nope -G')).toMatch(/105$/);
   });
@@ -181,7 +181,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
       end,
       committed: committed.length,
     }));
-    await vi.waitUntil(() => owed.list.length > 0, { timeout: 60_000 });
+    await vi.waitUntil(() => pending.list.length > 0, { timeout: 60_000 });
     commitSoon();
     expect(await ended).toEqual({ end: '0', committed: 1 });
     expect(committed[0]).toEqual({ node: 'node1', name: 'db-status', value: 'DISCONNECT' });
@@ -191,8 +191,8 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     commits = false;
     // The change is refused while the script sleeps, after it has seen it pending. The later sleeps are counted.
-    const [owes, refused] = [join(folder, 'owed/forever/node1/site'), join(folder, 'refused')];
-    const sleep = `[ ! -e ${refused} ] || echo again >>${refused}\n[ ! -e ${owes} ] || mkdir ${refused}.soon 2>/dev/null || { rm ${owes}; : >${refused}; }`;
+    const [pendingFile, refused] = [join(folder, 'owed/forever/node1/site'), join(folder, 'refused')];
+    const sleep = `[ ! -e ${refused} ] || echo again >>${refused}\n[ ! -e ${pendingFile} ] || mkdir ${refused}.soon 2>/dev/null || { rm ${pendingFile}; : >${refused}; }`;
     writeFileSync(join(folder, 'bin/sleep'), `#!/bin/sh\n${sleep}\nexec /bin/sleep "$@"\n`, { mode: 0o755 });
     const path = `${join(folder, 'bin')}:/usr/bin:/bin`;
     expect(await call('crm_attribute -N node1 -l forever -n site -v south', path)).toBe('whole crm_attribute.js\n99');
@@ -267,6 +267,6 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
       'attrd_updater -n a -D -d soon',
     ])
       expect(await call(line), line).toMatch(/^whole \w+\.js\n99$/);
-    expect(wishes).toEqual([]);
+    expect(requests).toEqual([]);
   });
 });

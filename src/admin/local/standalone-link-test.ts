@@ -23,7 +23,7 @@ export interface LinkTestAloneOptions {
   readonly durationMs: number;
   readonly port: number;
   /** How long to wait for the test to begin on the peer. */
-  readonly patienceMs: number;
+  readonly peerWaitMs: number;
   readonly signal: AbortSignal;
 }
 
@@ -57,7 +57,7 @@ export async function testLinksAlone(
   const opened = await loop.open();
   if (!opened.ok) return opened;
   try {
-    const met = await loop.until(() => transport.peer?.heard === 'up', options.patienceMs, options.signal);
+    const met = await loop.until(() => transport.peer?.heard === 'up', options.peerWaitMs, options.signal);
     if (!met) return failure('link-test-nobody', { peer: transport.peer?.name ?? '', port: options.port });
     const tester = createLinkTester(configuration, transport, (durationMs) =>
       loop.dispatch({ type: 'linkTest', nowUs: clock.nowUs(), durationMs }),
@@ -118,8 +118,8 @@ class TransportLoop {
   }
 
   /** Polls until `met` returns true, and returns false on a timeout or an interruption. */
-  async until(met: () => boolean, patienceMs: number, signal: AbortSignal): Promise<boolean> {
-    const endUs = this.#clock.nowUs() + patienceMs * 1000;
+  async until(met: () => boolean, timeoutMs: number, signal: AbortSignal): Promise<boolean> {
+    const endUs = this.#clock.nowUs() + timeoutMs * 1000;
     while (!met() && !signal.aborted && this.#clock.nowUs() < endUs)
       await new Promise((resolve) => setTimeout(resolve, 50));
     return met();

@@ -39,7 +39,7 @@ export interface Call {
   readonly directories: Directories;
   /** The command's name, for error messages. */
   readonly name: string;
-  readonly word: string;
+  readonly argument: string;
   readonly force: boolean;
 }
 
@@ -50,7 +50,7 @@ export function takeGroup(call: Call): Promise<number> {
       group.holdings[status.node] === 'running'
         ? print(call, `${group.key} is already running here.`)
         : handOver(call, 'takeover', group.key),
-    () => failWithProblem(call.terminal, call.name, failure('take-without-daemon', { group: call.word }).problem),
+    () => failWithProblem(call.terminal, call.name, failure('take-without-daemon', { group: call.argument }).problem),
   );
 }
 
@@ -88,8 +88,9 @@ async function withDaemon(
   const { groups } = status.value;
   // The argument is the group's key, or one of its resources.
   const group =
-    groups.find(({ key }) => key === call.word) ?? groups.find(({ resources }) => resources.includes(call.word));
-  if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
+    groups.find(({ key }) => key === call.argument) ??
+    groups.find(({ resources }) => resources.includes(call.argument));
+  if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.argument, groups));
   return act(group, status.value);
 }
 
@@ -108,8 +109,8 @@ async function handOver(call: Call, verb: 'standby' | 'takeover', key: string): 
 /** Stops the group's resources directly, in the reverse order of its haresources line. */
 function giveWithoutDaemon(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
-    const group = groups.find(({ key }) => key === call.word);
-    if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
+    const group = groups.find(({ key }) => key === call.argument);
+    if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.argument, groups));
     if (!call.force)
       return failWithProblem(call.terminal, call.name, failure('give-without-daemon', { group: group.key }).problem);
     for (const resource of [...group.resources].reverse()) {

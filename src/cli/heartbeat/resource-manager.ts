@@ -47,7 +47,7 @@ export async function runResourceManager(
   const force = options.value.has('force');
   if (force && verb !== 'givegroup')
     terminal.error('ResourceManager: warning: --force has no effect without givegroup\n');
-  return known.run({ terminal, services, directories, name: `ResourceManager ${verb}`, word: word ?? '', force });
+  return known.run({ terminal, services, directories, name: `ResourceManager ${verb}`, argument: word ?? '', force });
 }
 
 /** `req_resource`: fetches the group of a resource from the peer. It succeeds at once if the group runs here. */
@@ -66,7 +66,7 @@ export async function runReqResource(
     return 1;
   }
   const { directories } = options.value;
-  return takeGroup({ terminal, services, directories, name, word: words[0] ?? '', force: false });
+  return takeGroup({ terminal, services, directories, name, argument: words[0] ?? '', force: false });
 }
 
 /**
@@ -140,12 +140,12 @@ function printResourceLines({ terminal }: Call, { self, groups }: ConfiguredGrou
 /** Returns the LSB status: 0 if the resource is running, and otherwise 3. */
 function resourceStatus(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
-    const resource = call.services.resourceNamed(call.word, groups);
-    if (resource === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
+    const resource = call.services.resourceNamed(call.argument, groups);
+    if (resource === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.argument, groups));
     const { outcome, reason } = await call.services.status(call.directories, resource);
     if (outcome === 'running') return 0;
     if (outcome !== 'not-running') {
-      const fields = { resource: call.word, reason: reason ?? outcome };
+      const fields = { resource: call.argument, reason: reason ?? outcome };
       failWithProblem(call.terminal, call.name, failure('resource-status-unknown', fields).problem);
     }
     return 3;
@@ -154,8 +154,8 @@ function resourceStatus(call: Call): Promise<number> {
 
 function groupStatus(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
-    const group = groups.find(({ key }) => key === call.word);
-    if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
+    const group = groups.find(({ key }) => key === call.argument);
+    if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.argument, groups));
     for (const resource of group.resources) {
       const { outcome } = await call.services.status(call.directories, resource);
       call.terminal.out(`${resource.written}\t${outcome === 'not-running' ? 'stopped' : outcome}\n`);
@@ -197,9 +197,10 @@ function usage(terminal: Terminal, reason?: string): number {
 
 function listKeysOfNode(call: Call): Promise<number> {
   return withGroups(call, ({ nodes, groups }) => {
-    const node = call.word.toLowerCase();
+    const node = call.argument.toLowerCase();
     // Heartbeat's script prints nothing for an unknown node and exits with 0, which callers rely on.
-    if (!nodes.includes(node)) call.terminal.error(`${call.name}: warning: there is no node "${call.word}" in ha.cf\n`);
+    if (!nodes.includes(node))
+      call.terminal.error(`${call.name}: warning: there is no node "${call.argument}" in ha.cf\n`);
     return printKeys(
       call,
       groups.filter(({ owner }) => owner === node),

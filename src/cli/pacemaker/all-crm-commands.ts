@@ -10,11 +10,11 @@ import { cibadmin } from './commands/cibadmin.ts';
 import { crmAttribute } from './commands/crm-attribute.ts';
 import { crmError } from './commands/crm-error.ts';
 import { crmFailcount } from './commands/crm-failcount.ts';
+import { crmNode } from './commands/crm-node.ts';
 import { crmResource } from './commands/crm-resource.ts';
 import { crmVerify } from './commands/crm-verify.ts';
 import { crmadmin } from './commands/crmadmin.ts';
 import { pacemakerd } from './commands/pacemakerd.ts';
-import { crmNode } from './commands/small-commands.ts';
 import { stonithAdmin } from './commands/stonith-admin.ts';
 import { crmMon } from './crm-mon/crm-mon.ts';
 

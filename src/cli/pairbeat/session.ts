@@ -49,7 +49,7 @@ export interface PairbeatServices {
   /** For `link-test` when no daemon is running. */
   testLinksAlone(
     haDir: string,
-    options: { durationMs: number; port: number; patienceMs: number; signal: AbortSignal },
+    options: { durationMs: number; port: number; peerWaitMs: number; signal: AbortSignal },
   ): Promise<Result<LinkTestReport>>;
   /** For `fence-status` when no daemon is running. */
   probeFenceDevices(directories: Pick<Directories, 'haDir' | 'stateDir'>): Promise<Result<FenceProbeReport>>;
@@ -82,7 +82,7 @@ export interface PairbeatServices {
    */
   prove(directory: string, options: ProveQuestion): Promise<ProveAnswer>;
   /** For `gmetric`: returns the number of metrics sent. Problem codes: gmetric-missing, gmetric-failed. */
-  tellGanglia(options: {
+  sendToGanglia(options: {
     readonly runDir: string;
     readonly program: string;
     readonly conf?: string;

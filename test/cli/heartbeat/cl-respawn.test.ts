@@ -21,7 +21,7 @@ function script(body: string): string {
 }
 const respawn = (argv: readonly string[], signals = new EventEmitter()): Promise<Run> =>
   run((terminal) => runClRespawn(argv, terminal, signals as unknown as NodeJS.Process));
-const lives = (): string[] => {
+const runs = (): string[] => {
   const file = join(directory, 'lives');
   return existsSync(file) ? readFileSync(file, 'utf8').trim().split('\n') : [];
 };
@@ -31,7 +31,7 @@ it('starts the program again until it ends with the magic exit code', async () =
   const body = `echo "$1|$2" >> ${directory}/lives; [ "$(wc -l < ${directory}/lives)" -ge 2 ] && exit 7; exit 1`;
   const { code, error } = await respawn(['-m', '7', script(body), 'a b', '-p']);
   expect(code).toBe(0);
-  expect(lives()).toEqual(['a b|-p', 'a b|-p']);
+  expect(runs()).toEqual(['a b|-p', 'a b|-p']);
   expect(error).toMatch(/program exited \(exit code 1\); restarting it\n$/);
 });
 
@@ -44,11 +44,11 @@ it('forwards a signal, exits with the program, and removes its PID file', async 
   const pidFile = join(directory, 'pid');
   const body = `trap 'echo ended >> ${directory}/lives; exit 0' TERM; echo begun >> ${directory}/lives; while :; do sleep 0.05; done`;
   const running = respawn(['-p', pidFile, script(body)], signals);
-  await soon(() => expect(lives()).toEqual(['begun']));
+  await soon(() => expect(runs()).toEqual(['begun']));
   expect(readFileSync(pidFile, 'latin1')).toBe(`${String(process.pid).padStart(10)}\n`);
   signals.emit('SIGTERM');
   expect((await running).code).toBe(0);
-  expect(lives()).toEqual(['begun', 'ended']);
+  expect(runs()).toEqual(['begun', 'ended']);
   expect(existsSync(pidFile)).toBe(false);
 });
 

@@ -119,9 +119,9 @@ describe('cl_status compared with Heartbeat 3.0.6', () => {
         const ours = await run((terminal) => runClStatus(argv.slice(1), terminal), {
           environment: { PAIRBEAT_RUN_DIR: runDirs[when] ?? '' },
         });
-        const said = ours.out.startsWith('Usage:') ? 'usage' : ours.out;
+        const output = ours.out.startsWith('Usage:') ? 'usage' : ours.out;
         const context = `${line}: ${ours.out}${ours.error}`;
-        expect.soft({ code: ours.code, out: comparable(said) }, context).toEqual({ code, out: comparable(out) });
+        expect.soft({ code: ours.code, out: comparable(output) }, context).toEqual({ code, out: comparable(out) });
       }
     });
   }

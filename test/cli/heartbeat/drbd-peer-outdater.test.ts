@@ -7,7 +7,7 @@ import { expectGolden, run, transcribe } from '../run-command.ts';
 const daemons: FakeDaemon[] = [];
 afterAll(() => Promise.all(daemons.map((daemon) => daemon.end())));
 
-async function daemonThatSays(outdatePeer: Result<{ state: 'done' }>): Promise<FakeDaemon> {
+async function daemonAnswering(outdatePeer: Result<{ state: 'done' }>): Promise<FakeDaemon> {
   const daemon = await startFakeDaemon({ outdatePeer });
   daemons.push(daemon);
   return daemon;
@@ -21,7 +21,7 @@ const answer = (code: number) => failure('dopd-answer', { resource: 'data0', pee
 
 describe('drbd-peer-outdater', () => {
   it('asks the daemon and ends with 4 when it is done', async () => {
-    const daemon = await daemonThatSays(success({ state: 'done' }));
+    const daemon = await daemonAnswering(success({ state: 'done' }));
     const ended = await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir });
     expect(ended).toMatchObject({ code: 4, out: '', error: '' });
     expect(daemon.asked).toMatchObject([
@@ -30,32 +30,32 @@ describe('drbd-peer-outdater', () => {
   });
 
   it('takes resource and peer from the environment of a DRBD handler', async () => {
-    const daemon = await daemonThatSays(success({ state: 'done' }));
+    const daemon = await daemonAnswering(success({ state: 'done' }));
     const environment = { PAIRBEAT_RUN_DIR: daemon.runDir, DRBD_RESOURCE: 'r1', DRBD_PEER: 'node2' };
     expect((await outdater([], environment)).code).toBe(4);
     expect(daemon.asked[0]?.args).toEqual({ resource: 'r1', peer: 'node2', timeoutMs: 60_000 });
   });
 
   it.each([3, 5, 6, 7, 20])("exits with DRBD's code %i when the daemon reports it", async (code) => {
-    const daemon = await daemonThatSays(answer(code));
+    const daemon = await daemonAnswering(answer(code));
     const ended = await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir });
     expect(ended.code).toBe(code);
     expect(ended.error).toContain(`(${code})`);
   });
 
   it.each([1, 4, 8, 255, -1])('does not pass on another code (%i)', async (code) => {
-    const daemon = await daemonThatSays(answer(code));
+    const daemon = await daemonAnswering(answer(code));
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir })).code).toBe(20);
   });
 
   it('fails if there is no daemon, or dopd is off', async () => {
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: '/nonexistent' })).code).toBe(20);
-    const off = await daemonThatSays(failure('dopd-off', { node: 'node1' }));
+    const off = await daemonAnswering(failure('dopd-off', { node: 'node1' }));
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: off.runDir })).code).toBe(20);
   });
 
   it('reports an unknown node as unreachable', async () => {
-    const daemon = await daemonThatSays(failure('node-unknown', { node: 'x', nodes: 'node1 node2' }));
+    const daemon = await daemonAnswering(failure('node-unknown', { node: 'x', nodes: 'node1 node2' }));
     expect((await outdater(call, { PAIRBEAT_RUN_DIR: daemon.runDir })).code).toBe(5);
   });
 

@@ -142,10 +142,10 @@ describe('heartbeat -s', () => {
   });
 
   it('also finds the PID file of Heartbeat next to the run directory', async () => {
-    const beside = `${runDir}.pid`;
-    await daemonProcess(beside);
+    const legacyPidFile = `${runDir}.pid`;
+    await daemonProcess(legacyPidFile);
     expect((await heartbeat('-s')).code).toBe(0);
-    rmSync(beside);
+    rmSync(legacyPidFile);
   });
 
   it('does not mistake another program with the same PID for the daemon', async () => {

@@ -7,7 +7,7 @@ import { healthy } from '../fixtures.ts';
 
 const terminal = { columns: 200, interactive: false } as Terminal;
 const sha1: KeysOfNode = { signsWith: 1, accepts: [{ index: 1, method: 'sha1' }] };
-const sealed: KeysOfNode = {
+const encrypted: KeysOfNode = {
   signsWith: 2,
   accepts: [
     { index: 1, method: 'sha1' },
@@ -21,12 +21,12 @@ function text(
   product: NodeReport['product'] = 'pairbeat',
 ) {
   const [self, other] = healthy.nodes as [NodeReport, NodeReport];
-  const told = (keys: KeysOfNode | undefined) => (keys === undefined ? {} : { keys });
+  const expected = (keys: KeysOfNode | undefined) => (keys === undefined ? {} : { keys });
   const status: StatusReport = {
     ...healthy,
     nodes: [
-      { ...self, ...told(ours) },
-      { ...other, product, ...told(theirs) },
+      { ...self, ...expected(ours) },
+      { ...other, product, ...expected(theirs) },
     ],
   };
   return keysText(terminal, status);
@@ -37,7 +37,7 @@ it.each([
   [sha1, undefined, 'unknown', 'Keys: node1 signs with 1 (sha1).\n'],
   [sha1, sha1, 'pairbeat', 'Keys: node1 signs with 1 (sha1); node2 accepts 1 and signs with 1 (sha1).\n'],
   [
-    sealed,
+    encrypted,
     { signsWith: 1 },
     'heartbeat',
     'Keys: node1 signs with 2 (aes256gcm); node2 signs with 1 and does not report which keys it accepts; node2 runs Heartbeat 3 and CANNOT READ the packets of node1.\n',
@@ -54,5 +54,5 @@ it('flags a key number for which the peer has a different key', () => {
       { index: 2, method: 'aes256gcm', agreement: 'other' },
     ],
   };
-  expect(text(sealed, theirs)).toContain('node2 accepts 1, 2 (a different key!) and signs with 1 (sha1)');
+  expect(text(encrypted, theirs)).toContain('node2 accepts 1, 2 (a different key!) and signs with 1 (sha1)');
 });

@@ -219,7 +219,7 @@ describe('pairbeat observe', () => {
     serve: () => Promise.resolve(failure('serve-address-unusable')),
     collectReport: () => Promise.resolve(failure('report-failed')),
     unitFile: (name) => Promise.resolve(`unit ${name}\n`),
-    tellGanglia: async () => ({ ok: true, value: 0 }),
+    sendToGanglia: async () => ({ ok: true, value: 0 }),
     prove: async () => ({ ok: false, problem: { code: 'unused', fields: {} }, findings: [] }),
     capture: (device, _port, see) => {
       for (const datagram of datagrams) if (datagram.device === device) see(datagram);

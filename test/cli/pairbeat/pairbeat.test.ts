@@ -42,7 +42,7 @@ const services: PairbeatServices = {
   serve: () => Promise.resolve(failure('serve-address-unusable')),
   collectReport: () => Promise.resolve(failure('report-failed')),
   unitFile: (name) => Promise.resolve(`unit ${name}\n`),
-  tellGanglia: async () => ({ ok: true, value: 0 }),
+  sendToGanglia: async () => ({ ok: true, value: 0 }),
   prove: async () => ({ ok: false, problem: { code: 'unused', fields: {} }, findings: [] }),
   capture: () => Promise.resolve(failure('capture-unavailable', { reason: 'EPERM' })),
 };

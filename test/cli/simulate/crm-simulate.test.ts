@@ -9,7 +9,7 @@ import { childrenNamed, everyElement, parseXml } from '../../scheduler/xml-tree.
 import { expectGolden, run, transcribe } from '../run-command.ts';
 
 const pair = join(import.meta.dirname, 'pair.xml');
-const circle = join(import.meta.dirname, 'circle.xml');
+const cycle = join(import.meta.dirname, 'circle.xml');
 const folder = mkdtempSync(join(tmpdir(), 'pairbeat-crm-simulate-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -36,7 +36,7 @@ describe('its output', () => {
         ['-x', pair, '-S', ...now, '-d', 'node2', '-q', 'true', '-w', 'false', '-g', 't1', '-b', 't2'],
         ['-x', pair, '-S', ...now, '-F', 'ip_start_0@node2=1'],
         ['-x', pair, '-R', '-s', '-U', ...now],
-        ['-x', circle, '-S', ...now],
+        ['-x', cycle, '-S', ...now],
       ]),
     );
   });
@@ -46,7 +46,7 @@ describe('its output', () => {
       'crm_simulate-xml',
       await transcript([
         ['-x', pair, '-S', '-A', '-c', '-s', '-U', '--output-as=xml', ...now, '-i', 'ip_monitor_10000@node1=7'],
-        ['-x', circle, '-S', '--output-as=xml', ...now],
+        ['-x', cycle, '-S', '--output-as=xml', ...now],
       ]),
     );
   });

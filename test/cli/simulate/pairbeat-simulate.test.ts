@@ -9,7 +9,7 @@ import { addSimulate } from '../../../src/cli/pairbeat/simulate/simulate.ts';
 import { expectGolden, run, transcribe } from '../run-command.ts';
 
 const pair = join(import.meta.dirname, 'pair.xml');
-const circle = join(import.meta.dirname, 'circle.xml');
+const cycle = join(import.meta.dirname, 'circle.xml');
 const folder = mkdtempSync(join(tmpdir(), 'pairbeat-simulate-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -37,7 +37,7 @@ it('shows the current state, the actions with reasons, the steps, and the result
       ['--cib', pair, ...now, '--why', 'ip@node2'],
       ['--cib', pair, ...now, '--node-fail', 'node2', '--no-quorum'],
       ['--cib', pair, ...now, '--op-fail', 'ip_start_0@node2=1', '--steps'],
-      ['--cib', circle, ...now],
+      ['--cib', cycle, ...now],
     ]),
   );
 });

@@ -50,13 +50,13 @@ export interface Failure {
   readonly queueMs: string;
 }
 
-export function historiesIn(cib: Cib, facts: ClusterState): NodeHistory[] {
-  const counted = failcountsIn(facts);
+export function historiesIn(cib: Cib, cluster: ClusterState): NodeHistory[] {
+  const counted = failcountsIn(cluster);
   return cib.status.nodes.flatMap((state) => {
-    const node = facts.nodes.find(({ id }) => id === state.id);
+    const node = cluster.nodes.find(({ id }) => id === state.id);
     if (node?.online !== true) return [];
     const resources = state.history.flatMap((history): ResourceOperations[] => {
-      const primitive = primitiveOf(facts, history);
+      const primitive = primitiveOf(cluster, history);
       const id = primitive === undefined ? history.id : historyName(primitive);
       const operations = operationsInCallOrder(history).filter(isShown).map(shownOperationOf);
       const failed = counted.find((candidate) => candidate.node === node.name && candidate.resource === id);

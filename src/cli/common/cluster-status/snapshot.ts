@@ -50,8 +50,8 @@ function bansIn({ locations, cib }: ClusterState): Ban[] {
   const named = locations.filter(
     ({ id, resource }) => !locations.some((other) => other.id === id && other.resource === resource.parent),
   );
-  return named.toReversed().flatMap(({ id, resource, promotedOnly, scores: points }) =>
-    [...points]
+  return named.toReversed().flatMap(({ id, resource, promotedOnly, scores }) =>
+    [...scores]
       .filter(([, weight]) => weight < 0)
       .map(([node, weight]) => {
         const place = { resource: resource.name, node: node.name };
@@ -82,7 +82,7 @@ function pingsIn({ configuration }: Cib): ReadonlyMap<string, number> {
   );
 }
 
-export function snapshotOf({ tree, facts, view }: ClusterView): Snapshot {
+export function snapshotOf({ tree, facts: cluster, view }: ClusterView): Snapshot {
   const { cib } = tree;
   const option = (name: string): string | undefined =>
     cib.configuration.properties.flatMap(({ pairs }) => pairs).find((pair) => pair.name === name)?.value;
@@ -100,7 +100,7 @@ export function snapshotOf({ tree, facts, view }: ClusterView): Snapshot {
             id: dc.id,
             version: option('dc-version') ?? (tree.source.isLive ? `${pacemakerVersion}-pairbeat` : undefined),
           },
-    quorum: facts.quorum,
+    quorum: cluster.quorum,
     updated: ctime(Math.floor(Date.now() / 1000)),
     lastChange: {
       time: asWritten(time),
@@ -108,10 +108,10 @@ export function snapshotOf({ tree, facts, view }: ClusterView): Snapshot {
       client: more['update-client'] ?? '',
       origin: more['update-origin'] ?? '',
     },
-    options: facts.options,
-    histories: historiesIn(cib, facts),
+    options: cluster.options,
+    histories: historiesIn(cib, cluster),
     failures: failuresIn(cib),
-    bans: bansIn(facts),
+    bans: bansIn(cluster),
     pings: pingsIn(cib),
     tickets: cib.status.tickets.map(({ id, attributes }) => ({
       id,

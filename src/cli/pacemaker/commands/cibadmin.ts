@@ -223,8 +223,8 @@ function query(call: Call, { root }: OpenTree): number {
   return exitCodes.ok;
 }
 
-function failed(call: Call, code: number, words = exitCodeText(code)): number {
-  call.printError(`Call failed: ${words}`);
+function failed(call: Call, code: number, reason = exitCodeText(code)): number {
+  call.printError(`Call failed: ${reason}`);
   return code;
 }
 

@@ -136,10 +136,10 @@ export function printWhy(call: Call, cluster: ClusterView, id: string | undefine
     return exitCodes.ok;
   }
   const asked = id === undefined ? view.resources : [findResource(view.resources, id)!.found];
-  const told = asked.map((resource) => explainResource(call, cluster, resource));
+  const reasons = asked.map((resource) => explainResource(call, cluster, resource));
   if (!call.isXml) return exitCodes.ok;
-  const [first] = told;
-  const each = told.map(({ id: name, isRunning, check }) =>
+  const [first] = reasons;
+  const each = reasons.map(({ id: name, isRunning, check }) =>
     element('resource', { id: name, running: isRunning }, [check]),
   );
   call.print(

@@ -100,8 +100,8 @@ export interface ScoreLine {
  * Returns each node's capacity, either in full (`Original`) or after the assigned resources are subtracted
  * (`Remaining`).
  */
-export function capacityLines({ cluster: facts, placement }: Decision, comment: 'Original' | 'Remaining'): ScoreLine[] {
-  return facts.nodes.map((node) => {
+export function capacityLines({ cluster, placement }: Decision, comment: 'Original' | 'Remaining'): ScoreLine[] {
+  return cluster.nodes.map((node) => {
     const amounts = new Map(node.capacity);
     if (comment === 'Remaining') {
       for (const [{ utilization: demand }, assignment] of placement.assignments)
@@ -119,8 +119,8 @@ const amountsText = (amounts: readonly (readonly [string, number])[]): string =>
   amounts.map(([name, amount]) => ` ${name}=${amount}`).join('');
 
 /** Returns the final placement scores, promotion scores and utilization of each resource. */
-export function scoreLines({ cluster: facts, placement }: Decision, show: Show): ScoreLine[] {
-  return facts.resources.flatMap((resource) => linesOf(resource, { placement, nodes: facts.nodes, show }));
+export function scoreLines({ cluster, placement }: Decision, show: Show): ScoreLine[] {
+  return cluster.resources.flatMap((resource) => linesOf(resource, { placement, nodes: cluster.nodes, show }));
 }
 
 interface ScoreContext {
@@ -163,8 +163,8 @@ function scoresOf(resource: Resource, { placement, nodes }: ScoreContext): Score
   });
 }
 
-function utilizationOf(resource: Primitive, { assignments: seats }: Placement): ScoreLine[] {
-  const node = seats.get(resource)?.node;
+function utilizationOf(resource: Primitive, { assignments }: Placement): ScoreLine[] {
+  const node = assignments.get(resource)?.node;
   if (node === undefined) return [];
   const name = 'pcmk__finalize_assignment';
   const amounts = [...resource.utilization];
@@ -181,10 +181,10 @@ function utilizationOf(resource: Primitive, { assignments: seats }: Placement): 
   ];
 }
 
-function promotionOf(instance: Resource, { assignments: seats, promotionScores }: Placement): ScoreLine {
+function promotionOf(instance: Resource, { assignments, promotionScores }: Placement): ScoreLine {
   const primitive =
     instance.kind === 'group' ? instance.members[0] : instance.kind === 'primitive' ? instance : undefined;
-  const node = primitive === undefined ? undefined : seats.get(primitive)?.node?.name;
+  const node = primitive === undefined ? undefined : assignments.get(primitive)?.node?.name;
   const score = printScore((primitive === undefined ? undefined : promotionScores.get(primitive)) ?? 0);
   return {
     text: `${instance.id} promotion score on ${node ?? 'none'}: ${score}`,

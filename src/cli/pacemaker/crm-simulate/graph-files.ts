@@ -82,14 +82,14 @@ function contents({ task, resource, intervalMs }: Action): RawElement[] {
 
 export function graphDot(decision: Decision): string {
   const steps = numbered(decision);
-  const points = steps.map(({ step }) => {
+  const vertices = steps.map(({ step }) => {
     const colour = isPseudo(step) ? 'orange' : 'black';
     return `${dotName(step)} [ style=bold color="green" fontcolor="${colour}"]\n`;
   });
   const arrows = steps.flatMap(({ step, inputs }) =>
     inputs.map((input) => `${dotName(input.step)} -> ${dotName(step)} [ style = bold]\n`),
   );
-  return ` digraph "g" {\n${[...points, ...arrows].sort().join('')}}\n`;
+  return ` digraph "g" {\n${[...vertices, ...arrows].sort().join('')}}\n`;
 }
 
 const dotName = (step: Action): string =>

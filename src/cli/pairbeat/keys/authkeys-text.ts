@@ -5,45 +5,45 @@
  */
 import type { KeyRotation } from './rotation.ts';
 
-const exchangeLine = /^#\s*rotate-key: key (\d{1,2}) replaces key (\d{1,2})\b/;
+const rotationLine = /^#\s*rotate-key: key (\d{1,2}) replaces key (\d{1,2})\b/;
 
-export function exchangeIn(text: string): Partial<KeyRotation> {
+export function rotationIn(text: string): Partial<KeyRotation> {
   for (const line of text.split('\n')) {
-    const match = exchangeLine.exec(line);
+    const match = rotationLine.exec(line);
     if (match !== null) return { next: Number(match[1]), old: Number(match[2]) };
   }
   return {};
 }
 
-export function withKey(text: string, exchange: KeyRotation, method: string, secret: string): string {
-  const line = `${exchange.next} ${method}${secret === '' ? '' : ` ${secret}`}`;
-  return joined([...withExchange(linesOf(text), exchange), line]);
+export function withKey(text: string, rotation: KeyRotation, method: string, secret: string): string {
+  const line = `${rotation.next} ${method}${secret === '' ? '' : ` ${secret}`}`;
+  return joined([...withRotationComment(linesOf(text), rotation), line]);
 }
 
 /**
  * Makes the new key the signing key. The `auth` line must precede its key, so it goes before the first `auth` or key
  * line.
  */
-export function signingWith(text: string, exchange: KeyRotation): string {
-  const lines = withExchange(linesOf(text), exchange);
+export function signingWith(text: string, rotation: KeyRotation): string {
+  const lines = withRotationComment(linesOf(text), rotation);
   const at = lines.findIndex((line) => isAuthLine(line) || numberOf(line) !== undefined);
   const before = lines.slice(0, Math.max(0, at));
   const after = lines.slice(Math.max(0, at)).filter((line) => !isAuthLine(line));
-  return joined([...before, `auth ${exchange.next}`, ...after]);
+  return joined([...before, `auth ${rotation.next}`, ...after]);
 }
 
 /**
  * Removes the old key. The comment stays, so that a later `rotate-key` sees a completed rotation, and does not begin
  * another.
  */
-export function withoutKey(text: string, exchange: KeyRotation): string {
-  return joined(withExchange(linesOf(text), exchange).filter((line) => numberOf(line) !== exchange.old));
+export function withoutKey(text: string, rotation: KeyRotation): string {
+  return joined(withRotationComment(linesOf(text), rotation).filter((line) => numberOf(line) !== rotation.old));
 }
 
-function withExchange(lines: readonly string[], { next, old }: KeyRotation): string[] {
+function withRotationComment(lines: readonly string[], { next, old }: KeyRotation): string[] {
   return [
     `# rotate-key: key ${next} replaces key ${old} ("pairbeat rotate-key" continues this on either node)`,
-    ...lines.filter((line) => !exchangeLine.test(line)),
+    ...lines.filter((line) => !rotationLine.test(line)),
   ];
 }
 

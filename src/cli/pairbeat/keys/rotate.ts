@@ -9,7 +9,7 @@ import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { type AuthkeysOnDisk, backupOf, readAuthkeys, replaceAuthkeys, writePrivate } from './authkeys-file.ts';
-import { exchangeIn, signingWith, withKey, withoutKey } from './authkeys-text.ts';
+import { rotationIn, signingWith, withKey, withoutKey } from './authkeys-text.ts';
 import {
   factsFrom,
   isDue,
@@ -60,30 +60,30 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
     if (!seen.ok) return seen;
     const { plan, facts, file } = seen.value;
     readText = file.text;
-    const { exchange } = plan;
+    const { exchange: rotation } = plan;
     const requestedStep = options.only === 'any' ? undefined : options.only;
     const isFirst = steps.length === 0;
     const due = isFirst ? isDue(plan, requestedStep, facts.peer.name) : success(undefined);
     if (!due.ok) return due;
     if (plan.kind === 'done') {
-      options.print(doneText(exchange, facts.peer));
-      return success({ state: 'done', exchange, steps });
+      options.print(doneText(rotation, facts.peer));
+      return success({ state: 'done', exchange: rotation, steps });
     }
     const next = nextOf(plan, facts, options, file);
     if (options.dryRun) {
       printNextStep(options, plan, next.instruction);
-      return success({ state: 'planned', exchange, steps, next: next.report });
+      return success({ state: 'planned', exchange: rotation, steps, next: next.report });
     }
     if (options.only !== undefined && !isFirst)
-      return success({ state: 'step-done', exchange, steps, next: next.report });
+      return success({ state: 'step-done', exchange: rotation, steps, next: next.report });
     if (plan.kind === 'step') {
       const method = options.method ?? defaultMethod(facts);
-      const readable = plan.step === 'add' ? checkMethod(method, facts, exchange.next) : success(undefined);
+      const readable = plan.step === 'add' ? checkMethod(method, facts, rotation.next) : success(undefined);
       if (!readable.ok) return readable;
-      const taken = await performStep(options.directories, plan.step, exchange, method, file);
+      const taken = await performStep(options.directories, plan.step, rotation, method, file);
       if (!taken.ok) return taken;
       steps.push(plan.step);
-      options.print(stepText(plan.step, exchange, method, backupOf(file.path)));
+      options.print(stepText(plan.step, rotation, method, backupOf(file.path)));
       limitMs = performance.now() + options.waitMs;
       continue;
     }
@@ -94,7 +94,7 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
       announced = plan.awaited;
     }
     const isOver = options.only !== undefined || options.interrupted.aborted || performance.now() >= limitMs;
-    if (isOver) return success({ state: 'waiting', exchange, steps, next: next.report });
+    if (isOver) return success({ state: 'waiting', exchange: rotation, steps, next: next.report });
     await pause(pollMs);
   }
 }
@@ -130,7 +130,7 @@ async function readState(
   }
   const status = await ask(runDir, 'status', {});
   if (!status.ok) return status;
-  const written = options.isNew && !hasBegun ? {} : exchangeIn(file.value.text);
+  const written = options.isNew && !hasBegun ? {} : rotationIn(file.value.text);
   const facts = factsFrom(status.value, options.to === undefined ? written : namedBy(options.to, written));
   if (!facts.ok) return facts;
   const plan = planRotation(facts.value);
@@ -145,11 +145,11 @@ function namedBy(next: number, written: Partial<KeyRotation>): Partial<KeyRotati
 async function performStep(
   { runDir }: Directories,
   step: RotationStep,
-  exchange: KeyRotation,
+  rotation: KeyRotation,
   method: string,
   file: AuthkeysOnDisk,
 ): Promise<Result<void>> {
-  const replaced = replaceAuthkeys(file, changedText(step, exchange, method, file.text));
+  const replaced = replaceAuthkeys(file, changedText(step, rotation, method, file.text));
   if (!replaced.ok) return replaced;
   const read = await ask(runDir, 'reloadKeys', {});
   if (read.ok) return success(undefined);
@@ -157,10 +157,10 @@ async function performStep(
   return restored.ok ? read : restored;
 }
 
-function changedText(step: RotationStep, exchange: KeyRotation, method: string, text: string): string {
+function changedText(step: RotationStep, rotation: KeyRotation, method: string, text: string): string {
   if (step === 'add')
-    return withKey(text, exchange, method, randomBytes(method === 'sha512' ? 64 : 32).toString('hex'));
-  return step === 'sign' ? signingWith(text, exchange) : withoutKey(text, exchange);
+    return withKey(text, rotation, method, randomBytes(method === 'sha512' ? 64 : 32).toString('hex'));
+  return step === 'sign' ? signingWith(text, rotation) : withoutKey(text, rotation);
 }
 
 function defaultMethod({ peer, self }: RotationFacts): string {

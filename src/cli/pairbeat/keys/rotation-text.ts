@@ -21,7 +21,7 @@ export function stepText(step: RotationStep, { next, old }: KeyRotation, method:
   }
 }
 
-export const plannedText: Readonly<Record<RotationStep, (exchange: KeyRotation) => string>> = {
+export const plannedText: Readonly<Record<RotationStep, (rotation: KeyRotation) => string>> = {
   add: ({ next, old }) => `would add key ${next} to authkeys, and accept it in addition to key ${old}`,
   sign: ({ next }) => `would begin to sign with key ${next}`,
   remove: ({ old }) => `would remove key ${old} from authkeys`,

@@ -32,23 +32,23 @@ export interface RotationFacts {
 }
 
 /** Problem codes: rotation-peer-not-heard, rotation-daemon-too-old. */
-export function factsFrom({ nodes }: StatusReport, exchange: Partial<KeyRotation>): Result<RotationFacts> {
+export function factsFrom({ nodes }: StatusReport, rotation: Partial<KeyRotation>): Result<RotationFacts> {
   const [self, peer] = [nodes.find((node) => node.self), nodes.find((node) => !node.self)];
   if (self?.keys === undefined) return failure('rotation-daemon-too-old');
   if (peer?.keys === undefined || peer.status === 'dead') {
     return failure('rotation-peer-not-heard', { peer: peer?.name ?? '' });
   }
-  return success({ self: { ...self, keys: self.keys }, peer: { ...peer, keys: peer.keys }, exchange });
+  return success({ self: { ...self, keys: self.keys }, peer: { ...peer, keys: peer.keys }, exchange: rotation });
 }
 
 /**
  * Problem codes: rotation-files-differ, rotation-unclear, rotation-key-missing, rotation-key-differs.
  */
 export function planRotation(facts: RotationFacts): Result<Plan> {
-  const { self, peer, exchange } = facts;
-  if (exchange.next === undefined) return planBeginning(facts);
-  const { next } = exchange;
-  const old = exchange.old ?? oldOf(facts, next);
+  const { self, peer, exchange: rotation } = facts;
+  if (rotation.next === undefined) return planBeginning(facts);
+  const { next } = rotation;
+  const old = rotation.old ?? oldOf(facts, next);
   if (old === undefined) return failure('rotation-unclear', { keys: numbersOf(self.keys).join(' ') });
   const begun = { next, old };
   if (!numbersOf(self.keys).includes(next)) return failure('rotation-key-missing', { index: next });
@@ -66,28 +66,28 @@ function planBeginning({ self, peer }: RotationFacts): Result<Plan> {
   return success({ kind: 'step', step: 'add', exchange: { next, old } });
 }
 
-function planSigning({ self }: RotationFacts, exchange: KeyRotation, peer: RotationFacts['peer']): Result<Plan> {
-  const { next } = exchange;
+function planSigning({ self }: RotationFacts, rotation: KeyRotation, peer: RotationFacts['peer']): Result<Plan> {
+  const { next } = rotation;
   const { accepts, signsWith } = peer.keys;
-  const sign: Plan = { kind: 'step', step: 'sign', exchange };
+  const sign: Plan = { kind: 'step', step: 'sign', exchange: rotation };
   // Heartbeat 3 does not report the keys that it accepts. Signing with the new key is the only proof that it has it.
   if (accepts === undefined) {
-    return success(signsWith === next ? sign : { kind: 'wait', awaited: 'peer-signs', exchange });
+    return success(signsWith === next ? sign : { kind: 'wait', awaited: 'peer-signs', exchange: rotation });
   }
   const stated = accepts.find(({ index }) => index === next);
-  if (stated === undefined) return success({ kind: 'wait', awaited: 'peer-accepts', exchange });
+  if (stated === undefined) return success({ kind: 'wait', awaited: 'peer-accepts', exchange: rotation });
   if (stated.agreement !== 'same') {
     return failure('rotation-key-differs', { index: next, node: self.name, peer: peer.name });
   }
   return success(sign);
 }
 
-function planEnd({ self, peer }: RotationFacts, exchange: KeyRotation): Result<Plan> {
-  const { next, old } = exchange;
-  if (peer.keys.signsWith !== next) return success({ kind: 'wait', awaited: 'peer-signs', exchange });
-  if (numbersOf(self.keys).includes(old)) return success({ kind: 'step', step: 'remove', exchange });
-  if (numbersOf(peer.keys).includes(old)) return success({ kind: 'wait', awaited: 'peer-removes', exchange });
-  return success({ kind: 'done', exchange });
+function planEnd({ self, peer }: RotationFacts, rotation: KeyRotation): Result<Plan> {
+  const { next, old } = rotation;
+  if (peer.keys.signsWith !== next) return success({ kind: 'wait', awaited: 'peer-signs', exchange: rotation });
+  if (numbersOf(self.keys).includes(old)) return success({ kind: 'step', step: 'remove', exchange: rotation });
+  if (numbersOf(peer.keys).includes(old)) return success({ kind: 'wait', awaited: 'peer-removes', exchange: rotation });
+  return success({ kind: 'done', exchange: rotation });
 }
 
 /** Finds the number of the old key, if only the new one was named. */

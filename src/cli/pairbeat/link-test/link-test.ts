@@ -61,7 +61,7 @@ async function run(session: Session, invocation: Invocation, options: Options): 
   return services.testLinksAlone(haDir, {
     durationMs: seconds * 1000,
     port,
-    patienceMs: answerTimeoutMs,
+    peerWaitMs: answerTimeoutMs,
     signal: terminal.interrupted,
   });
 }

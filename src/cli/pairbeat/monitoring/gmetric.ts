@@ -38,7 +38,7 @@ export function addGmetric(program: Command, session: Session): void {
       ...(conf === undefined ? {} : { conf }),
     };
     for (;;) {
-      const sent = await session.services.tellGanglia(request);
+      const sent = await session.services.sendToGanglia(request);
       // With `--every`, a failed send is retried in the next round, because the collector may be restarting.
       const isTemporary = every !== undefined && !sent.ok && sent.problem.code === 'gmetric-failed';
       if (isTemporary) printProblem(session.terminal, invocation.request, sent.problem);

@@ -144,16 +144,17 @@ const methodByDigits: Readonly<Record<number, string>> = { 32: 'md5', 40: 'sha1'
 
 function readUnverified(bytes: Uint8Array): { message: Message | undefined; key: string } | undefined {
   if (hasTextAt(bytes, 0, encryptedStart)) {
-    const sealed = findEncrypted(bytes);
-    return sealed.ok ? { message: undefined, key: `${sealed.value.keyIndex} sealed` } : undefined;
+    const encrypted = findEncrypted(bytes);
+    return encrypted.ok ? { message: undefined, key: `${encrypted.value.keyIndex} sealed` } : undefined;
   }
   const classic = hasTextAt(bytes, 0, classicStart);
-  const seal = classic ? findClassicSignature(bytes) : findNetstringSignature(bytes);
-  if (!seal.ok) return undefined;
-  const decoded = 'coveredEnd' in seal.value ? decodeNetstring(bytes, seal.value.coveredEnd) : decodeClassic(bytes);
+  const signature = classic ? findClassicSignature(bytes) : findNetstringSignature(bytes);
+  if (!signature.ok) return undefined;
+  const decoded =
+    'coveredEnd' in signature.value ? decodeNetstring(bytes, signature.value.coveredEnd) : decodeClassic(bytes);
   if (!decoded.ok) return undefined;
-  const method = methodByDigits[seal.value.mac.length] ?? (seal.value.mac.length <= 8 ? 'crc' : 'unknown');
-  return { message: decoded.value, key: `${seal.value.keyIndex} ${method}` };
+  const method = methodByDigits[signature.value.mac.length] ?? (signature.value.mac.length <= 8 ? 'crc' : 'unknown');
+  return { message: decoded.value, key: `${signature.value.keyIndex} ${method}` };
 }
 
 /** Finds the configured link of a datagram from its device and addresses. */

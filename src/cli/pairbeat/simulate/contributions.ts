@@ -24,15 +24,15 @@ const byConstraint = new Set(['location', 'colocation', 'discovery', 'order']);
 
 export function contributionsOf(entries: readonly ScoreEntry[], as?: string): Contribution[] {
   const sums = new Map<string, number>();
-  return entries.map(({ resource: who, node: where, score: points, promotedOnly, why }) => {
+  return entries.map(({ resource: scored, node: where, score, promotedOnly, why }) => {
     const phase = promotedOnly === true ? 'promotion' : 'placement';
-    const resource = as ?? who.id;
+    const resource = as ?? scored.id;
     const key = `${resource} ${where.name} ${phase}`;
-    const sum = addScores(sums.get(key) ?? 0, points);
+    const sum = addScores(sums.get(key) ?? 0, score);
     sums.set(key, sum);
     const detail = Object.entries(why.fields ?? {}).map(([name, value]) => `${name}=${value}`);
     const by = why.by === undefined ? {} : byConstraint.has(why.rule) ? { constraint: why.by } : { resource: why.by };
     const reason = { kind: why.rule, ...by, ...(detail.length === 0 ? {} : { detail: detail.join(', ') }) };
-    return { resource, node: where.name, phase, amount: points, sum, reason };
+    return { resource, node: where.name, phase, amount: score, sum, reason };
   });
 }

@@ -120,7 +120,7 @@ function cycleText(terminal: Terminal, { actions, dropConstraint }: OrderCycle):
  */
 export function whyText(
   terminal: Terminal,
-  { sentence, advice, nodes, scoreEntries: wishes, primitiveId: only }: Explanation,
+  { sentence, advice, nodes, scoreEntries: entries, primitiveId: only }: Explanation,
 ): string {
   const wide = { ...terminal, columns: Number.POSITIVE_INFINITY };
   const standings = nodes.map(({ node, score, closed }) => [
@@ -128,7 +128,7 @@ export function whyText(
     { text: score === undefined ? '' : printScore(score) },
     { text: closed ?? '', tone: 'doubtful' as const },
   ]);
-  const contributions = contributionsOf(wishes, only).map(({ resource, node, phase, amount, sum, reason }) => [
+  const contributions = contributionsOf(entries, only).map(({ resource, node, phase, amount, sum, reason }) => [
     { text: `  ${resource}` },
     { text: node },
     { text: phase === 'promotion' ? 'promotion' : '' },

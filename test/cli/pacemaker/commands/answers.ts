@@ -14,7 +14,7 @@ import { run } from '../../run-command.ts';
 export interface Recorded {
   readonly line: string;
   readonly isContinued: boolean;
-  readonly said: readonly string[];
+  readonly output: readonly string[];
 }
 
 export const folder = join(import.meta.dirname, 'answers');
@@ -22,20 +22,20 @@ export const folder = join(import.meta.dirname, 'answers');
 export function recordedIn(name: string): Recorded[] {
   const parts = readFileSync(join(folder, name), 'utf8').split(/^\$ /m).slice(1);
   return parts.map((part) => {
-    const [line = '', ...said] = part.trimEnd().split('\n');
-    return { line: line.replace(/^\+/, ''), isContinued: line.startsWith('+'), said: alike(said) };
+    const [line = '', ...output] = part.trimEnd().split('\n');
+    return { line: line.replace(/^\+/, ''), isContinued: line.startsWith('+'), output: normalize(output) };
   });
 }
 
 /** Replaces times that differ from run to run, and sorts the changed lines. */
-function alike(lines: readonly string[]): string[] {
-  const told = lines.map((line) =>
+function normalize(lines: readonly string[]): string[] {
+  const normalized = lines.map((line) =>
     line
       .replace(/(Last updated: |<last_update time=").*?(?="|$)/, '$1NOW')
       .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\dZ(?=$|"\/>$)/, 'LATER'),
   );
   const isChange = (line: string): boolean => /^[-+] /.test(line);
-  return [...told.filter((line) => !isChange(line)), ...told.filter(isChange).sort()];
+  return [...normalized.filter((line) => !isChange(line)), ...normalized.filter(isChange).sort()];
 }
 
 /** A fixed OCF directory with one other provider, independent of this machine. */
@@ -71,7 +71,7 @@ export async function answerOf({ line, isContinued }: Recorded, file: string): P
           .split('\n')
           .map((each) => `${mark}${each}`);
   const after = readFileSync(file, 'utf8').split('\n');
-  return alike([
+  return normalize([
     ...marked(out, '  '),
     ...marked(error, '! '),
     `exit ${code}`,

@@ -176,8 +176,8 @@ describe('crm_verify', () => {
       '<!-- <primitive id="f" class="stonith"/> --></resources>',
     );
     expect((await call('crm_verify -L', commentedOut)).code).toBe(78);
-    const said = await call('crm_verify -L -V', unprotected);
-    expect(said).toMatchObject({ code: 78, error: expect.stringContaining('no fence device is configured') });
+    const output = await call('crm_verify -L -V', unprotected);
+    expect(output).toMatchObject({ code: 78, error: expect.stringContaining('no fence device is configured') });
     expect((await call('crm_verify -L', alone)).code).toBe(0);
   });
 });

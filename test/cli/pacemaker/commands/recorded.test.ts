@@ -17,7 +17,7 @@ describe.each(['attributes', 'resources', 'cibadmin', 'status', 'others'])('%s',
   const file = join(scratch, `${name}.xml`);
   it('has something to compare with', () => expect(recorded.length).toBeGreaterThan(15));
   it.each(recorded.map((each) => [each.line, each] as const))('%s', async (_line, each) => {
-    expect(await answerOf(each, file)).toEqual(each.said);
+    expect(await answerOf(each, file)).toEqual(each.output);
   });
 });
 

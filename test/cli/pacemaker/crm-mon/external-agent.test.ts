@@ -52,11 +52,13 @@ it('describes the operation in the variables of Pacemaker', async () => {
     CRM_notify_status: '4',
   });
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-agent-'));
-  const [program, told] = [join(folder, 'agent'), join(folder, 'told')];
-  writeFileSync(program, `#!/bin/sh\necho "$CRM_notify_rsc $CRM_notify_task $CRM_notify_recipient" > '${told}'\n`);
+  const [program, notified] = [join(folder, 'agent'), join(folder, 'told')];
+  writeFileSync(program, `#!/bin/sh\necho "$CRM_notify_rsc $CRM_notify_task $CRM_notify_recipient" > '${notified}'\n`);
   chmodSync(program, 0o755);
   notifyAgent(program, 'a $(touch b)', [failed]);
-  await soon(() => expect(existsSync(told) ? readFileSync(told, 'utf8') : '').toBe('web monitor a $(touch b)\n'));
+  await soon(() =>
+    expect(existsSync(notified) ? readFileSync(notified, 'utf8') : '').toBe('web monitor a $(touch b)\n'),
+  );
   rmSync(folder, { recursive: true });
 });
 

@@ -21,8 +21,8 @@ it.each(['node1', 'node2'])(
     expect(replay).toMatchObject({ versions: ['0.1.0'], otherRelease: true, gaps: [], daemons: 1 });
     // This version probes for running resources at boot, which that version did not.
     expect(replay.divergence).toMatchObject({ step: 1, what: 'effects' });
-    const told = await pairbeat('replay', join(directory, node));
-    expect(told.out.replaceAll(/\s+/g, ' ')).toContain(
+    const result = await pairbeat('replay', join(directory, node));
+    expect(result.out.replaceAll(/\s+/g, ' ')).toContain(
       'Recorded by version 0.1.0 (an earlier build); this is 0.1.0. A difference may be due to',
     );
   },

@@ -27,7 +27,7 @@ const first: Side = { self: 'node1', peer: 'node2', zeroUs: 5_000_000_000, gener
 const second: Side = { self: 'node2', peer: 'node1', zeroUs: 70_000_000, generation: 22, peerGeneration: 11 };
 
 /** An event with its effects, at a time in milliseconds since the beginning. */
-type Told = readonly [number, object, (readonly NodeEffect[])?];
+type TimedEvent = readonly [number, object, (readonly NodeEffect[])?];
 
 export function writeSplit(directory: string): { readonly node1: string; readonly node2: string } {
   const silent = (node: typeof node1, atMs: number, side: Side): NodeEffect => ({
@@ -41,13 +41,13 @@ export function writeSplit(directory: string): { readonly node1: string; readonl
     deadtimeMs: 300,
     linkViewVersion: 1,
   } as const;
-  const ours: Told[] = [
+  const ours: TimedEvent[] = [
     [0, boot(first, true)],
     [1300, { type: 'peerSilent', node: node2 }, [silent(node2, 1300, first)]],
     [3500, { type: 'peerHeard', node: node2, generation: 22, returning: true }],
     [3600, { type: 'timer' }],
   ];
-  const theirs: Told[] = [
+  const theirs: TimedEvent[] = [
     [0, boot(second, false)],
     [1301, { type: 'peerSilent', node: node1 }, [silent(node1, 1301, second), start(1, evidence)]],
     [1304, result(second, 1, 1301.5, 1303.5, 1303)],
@@ -58,7 +58,7 @@ export function writeSplit(directory: string): { readonly node1: string; readonl
   return { node1: write(directory, first, ours), node2: write(directory, second, theirs) };
 }
 
-function write(directory: string, side: Side, told: readonly Told[]): string {
+function write(directory: string, side: Side, events: readonly TimedEvent[]): string {
   const us = at(side, -10);
   const state = { node: { options: { self: side.self, peer: side.peer } } };
   const records: JournalRecord[] = [
@@ -67,7 +67,7 @@ function write(directory: string, side: Side, told: readonly Told[]): string {
   ];
   let step = 0;
   const timed: { readonly atMs: number; readonly record: JournalRecord }[] = [];
-  for (const [atMs, event, effects = []] of [...told, ...heard(side)].sort((left, right) => left[0] - right[0])) {
+  for (const [atMs, event, effects = []] of [...events, ...received(side)].sort((left, right) => left[0] - right[0])) {
     step += 1;
     const nowUs = at(side, atMs);
     const full = { ...event, nowUs } as unknown as NodeEvent;
@@ -83,9 +83,12 @@ function write(directory: string, side: Side, told: readonly Told[]): string {
     timed.push({ atMs, record: { kind: 'operationResult', us: nowUs, group, index: 0, action, outcome, ...times } });
   }
   for (let sequence = 0; sequence < 5; sequence++) {
-    const saidUs = at(side, sequence * 100 + 0.1);
-    const said = { generation: side.generation, sequence, us: saidUs };
-    timed.push({ atMs: sequence * 100, record: { kind: 'packets', us: saidUs, periodUs: 100_000, links: [], said } });
+    const sentUs = at(side, sequence * 100 + 0.1);
+    const sent = { generation: side.generation, sequence, us: sentUs };
+    timed.push({
+      atMs: sequence * 100,
+      record: { kind: 'packets', us: sentUs, periodUs: 100_000, links: [], said: sent },
+    });
   }
   timed.sort((left, right) => left.atMs - right.atMs);
   records.push(...timed.map(({ record }) => record));
@@ -96,9 +99,9 @@ function write(directory: string, side: Side, told: readonly Told[]): string {
 }
 
 /** Each message takes 0.4 ms. */
-function heard({ peer, peerGeneration }: Side): Told[] {
+function received({ peer, peerGeneration }: Side): TimedEvent[] {
   return [0, 1, 2, 3, 4].map(
-    (sequence): Told => [
+    (sequence): TimedEvent => [
       sequence * 100 + 0.5,
       {
         type: 'message',

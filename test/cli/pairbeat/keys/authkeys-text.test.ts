@@ -1,6 +1,6 @@
 /** The edits of authkeys change only the intended lines, and the file remains valid for Heartbeat. */
 import { describe, expect, it } from 'vitest';
-import { exchangeIn, signingWith, withKey, withoutKey } from '../../../../src/cli/pairbeat/keys/authkeys-text.ts';
+import { rotationIn, signingWith, withKey, withoutKey } from '../../../../src/cli/pairbeat/keys/authkeys-text.ts';
 import { createReporter } from '../../../../src/core/config/findings.ts';
 import { parseAuthkeys } from '../../../../src/core/config/parse/authkeys.ts';
 
@@ -28,11 +28,11 @@ describe.each(Object.entries(files))('a file %s', (_name, text) => {
     expect(parsed(signing)).toBe('2: 1 sha1 first, 2 sha256 second');
     const done = withoutKey(signing, exchange);
     expect(parsed(done)).toBe('2: 2 sha256 second');
-    for (const step of [added, signing, done]) expect(exchangeIn(step)).toEqual(exchange);
+    for (const step of [added, signing, done]) expect(rotationIn(step)).toEqual(exchange);
     // The next rotation reuses the number that has become free.
     const again = withKey(done, { next: 1, old: 2 }, 'aes256gcm', 'third');
     expect(parsed(again)).toBe('2: 1 aes256gcm third, 2 sha256 second');
-    expect(exchangeIn(again)).toEqual({ next: 1, old: 2 });
+    expect(rotationIn(again)).toEqual({ next: 1, old: 2 });
     expect(again.match(/rotate-key: key/g)).toHaveLength(1);
     expect(parsed(signingWith(again, { next: 1, old: 2 }))).toMatch(/^1: /);
   });
@@ -46,5 +46,5 @@ it('comments and other keys stay', () => {
 });
 
 it('finds no rotation in a file without the comment', () => {
-  expect(exchangeIn('# rotate-key is a command\nauth 1\n1 sha1 x\n')).toEqual({});
+  expect(rotationIn('# rotate-key is a command\nauth 1\n1 sha1 x\n')).toEqual({});
 });

@@ -22,7 +22,7 @@ interface Node {
   readonly name: 'node1' | 'node2';
   readonly haDir: string;
   daemon: FakeDaemon;
-  inForce: Authentication;
+  active: Authentication;
   refuses: boolean;
 }
 
@@ -49,7 +49,7 @@ afterEach(async () => {
 async function createNode(name: Node['name']): Promise<Node> {
   const haDir = temporaryDirectory();
   writeFileSync(join(haDir, 'authkeys'), first, { mode: 0o600 });
-  const node: Omit<Node, 'daemon'> & { daemon?: FakeDaemon } = { name, haDir, inForce: parse(first), refuses: false };
+  const node: Omit<Node, 'daemon'> & { daemon?: FakeDaemon } = { name, haDir, active: parse(first), refuses: false };
   node.daemon = await startFakeDaemon({
     status: () => Promise.resolve(success(statusFor(name))),
     reloadKeys: (args) => Promise.resolve(reload(node as Node, args as { dryRun?: boolean })),
@@ -60,8 +60,8 @@ async function createNode(name: Node['name']): Promise<Node> {
 function reload(node: Node, { dryRun }: { dryRun?: boolean }): Result<unknown> {
   if (node.refuses) return failure('keys-peer-lacks', { peer: 'node2', index: 2, accepts: '1' });
   const next = parse(textOf(node));
-  const changed = JSON.stringify(next) !== JSON.stringify(node.inForce);
-  if (dryRun !== true) node.inForce = next;
+  const changed = JSON.stringify(next) !== JSON.stringify(node.active);
+  if (dryRun !== true) node.active = next;
   return success({
     changed,
     signsWith: next.sendIndex,
@@ -72,10 +72,10 @@ function reload(node: Node, { dryRun }: { dryRun?: boolean }): Result<unknown> {
 function statusFor(name: Node['name']): StatusReport {
   const here = nodes.find((node) => node.name === name)!;
   const there = nodes.find((node) => node.name !== name)!;
-  const said = (node: Node): KeysOfNode => ({
-    signsWith: node.inForce.sendIndex,
-    accepts: node.inForce.keys.map((key) => {
-      const ours = here.inForce.keys.find(({ index }) => index === key.index);
+  const output = (node: Node): KeysOfNode => ({
+    signsWith: node.active.sendIndex,
+    accepts: node.active.keys.map((key) => {
+      const ours = here.active.keys.find(({ index }) => index === key.index);
       const isSame = ours?.method === key.method && ours.secret === key.secret;
       return {
         index: key.index,
@@ -89,8 +89,8 @@ function statusFor(name: Node['name']): StatusReport {
     ...healthy,
     node: name,
     nodes: [
-      { ...self, name, keys: said(here) },
-      { ...peer, name: there.name, keys: said(there) },
+      { ...self, name, keys: output(here) },
+      { ...peer, name: there.name, keys: output(there) },
     ],
   };
 }
@@ -104,7 +104,7 @@ function rotateOn(node: Node, ...argv: string[]): Promise<Run> {
 
 /** As `scp -p` would. */
 const copy = ([from, to]: readonly [Node, Node]) => writeFileSync(fileOf(to), textOf(from), { mode: 0o600 });
-const numbersOf = ({ inForce }: Node) =>
+const numbersOf = ({ active: inForce }: Node) =>
   `${inForce.sendIndex}: ${inForce.keys.map(({ index, method }) => `${index} ${method}`).join(', ')}`;
 
 describe('rotate-key', () => {
@@ -132,7 +132,7 @@ describe('rotate-key', () => {
   it('prints no secret, also with --json', async () => {
     const [node1] = nodes;
     const shown = [await rotateOn(node1, '--wait', '0'), await rotateOn(node1, '--wait', '0', '--json')];
-    for (const { secret } of node1.inForce.keys) expect(JSON.stringify(shown)).not.toContain(secret);
+    for (const { secret } of node1.active.keys) expect(JSON.stringify(shown)).not.toContain(secret);
     expect(JSON.parse(shown[1]!.out)).toMatchObject({
       rotation: { state: 'waiting', exchange: { next: 2, old: 1 }, next: { step: 'peer-accepts', node: 'node2' } },
       status: { code: 111 },
@@ -143,7 +143,7 @@ describe('rotate-key', () => {
     const [node1, node2] = nodes;
     await rotateOn(node1, '--step', 'add');
     // This is the state after a call was killed between writing and reloading.
-    node1.inForce = parse(first);
+    node1.active = parse(first);
     copy(nodes);
     const { code, out } = await rotateOn(node2, '--step');
     // node1 does not accept the key as long as its daemon has not read it.
@@ -158,7 +158,7 @@ describe('rotate-key', () => {
     await rotateOn(node1, '--step', 'add');
     const before = textOf(node1);
     copy(nodes);
-    nodes[1].inForce = parse(before);
+    nodes[1].active = parse(before);
     const refusing = rotateOn(node1, '--step', 'sign');
     // The daemon refuses only after the first reload, which reads the unchanged file.
     const { asked } = node1.daemon;

@@ -24,13 +24,13 @@ function keysIn(text: string): KeysOfNode {
 
 function statusOf(ours: string, theirs: string, changes: Partial<NodeReport> = {}): StatusReport {
   const [self, peer] = healthy.nodes as [NodeReport, NodeReport];
-  const told = theirs.startsWith('heartbeat') ? { signsWith: Number(theirs.split(' ')[1]) } : keysIn(theirs);
+  const expected = theirs.startsWith('heartbeat') ? { signsWith: Number(theirs.split(' ')[1]) } : keysIn(theirs);
   const product = theirs.startsWith('heartbeat') ? ('heartbeat' as const) : peer.product;
   return {
     ...healthy,
     nodes: [
       { ...self, keys: keysIn(ours) },
-      { ...peer, keys: told, product, ...changes },
+      { ...peer, keys: expected, product, ...changes },
     ],
   };
 }
@@ -42,7 +42,7 @@ function planOf(ours: string, theirs: string, exchange: Partial<KeyRotation> = {
   return plan.ok ? plan.value : plan.problem.code;
 }
 
-const wordOf = (plan: Plan | string) =>
+const nameOfPlan = (plan: Plan | string) =>
   typeof plan === 'string' ? plan : plan.kind === 'step' ? plan.step : plan.kind === 'wait' ? plan.awaited : 'done';
 
 const begun = { next: 2, old: 1 };
@@ -75,7 +75,7 @@ describe('the next step', () => {
     ['1 2*', 'heartbeat 2', begun, 'remove'],
     ['2*', 'heartbeat 2', begun, 'done'],
   ])('we have %s, they have %s: %j %s', (ours, theirs, exchange, next) => {
-    expect(wordOf(planOf(ours, theirs, exchange))).toBe(next);
+    expect(nameOfPlan(planOf(ours, theirs, exchange))).toBe(next);
   });
 
   it('gives the new key the lowest free number', () => {
@@ -108,11 +108,11 @@ describe('any interleaving of steps on both nodes', () => {
         const [ours, theirs] = [keys[side], keys[1 - side]!];
         expect(keysIn(theirs).accepts?.map(({ index }) => index)).toContain(keysIn(ours).signsWith);
         const plan = planOf(ours, theirs, begun);
-        const moved = after[wordOf(plan)];
+        const moved = after[nameOfPlan(plan)];
         if (moved === undefined) continue;
         explore({ keys: side === 0 ? [moved, keys[1]] : [keys[0], moved] });
       }
-      const plans = [planOf(keys[0], keys[1], begun), planOf(keys[1], keys[0], begun)].map(wordOf);
+      const plans = [planOf(keys[0], keys[1], begun), planOf(keys[1], keys[0], begun)].map(nameOfPlan);
       if (plans.every((word) => word === 'done')) ends.add(name);
       // The nodes never both wait for each other.
       else if (keys[0] !== '1*' && keys[1] !== '1*') expect(plans.some((word) => word in after)).toBe(true);
