@@ -8,6 +8,7 @@
  */
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
+import { jsonParser } from '../../base/json.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { type NodeName, usPerSecond } from '../../base/types.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -15,6 +16,14 @@ import { quorumOf } from '../quorum.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { applyOwnPending, changeAttribute, isAttributeName } from './attributes.ts';
 import type { AttributeChange, AttributeStore } from './attributes-state.ts';
+
+const parseChangeRequest = jsonParser({
+  type: 'object',
+  properties: { name: { type: 'string' }, value: { type: 'string' } },
+  required: ['name'],
+});
+/** Each update is checked separately, so that an invalid one does not discard the others. */
+const parseUpdates = jsonParser({ type: 'array' });
 
 /** One attribute as it is sent in the `told` field of `pbattrs`. */
 interface AttributeUpdate {
@@ -74,9 +83,9 @@ export function askPeerToChange(state: NodeState, change: AttributeChange): void
 
 /** Handles a `pbattrset` message, in which the peer asks this node to change one of its own attributes. */
 export function receiveChangeRequest(state: NodeState, message: Message): void {
-  const change = parsed(textOf(message, 'wish')) as Partial<AttributeChange> | undefined;
-  const { name, value, delayMs, keepsDelay, isHidden } = change ?? {};
-  if (typeof name !== 'string' || !(value === undefined || typeof value === 'string')) return;
+  const change = parseChangeRequest(textOf(message, 'wish') ?? '');
+  if (!change.ok) return;
+  const { name, value, delayMs, keepsDelay, isHidden } = change.value;
   changeAttribute(state, {
     name,
     ...(value === undefined ? {} : { value }),
@@ -144,11 +153,11 @@ export function receiveUpdates(state: NodeState, message: Message): void {
   // An earlier release can repeat an empty update in reply to every acknowledgement, without end.
   if (after === upTo && upTo === attributes.incoming.upTo) return;
   if (after <= attributes.incoming.upTo && upTo > attributes.incoming.upTo) {
-    const updates = parsed(textOf(message, 'told'));
-    if (Array.isArray(updates)) {
+    const updates = parseUpdates(textOf(message, 'told') ?? '');
+    if (updates.ok) {
       // The first update replaces the attributes that were read from keepalives.
       if (attributes.incoming.upTo === 0) attributes.peer = new Map();
-      applyUpdates(state, updates.filter(isAttributeUpdate));
+      applyUpdates(state, updates.value.filter(isAttributeUpdate));
       attributes.incoming = { generation: peer.generation, upTo };
     }
   }
@@ -215,12 +224,4 @@ function isAttributeUpdate(one: unknown): one is AttributeUpdate {
 function numberOf(message: Message, name: string): number {
   const number = Number(textOf(message, name));
   return Number.isSafeInteger(number) && number >= 0 ? number : 0;
-}
-
-function parsed(text: string | undefined): unknown {
-  try {
-    return JSON.parse(text ?? '');
-  } catch {
-    return undefined;
-  }
 }
