@@ -96,12 +96,12 @@ await runAsProcess((argv, terminal) =>
       return serve(options);
     },
     async prove(directory, question) {
-      const { answer } = await import('../prove/answer.ts');
-      return answer(directory, question);
+      const { proveDirectory } = await import('../prove/prove-directory.ts');
+      return proveDirectory(directory, question);
     },
     async sendToGanglia(options) {
-      const { tellGanglia } = await import('../serve/ganglia.ts');
-      return tellGanglia(options);
+      const { sendToGanglia } = await import('../serve/ganglia.ts');
+      return sendToGanglia(options);
     },
     async capture(device, port, see) {
       const { openCapture } = await import('../io/capture/capture.ts');

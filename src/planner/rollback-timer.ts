@@ -21,7 +21,7 @@ export interface RollbackTimerOptions {
 }
 
 /** The extra delay on the other node, which gives the leading node time to roll back. */
-const followerDelayMs = 3000;
+const secondNodeDelayMs = 3000;
 const retryMs = 5000;
 
 export class RollbackTimer {
@@ -41,7 +41,7 @@ export class RollbackTimer {
     this.#trial = trial;
     if (trial === undefined) return clearTimeout(this.#timer);
     this.#endMs = performance.now() + trial.withinMs;
-    this.#schedule(trial.withinMs + (this.#options.leads ? 0 : followerDelayMs));
+    this.#schedule(trial.withinMs + (this.#options.leads ? 0 : secondNodeDelayMs));
   }
 
   get leftMs(): number {

@@ -12,43 +12,43 @@ export interface FailureKind {
   readonly title: string;
   /** Whether this pair has what it strikes. */
   applies?(pair: UserPair): boolean;
-  draw(draw: Draw, moment: Moment): Failure;
+  draw(draw: Draw, moment: FailureContext): Failure;
 }
 
 export interface Failure {
   /** With names and times: `node1 lost power for 42 s`. */
-  readonly words: string;
+  readonly description: string;
   readonly faults: readonly Fault[];
 }
 
 /** A deadtime as most pairs have it. */
-const ordinaryMs = 10_000;
+const typicalDeadtimeMs = 10_000;
 
 /** What a failure may look at when it strikes. */
-export class Moment {
+export class FailureContext {
   readonly pair: UserPair;
   /** That of the pair, or with the line that is being tried. */
   readonly setup: Setup;
   readonly atMs: number;
   /** Runs the first group. */
-  readonly serves: string;
-  readonly waits: string;
+  readonly activeNode: string;
+  readonly standbyNode: string;
 
-  constructor(pair: UserPair, setup: Setup, atMs: number, serves: string) {
+  constructor(pair: UserPair, setup: Setup, atMs: number, activeNode: string) {
     this.pair = pair;
     this.setup = setup;
     this.atMs = atMs;
-    this.serves = serves;
-    this.waits = nodeNames.find((node) => node !== serves)!;
+    this.activeNode = activeNode;
+    this.standbyNode = nodeNames.find((node) => node !== activeNode)!;
   }
 
   /** More often the one whose failure matters. */
-  node(draw: Draw): string {
-    return draw.chance(0.7) ? this.serves : this.waits;
+  drawNode(draw: Draw): string {
+    return draw.chance(0.7) ? this.activeNode : this.standbyNode;
   }
 
-  other(node: string): string {
-    return nodeNames.find((each) => each !== node)!;
+  peerOf(node: string): string {
+    return nodeNames.find((candidate) => candidate !== node)!;
   }
 
   nameOf(node: string): string {
@@ -56,20 +56,20 @@ export class Moment {
   }
 
   /** So many deadtimes, since it matters on which side of one it falls; no cable is back within a second or two every time. */
-  lasting(draw: Draw, low: number, high: number): number {
+  drawDurationMs(draw: Draw, low: number, high: number): number {
     const { deadtimeMs } = this.pair.setup;
-    return roundMs(Math.round(draw.logUniform(low * deadtimeMs, high * Math.max(deadtimeMs, ordinaryMs))));
+    return roundMs(Math.round(draw.logUniform(low * deadtimeMs, high * Math.max(deadtimeMs, typicalDeadtimeMs))));
   }
 
   /** Every way between the nodes, also one that was added. */
-  everyPath(from: readonly string[] = both): string[] {
+  everyPath(from: readonly string[] = bothNodes): string[] {
     return pathsOver([...this.setup.links.keys(), ...this.#detour], from);
   }
 
   /** What goes over the cables that clients come through. */
   clientPaths(): string[] {
     const shared = this.pair.networks.filter(({ carriesClients }) => carriesClients);
-    return pathsOver([...shared.flatMap(({ links }) => links), ...this.#detour], both);
+    return pathsOver([...shared.flatMap(({ links }) => links), ...this.#detour], bothNodes);
   }
 
   get #detour(): number[] {
@@ -85,9 +85,9 @@ export class Moment {
 /** Over a network without heartbeats the nodes still find each other when no link gets through. */
 export const hasDetour = ({ setup }: UserPair): boolean => setup.serviceNetwork === true;
 
-export const both = [...nodeNames];
+export const bothNodes = [...nodeNames];
 
-export const pathsOf = ({ links }: Network): string[] => pathsOver(links, both);
+export const pathsOf = ({ links }: Network): string[] => pathsOver(links, bothNodes);
 
 export const seconds = (ms: number): string =>
   `${ms < 10_000 ? Math.max(0.1, Math.round(ms / 100) / 10) : Math.round(ms / 1000)} s`;

@@ -20,40 +20,40 @@ export type LoadedPair =
 
 /** Problem codes: prove-no-directory, prove-configuration-invalid, prove-crm-mode, prove-no-pair, prove-no-groups. */
 export async function loadPair(directory: string): Promise<LoadedPair> {
-  if (!existsSync(directory)) return refused('prove-no-directory', { directory });
-  const any = await viewOfAny(directory);
-  if (any.configuration === undefined) {
-    const errors = any.findings.filter(({ severity }) => severity === 'error');
-    return refused(
+  if (!existsSync(directory)) return loadFailure('prove-no-directory', { directory });
+  const loaded = await loadAsAnyNode(directory);
+  if (loaded.configuration === undefined) {
+    const errors = loaded.findings.filter(({ severity }) => severity === 'error');
+    return loadFailure(
       'prove-configuration-invalid',
       { directory, errors: errors.length },
       errors.map((finding) => renderFinding(finding)),
     );
   }
-  const { nodes, groups, resourceManager } = any.configuration;
-  if (resourceManager === 'crm') return refused('prove-crm-mode', { directory });
-  if (nodes.length !== 2) return refused('prove-no-pair', { directory, nodes: nodes.length });
-  if (groups.length === 0) return refused('prove-no-groups', { directory });
-  const views = await Promise.all([...nodes].sort().map((node) => viewOf(directory, node)));
+  const { nodes, groups, resourceManager } = loaded.configuration;
+  if (resourceManager === 'crm') return loadFailure('prove-crm-mode', { directory });
+  if (nodes.length !== 2) return loadFailure('prove-no-pair', { directory, nodes: nodes.length });
+  if (groups.length === 0) return loadFailure('prove-no-groups', { directory });
+  const views = await Promise.all([...nodes].sort().map((node) => loadAsNode(directory, node)));
   const [first, second] = views.map(({ configuration }) => configuration) as [Configuration, Configuration];
-  const judged = [first, second].map((configuration) => configuredProtection(configuration));
-  const protection = judged.find(({ state }) => state === 'CANNOT FAIL OVER') ?? judged[0]!;
-  return success({ pair: userPair([first, second]), meaning: any.configuration.digestLines, protection });
+  const protections = [first, second].map((configuration) => configuredProtection(configuration));
+  const protection = protections.find(({ state }) => state === 'CANNOT FAIL OVER') ?? protections[0]!;
+  return success({ pair: userPair([first, second]), meaning: loaded.configuration.digestLines, protection });
 }
 
 /** The files say themselves whose they are. */
-async function viewOfAny(directory: string): Promise<LoadedConfiguration> {
-  const loaded = await viewOf(directory, 'nobody');
-  const stranger = loaded.findings.find(({ code }) => code === 'node-self-missing');
-  const [first] = String(stranger?.fields['nodes'] ?? '').split(', ');
-  return first === undefined || first === '' ? loaded : viewOf(directory, first);
+async function loadAsAnyNode(directory: string): Promise<LoadedConfiguration> {
+  const loaded = await loadAsNode(directory, 'nobody');
+  const selfMissing = loaded.findings.find(({ code }) => code === 'node-self-missing');
+  const [first] = String(selfMissing?.fields['nodes'] ?? '').split(', ');
+  return first === undefined || first === '' ? loaded : loadAsNode(directory, first);
 }
 
 /** As on that node: nothing of this machine is compared. Who may read the keys is no matter of failures. */
-function viewOf(directory: string, node: string): Promise<LoadedConfiguration> {
+function loadAsNode(directory: string, node: string): Promise<LoadedConfiguration> {
   return loadConfiguration({ haDir: directory }, { node, isCopy: true });
 }
 
-function refused(code: string, fields: Problem['fields'], findings: readonly string[] = []): LoadedPair {
+function loadFailure(code: string, fields: Problem['fields'], findings: readonly string[] = []): LoadedPair {
   return { ok: false, problem: { code, fields }, findings };
 }

@@ -3,7 +3,7 @@ import type { Checker } from '../simulator/checkers/checker.ts';
 import type { Machine } from '../simulator/world/machine.ts';
 import type { World } from '../simulator/world/world.ts';
 
-export interface Twice {
+export interface DoubleRun {
   readonly us: number;
   /** As haresources writes them. */
   readonly resources: readonly string[];
@@ -18,13 +18,13 @@ export interface Outage {
 
 export class Measure {
   readonly observer: Checker = {
-    stepped: (world) => this.look(world),
-    started: (world) => this.look(world),
-    stopped: (world) => this.look(world),
+    stepped: (world) => this.sample(world),
+    started: (world) => this.sample(world),
+    stopped: (world) => this.sample(world),
   };
   #begun = false;
   #lastUs = 0;
-  #someoneCould = false;
+  #anyNodeAvailable = false;
   /** Since when, in time in which somebody could have served. */
   readonly #downUs = new Map<string, number>();
   readonly #longest = new Map<string, number>();
@@ -38,15 +38,15 @@ export class Measure {
     this.#lastUs = world.nowUs;
   }
 
-  look(world: World): void {
+  sample(world: World): void {
     if (!this.#begun) return;
     const passedUs = world.nowUs - this.#lastUs;
     this.#lastUs = world.nowUs;
     if (this.#isTwice) this.#twiceUs += passedUs;
-    if (this.#someoneCould) for (const [group, us] of this.#downUs) this.#downUs.set(group, us + passedUs);
-    this.#lookForTwins(world);
-    this.#someoneCould = world.machines.some((machine) => couldServe(world, machine));
-    for (const { key } of world.files.groups) this.#lookAt(world, key);
+    if (this.#anyNodeAvailable) for (const [group, us] of this.#downUs) this.#downUs.set(group, us + passedUs);
+    this.#checkDoubleRun(world);
+    this.#anyNodeAvailable = world.machines.some((machine) => isAvailable(world, machine));
+    for (const { key } of world.files.groups) this.#checkOutage(world, key);
   }
 
   get outages(): Outage[] {
@@ -57,12 +57,12 @@ export class Measure {
     });
   }
 
-  get twice(): Twice | undefined {
+  get twice(): DoubleRun | undefined {
     return this.#twice.size === 0 ? undefined : { us: this.#twiceUs, resources: [...this.#twice] };
   }
 
   /** A machine that stands still runs nothing meanwhile. */
-  #lookForTwins({ machines, truth }: World): void {
+  #checkDoubleRun({ machines, truth }: World): void {
     const [first, second] = machines;
     this.#isTwice = false;
     if (first.frozen || second.frozen) return;
@@ -73,20 +73,20 @@ export class Measure {
     }
   }
 
-  #lookAt(world: World, group: string): void {
+  #checkOutage(world: World, group: string): void {
     if (world.machines.some((machine) => serves(world, machine, group))) {
       const us = this.#downUs.get(group);
       if (us === undefined) return;
       this.#longest.set(group, Math.max(us, this.#longest.get(group) ?? 0));
       this.#downUs.delete(group);
-    } else if (this.#someoneCould && !this.#downUs.has(group)) this.#downUs.set(group, 0);
+    } else if (this.#anyNodeAvailable && !this.#downUs.has(group)) this.#downUs.set(group, 0);
   }
 }
 
 export function serves(world: World, machine: Machine, key: string): boolean {
   const { resources } = world.files.groups.find((group) => group.key === key)!;
   return (
-    couldServe(world, machine) &&
+    isAvailable(world, machine) &&
     resources.every(
       ({ written }) =>
         world.truth.find(machine.index, written) !== undefined && machine.host?.isChanging(written) !== true,
@@ -95,6 +95,6 @@ export function serves(world: World, machine: Machine, key: string): boolean {
 }
 
 /** It has power, it runs, and clients reach it. */
-function couldServe({ network }: World, { powered, frozen, index }: Machine): boolean {
+function isAvailable({ network }: World, { powered, frozen, index }: Machine): boolean {
   return powered && !frozen && network.unplugged[index] !== true;
 }

@@ -7,7 +7,7 @@ import type { PeerConfiguration } from '../protocol/prove-report.ts';
 import type { Setup } from '../simulator/world/setup.ts';
 import type { UserPair } from './user-pair.ts';
 
-const times = {
+const timingFields = {
   keepalive: 'keepaliveMs',
   deadtime: 'deadtimeMs',
   warntime: 'warntimeMs',
@@ -16,13 +16,15 @@ const times = {
 
 export function withPeerCopy(pair: UserPair, { node, meaning }: PeerConfiguration): UserPair {
   const index = (pair.names as readonly string[]).indexOf(node);
-  const words = new Map(meaning.map((line) => [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]));
+  const directives = new Map(
+    meaning.map((line) => [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]),
+  );
   const files: { -readonly [Name in keyof Setup]?: Setup[Name] } = {
-    autoFailback: words.get('auto_failback') !== 'off',
+    autoFailback: directives.get('auto_failback') !== 'off',
   };
-  for (const [word, name] of Object.entries(times)) {
-    const time = readTime(words.get(word) ?? '');
+  for (const [directive, name] of Object.entries(timingFields)) {
+    const time = readTime(directives.get(directive) ?? '');
     if (time.ok) files[name] = time.value;
   }
-  return index < 0 ? pair : { ...pair, own: { index, files } };
+  return index < 0 ? pair : { ...pair, peerOverrides: { index, files } };
 }

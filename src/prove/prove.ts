@@ -9,12 +9,12 @@ import type {
   RanTwice,
   StayedDown,
 } from '../protocol/prove-report.ts';
-import { type CrewOptions, runAll } from './crew.ts';
 import type { FailureKind } from './failure.ts';
 import { failuresFor } from './failures.ts';
 import { preventionsFor, type Remedy, shorteningsFor } from './remedies.ts';
 import { runTrial, type Trial } from './trial.ts';
 import type { UserPair } from './user-pair.ts';
+import { type PoolOptions, runAll } from './worker-pool.ts';
 
 export interface ProveOptions {
   readonly seeds: number;
@@ -24,16 +24,16 @@ export interface ProveOptions {
   readonly onProgress: (done: number, all: number) => void;
 }
 
-type Found = Omit<ProveReport, 'directory' | 'nodes' | 'onlyThere' | 'protection'>;
+type Results = Omit<ProveReport, 'directory' | 'nodes' | 'onlyThere' | 'protection'>;
 
-export async function prove(pair: UserPair, options: ProveOptions): Promise<Found> {
-  const run = new Run(pair, options);
+export async function prove(pair: UserPair, options: ProveOptions): Promise<Results> {
+  const runner = new TrialRunner(pair, options);
   const { seeds, firstSeed } = options;
-  const trials = await run.again(Array.from({ length: seeds }, (_, index) => firstSeed + index));
-  const kinds = failuresFor(pair).map((kind) => new KindOfTrials(kind, trials));
+  const trials = await runner.run(Array.from({ length: seeds }, (_, index) => firstSeed + index));
+  const kinds = failuresFor(pair).map((kind) => new TrialsOfKind(kind, trials));
   const twice = kinds.filter((kind) => kind.twice.length > 0);
-  const { preventions, preventedBy } = await tryPreventions(run, twice);
-  const longest = await findLongest(run, kinds);
+  const { preventions, preventedBy } = await tryPreventions(runner, twice);
+  const longest = await findLongest(runner, kinds);
   return {
     firstSeed,
     failures: trials.length,
@@ -46,12 +46,12 @@ export async function prove(pair: UserPair, options: ProveOptions): Promise<Foun
   };
 }
 
-export function tellStory(pair: UserPair, seed: number): ProveStory {
+export function traceSeed(pair: UserPair, seed: number): ProveStory {
   const story: string[] = [];
-  const { words, twice, outages, fault } = runTrial(pair, seed, { onStory: (line) => story.push(line) });
+  const { description, twice, outages, fault } = runTrial(pair, seed, { onStory: (line) => story.push(line) });
   return {
     seed,
-    failure: words,
+    failure: description,
     story,
     ranTwiceSeconds: secondsOf(twice?.us ?? 0),
     outageSeconds: secondsOf(Math.max(0, ...outages.map(({ us }) => us))),
@@ -59,7 +59,7 @@ export function tellStory(pair: UserPair, seed: number): ProveStory {
   };
 }
 
-class Run {
+class TrialRunner {
   readonly pair: UserPair;
   readonly #options: ProveOptions;
   #done = 0;
@@ -71,16 +71,16 @@ class Run {
   }
 
   /** The same failures, of the pair as it is or as a remedy makes it. */
-  again(seeds: readonly number[], remedy?: Remedy): Promise<Trial[]> {
+  run(seeds: readonly number[], remedy?: Remedy): Promise<Trial[]> {
     this.#all += seeds.length;
     const { signal, onProgress } = this.#options;
-    const onDone: CrewOptions['onDone'] = () => onProgress(++this.#done, this.#all);
+    const onDone: PoolOptions['onDone'] = () => onProgress(++this.#done, this.#all);
     const jobs = seeds.map((seed) => (remedy === undefined ? { seed } : { seed, setup: remedy.setup }));
     return runAll(this.pair, jobs, { signal, onDone });
   }
 }
 
-class KindOfTrials {
+class TrialsOfKind {
   readonly kind: FailureKind;
   readonly trials: readonly Trial[];
   readonly twice: readonly Trial[];
@@ -97,7 +97,7 @@ class KindOfTrials {
     return {
       ...this.#name,
       ranTwice: this.twice.length,
-      stayedDown: this.#stuck.length,
+      stayedDown: this.#stillDownTrials.length,
       longestOutageSeconds: secondsOf(longestOf(this.trials)?.us ?? 0),
     };
   }
@@ -110,19 +110,19 @@ class KindOfTrials {
       longestSeconds: secondsOf(worst!.twice!.us),
       resources: worst!.twice!.resources,
       seed: worst!.seed,
-      failure: worst!.words,
+      failure: worst!.description,
       preventedBy,
     };
   }
 
   get stayedDown(): StayedDown | undefined {
-    const [first] = this.#stuck;
+    const [first] = this.#stillDownTrials;
     if (first === undefined) return undefined;
-    return { ...this.#name, times: this.#stuck.length, seed: first.seed, ...first.stuck[0]! };
+    return { ...this.#name, times: this.#stillDownTrials.length, seed: first.seed, ...first.stillDown[0]! };
   }
 
-  get #stuck(): readonly Trial[] {
-    return this.trials.filter(({ stuck }) => stuck.length > 0);
+  get #stillDownTrials(): readonly Trial[] {
+    return this.trials.filter(({ stillDown }) => stillDown.length > 0);
   }
 
   get #name() {
@@ -131,18 +131,18 @@ class KindOfTrials {
 }
 
 /** Each remedy is tried on every failure after which something ran twice; it counts for the kinds that it clears altogether. */
-async function tryPreventions(run: Run, kinds: readonly KindOfTrials[]) {
+async function tryPreventions(runner: TrialRunner, kinds: readonly TrialsOfKind[]) {
   const preventions: Prevention[] = [];
-  const preventedBy = new Map<KindOfTrials, readonly number[]>();
+  const preventedBy = new Map<TrialsOfKind, readonly number[]>();
   const seeds = kinds.flatMap(({ twice }) => twice.map(({ seed }) => seed));
-  for (const remedy of seeds.length === 0 ? [] : preventionsFor(run.pair)) {
-    const trials = await run.again(seeds, remedy);
-    const still = new Set(trials.filter(({ twice }) => twice !== undefined).map(({ seed }) => seed));
+  for (const remedy of seeds.length === 0 ? [] : preventionsFor(runner.pair)) {
+    const trials = await runner.run(seeds, remedy);
+    const stillTwice = new Set(trials.filter(({ twice }) => twice !== undefined).map(({ seed }) => seed));
     const done = new Set(trials.map(({ seed }) => seed));
-    const cleared = kinds.filter(({ twice }) => twice.every(({ seed }) => done.has(seed) && !still.has(seed)));
+    const cleared = kinds.filter(({ twice }) => twice.every(({ seed }) => done.has(seed) && !stillTwice.has(seed)));
     if (cleared.length === 0) continue;
     const { what, lines } = remedy;
-    preventions.push({ what, lines, triedAgain: trials.length, stillTwice: still.size });
+    preventions.push({ what, lines, triedAgain: trials.length, stillTwice: stillTwice.size });
     for (const kind of cleared) preventedBy.set(kind, [...(preventedBy.get(kind) ?? []), preventions.length]);
   }
   return { preventions, preventedBy };
@@ -158,38 +158,42 @@ interface SeenOutage {
 function longestOf(trials: readonly Trial[]): SeenOutage | undefined {
   return trials
     .flatMap((trial) => trial.outages.flatMap(({ us, group, isOver }) => (isOver ? [{ us, group, trial }] : [])))
-    .reduce<SeenOutage | undefined>((most, each) => (most === undefined || each.us > most.us ? each : most), undefined);
+    .reduce<SeenOutage | undefined>(
+      (longest, outage) => (longest === undefined || outage.us > longest.us ? outage : longest),
+      undefined,
+    );
 }
 
-async function findLongest(run: Run, kinds: readonly KindOfTrials[]): Promise<LongestOutage | undefined> {
+async function findLongest(runner: TrialRunner, kinds: readonly TrialsOfKind[]): Promise<LongestOutage | undefined> {
   const longest = longestOf(kinds.flatMap(({ trials }) => trials));
   if (longest === undefined) return undefined;
   const { kind, trials } = kinds.find(({ kind: { name } }) => name === longest.trial.kind)!;
-  const shorterWith = await findShorter(run, trials, longest);
+  const shorterWith = await findShorter(runner, trials, longest);
   return {
     kind: kind.name,
     title: kind.title,
     seconds: secondsOf(longest.us),
     group: longest.group,
     seed: longest.trial.seed,
-    failure: longest.trial.words,
+    failure: longest.trial.description,
     ...(shorterWith === undefined ? {} : { shorterWith }),
   };
 }
 
 /** Worth a line in the configuration: a quarter less. */
-const worthwhile = 0.75;
+const worthwhileRatio = 0.75;
 
-async function findShorter(run: Run, trials: readonly Trial[], { us }: SeenOutage) {
+async function findShorter(runner: TrialRunner, trials: readonly Trial[], { us }: SeenOutage) {
   const seeds = trials.map(({ seed }) => seed);
   const before = trials.filter(({ twice }) => twice !== undefined).length;
   let best: (ConfigurationLine & { readonly seconds: number; readonly triedAgain: number }) | undefined;
-  for (const remedy of shorteningsFor(run.pair)) {
-    const again = await run.again(seeds, remedy);
-    const isAsSafe = again.filter(({ twice }) => twice !== undefined).length <= before;
-    const seconds = secondsOf(longestOf(again)?.us ?? 0);
-    if (again.length < seeds.length || !isAsSafe || seconds > secondsOf(us) * worthwhile) continue;
-    if (best === undefined || seconds < best.seconds) best = { ...remedy.lines[0]!, seconds, triedAgain: again.length };
+  for (const remedy of shorteningsFor(runner.pair)) {
+    const retried = await runner.run(seeds, remedy);
+    const isAsSafe = retried.filter(({ twice }) => twice !== undefined).length <= before;
+    const seconds = secondsOf(longestOf(retried)?.us ?? 0);
+    if (retried.length < seeds.length || !isAsSafe || seconds > secondsOf(us) * worthwhileRatio) continue;
+    if (best === undefined || seconds < best.seconds)
+      best = { ...remedy.lines[0]!, seconds, triedAgain: retried.length };
   }
   return best;
 }

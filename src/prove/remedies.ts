@@ -2,7 +2,7 @@
 import { linkId } from '../core/base/types.ts';
 import type { ConfigurationLine } from '../protocol/prove-report.ts';
 import type { Setup } from '../simulator/world/setup.ts';
-import { ordinaryDevice, type UserPair } from './user-pair.ts';
+import { typicalFenceDevice, type UserPair } from './user-pair.ts';
 
 export interface Remedy {
   readonly what: string;
@@ -56,7 +56,7 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
           delayMs: safeDelayMs,
           waitForAll: true,
           probeIntervalMs: 3_600_000,
-          ...ordinaryDevice,
+          ...typicalFenceDevice,
         },
       },
     },

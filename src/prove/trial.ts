@@ -6,12 +6,12 @@ import { Faults } from '../simulator/faults/injector.ts';
 import { Draw } from '../simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../simulator/world/setup.ts';
 import { World } from '../simulator/world/world.ts';
-import { type Failure, Moment } from './failure.ts';
-import { slowestScripts } from './failures/services.ts';
+import { type Failure, FailureContext } from './failure.ts';
+import { scriptSlowdownMax } from './failures/services.ts';
 import { failuresFor } from './failures.ts';
-import { Measure, type Outage, serves, type Twice } from './measure.ts';
-import { withNames } from './names.ts';
-import { Story } from './story.ts';
+import { type DoubleRun, Measure, type Outage, serves } from './measure.ts';
+import { withRealNodeNames } from './node-names.ts';
+import { Timeline } from './timeline.ts';
 import type { UserPair } from './user-pair.ts';
 
 export interface Trial {
@@ -19,16 +19,16 @@ export interface Trial {
   /** Name of the kind of failure. */
   readonly kind: string;
   /** What struck, with names and times. */
-  readonly words: string;
+  readonly description: string;
   readonly outages: readonly Outage[];
-  readonly twice: Twice | undefined;
+  readonly twice: DoubleRun | undefined;
   /** Long after everything was mended: groups that wait for an administrator. */
-  readonly stuck: readonly Stuck[];
+  readonly stillDown: readonly DownGroup[];
   /** A rule of Pairbeat's own that did not hold, or a program error: to be reported, not configured away. */
   readonly fault: string | undefined;
 }
 
-export interface Stuck {
+export interface DownGroup {
   readonly group: string;
   readonly why: string;
   readonly advice: string;
@@ -46,38 +46,46 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   const draw = new Draw(seed, 'failure');
   const world = new World({ seed, setup, checkers: [] });
   // By default a script may take an hour: that would tell little, and take long.
-  for (const { agents } of world.machines) Object.assign(agents.faults, { hangs: 0, slowest: slowestScripts });
-  if (pair.own !== undefined) world.machines[pair.own.index]!.files = filesOf(pair.own.files, pair.setup, setup);
+  for (const { agents } of world.machines) Object.assign(agents.faults, { hangs: 0, slowest: scriptSlowdownMax });
+  if (pair.peerOverrides !== undefined)
+    world.machines[pair.peerOverrides.index]!.files = filesOf(pair.peerOverrides.files, pair.setup, setup);
   const measure = new Measure();
   world.addChecker(measure.observer);
-  const story = onStory === undefined ? undefined : new Story(world, pair, onStory);
-  comeUp(world, draw);
+  const timeline = onStory === undefined ? undefined : new Timeline(world, pair, onStory);
+  bootPair(world, draw);
   measure.begin(world);
-  const moment = new Moment(pair, setup, world.nowUs / 1000 + draw.between(0, 2 * setup.keepaliveMs), whoServes(world));
-  const failure = kind.draw(draw, moment);
-  story?.begin(failure.words);
-  strike(world, failure, measure);
+  const context = new FailureContext(
+    pair,
+    setup,
+    world.nowUs / 1000 + draw.between(0, 2 * setup.keepaliveMs),
+    activeNodeOf(world),
+  );
+  const failure = kind.draw(draw, context);
+  timeline?.begin(failure.description);
+  injectFailure(world, failure, measure);
   recover(world, measure);
-  story?.end();
+  timeline?.end();
   return {
     seed,
     kind: kind.name,
-    words: failure.words,
+    description: failure.description,
     outages: measure.outages,
     twice: measure.twice,
-    stuck: stuckGroups(world, pair),
+    stillDown: groupsStillDown(world, pair),
     fault: world.violation === undefined ? undefined : `${world.violation.checker}: ${world.violation.text}`,
   };
 }
 
 /** The other node's own times; a line that is being tried stands in both copies. */
-function filesOf(own: Partial<Setup>, asItIs: Setup, tried: Setup): Setup {
-  const kept = Object.entries(own).filter(([name]) => tried[name as keyof Setup] === asItIs[name as keyof Setup]);
+function filesOf(overrides: Partial<Setup>, configured: Setup, tried: Setup): Setup {
+  const kept = Object.entries(overrides).filter(
+    ([name]) => tried[name as keyof Setup] === configured[name as keyof Setup],
+  );
   return { ...tried, ...Object.fromEntries(kept) };
 }
 
 /** Both are switched on within a few seconds of each other. */
-function comeUp(world: World, draw: Draw): void {
+function bootPair(world: World, draw: Draw): void {
   const first = draw.pick(world.machines);
   first.powerOn();
   world.schedule(draw.between(0, 5_000_000), () => first.other.powerOn(), 0);
@@ -89,50 +97,50 @@ function comeUp(world: World, draw: Draw): void {
   }
 }
 
-function whoServes(world: World): string {
+function activeNodeOf(world: World): string {
   const [group] = world.files.groups;
   return world.machines.find((machine) => serves(world, machine, group!.key))?.name ?? nodeNames[0];
 }
 
-function strike(world: World, { faults: list }: Failure, measure: Measure): void {
+function injectFailure(world: World, { faults: list }: Failure, measure: Measure): void {
   const { seed, setup } = world;
   const faults = new Faults(world);
   world.addChecker(faults.observer);
   const boot = { first: nodeNames[0], secondMs: 0 };
   const endMs = Math.max(...list.map(({ atMs, forMs = 0 }) => atMs + forMs));
   faults.begin({ seed, setup, mute: [], boot, faultsForMs: endMs, faults: list });
-  pass(world, measure, endMs * 1000 + stepOf(world));
+  advance(world, measure, endMs * 1000 + stepOf(world));
 }
 
 /** As long as it may take a pair to be well again, with services that take minutes to stop; most need seconds. */
-const patienceUs = 1_800_000_000;
+const recoveryTimeoutUs = 1_800_000_000;
 
 function recover(world: World, measure: Measure): void {
   const { keepaliveMs, initdeadMs, deadtimeMs } = world.setup;
-  const untilUs = world.nowUs + patienceUs + (initdeadMs + 5 * deadtimeMs) * 1000;
+  const untilUs = world.nowUs + recoveryTimeoutUs + (initdeadMs + 5 * deadtimeMs) * 1000;
   const steadyUs = 4 * keepaliveMs * 1000;
   let sinceUs = world.nowUs;
   while (world.violation === undefined && world.nowUs < untilUs && world.nowUs - sinceUs < steadyUs) {
-    pass(world, measure, world.nowUs + stepOf(world));
+    advance(world, measure, world.nowUs + stepOf(world));
     if (unmetConditions(world, true).length > 0) sinceUs = world.nowUs;
   }
 }
 
-function pass(world: World, measure: Measure, untilUs: number): void {
+function advance(world: World, measure: Measure, untilUs: number): void {
   while (world.violation === undefined && world.nowUs < untilUs) {
     world.runUntil(Math.min(untilUs, world.nowUs + stepOf(world)));
-    measure.look(world);
+    measure.sample(world);
   }
 }
 
 const stepOf = ({ setup }: World): number => Math.max(100_000, setup.keepaliveMs * 500);
 
-function stuckGroups(world: World, pair: UserPair): Stuck[] {
+function groupsStillDown(world: World, pair: UserPair): DownGroup[] {
   const down = world.files.groups.filter(({ key }) => !world.machines.some((machine) => serves(world, machine, key)));
   return down.map(({ key }) => {
     const problem = problemOf(world, key);
     if (problem === undefined) return { group: key, why: 'No alarm says why.', advice: '' };
-    const { what, advice } = describe(withNames(pair, problem));
+    const { what, advice } = describe(withRealNodeNames(pair, problem));
     return { group: key, why: what, advice };
   });
 }

@@ -27,7 +27,7 @@ export interface UserPair {
   /** Those that heartbeats go through. */
   readonly networks: readonly Network[];
   /** What one of them reads otherwise in its own copy of the files. */
-  readonly own?: { readonly index: number; readonly files: Partial<Setup> };
+  readonly peerOverrides?: { readonly index: number; readonly files: Partial<Setup> };
 }
 
 /** `views`: the same files as each of the two nodes reads them. */
@@ -38,10 +38,10 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
   const clientDevices = new Set(groups.flatMap(devicesOf));
   const networks = [...new Set(links.map(({ device }) => device))].map((device) => ({
     device,
-    links: links.flatMap((link, place) => (link.device === device ? [place] : [])),
+    links: links.flatMap((link, index) => (link.device === device ? [index] : [])),
     carriesClients: clientDevices.has(device),
   }));
-  const hasOtherNetwork = [...clientDevices].some((device) => networks.every((each) => each.device !== device));
+  const hasOtherNetwork = [...clientDevices].some((device) => networks.every((network) => network.device !== device));
   return {
     names,
     networks,
@@ -60,12 +60,12 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       ipfail: first.builtInPrograms.some(({ kind }) => kind === 'ipfail'),
       messageFormat: first.messageFormat,
       fencing: fencingOf(views),
-      ...ordinaryMachines,
+      ...typicalMachines,
     },
   };
 }
 
-const ordinaryMachines = {
+const typicalMachines = {
   latencyUs: 200,
   latencyJitterUs: 300,
   timerJitterUs: 1000,
@@ -75,7 +75,7 @@ const ordinaryMachines = {
 } as const;
 
 /** As long as a management board takes, and a server to boot. */
-export const ordinaryDevice = { latencyUs: [1_000_000, 3_000_000], bootUs: [40_000_000, 90_000_000] } as const;
+export const typicalFenceDevice = { latencyUs: [1_000_000, 3_000_000], bootUs: [40_000_000, 90_000_000] } as const;
 
 function fencingOf([first, second]: readonly [Configuration, Configuration]): FenceSetup | undefined {
   if (first.fencing === undefined && second.fencing === undefined) return undefined;
@@ -91,7 +91,7 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
     waitForAll: tuning.waitForAll,
     probeIntervalMs: tuning.fenceProbeIntervalMs,
     ...(oneSided < 0 ? {} : { onlyOn: nodeNames[oneSided]! }),
-    ...ordinaryDevice,
+    ...typicalFenceDevice,
   };
 }
 
@@ -114,8 +114,8 @@ const isAddress = (resource: Resource): boolean =>
 /** `192.168.1.100/24/eth0` names one; an alias or a label of it is the same cable. */
 function devicesOf({ resources }: GroupConfiguration): string[] {
   return resources.filter(isAddress).flatMap(({ args }) => {
-    const words = args.join('/').split('/').slice(1);
-    const device = words.find((word) => /^[A-Za-z]/.test(word));
+    const parts = args.join('/').split('/').slice(1);
+    const device = parts.find((part) => /^[A-Za-z]/.test(part));
     return device === undefined ? [] : [device.replace(/:.*$/, '')];
   });
 }

@@ -16,7 +16,7 @@ export interface GangliaOptions {
   readonly everySeconds: number;
 }
 
-export interface Figure {
+export interface GangliaMetric {
   readonly name: string;
   readonly value: number;
   readonly units: string;
@@ -38,47 +38,47 @@ const families: Readonly<
   ha_cluster_corosync_ring_errors: { labels: [] },
 };
 
-export function gangliaFigures(all: readonly Family[]): Figure[] {
+export function gangliaMetrics(all: readonly Family[]): GangliaMetric[] {
   return all.flatMap(({ name, rows }) => {
-    const told = families[name];
-    if (told === undefined) return [];
-    const { labels, only = {} } = told;
+    const exported = families[name];
+    if (exported === undefined) return [];
+    const { labels, only = {} } = exported;
     const units = name.endsWith('_seconds') ? 's' : '';
     const sums = new Map<string, number>();
     // No alarm is a figure too: without it the last one would stay for ever.
     if (name === 'pairbeat_alarms') sums.set(name, 0);
     for (const [values, value] of rows) {
       if (Object.entries(only).some(([label, wanted]) => values[label] !== wanted)) continue;
-      const full = [name, ...labels.map((label) => nameable(values[label] ?? ''))].join('_');
-      sums.set(full, (sums.get(full) ?? 0) + value);
+      const fullName = [name, ...labels.map((label) => sanitizeName(values[label] ?? ''))].join('_');
+      sums.set(fullName, (sums.get(fullName) ?? 0) + value);
     }
-    return [...sums].map(([full, value]) => ({ name: full, value, units }));
+    return [...sums].map(([fullName, value]) => ({ name: fullName, value, units }));
   });
 }
 
-const nameable = (text: string): string => text.replace(/[^A-Za-z0-9.-]+/g, '_').replace(/^_+|_+$/g, '');
+const sanitizeName = (text: string): string => text.replace(/[^A-Za-z0-9.-]+/g, '_').replace(/^_+|_+$/g, '');
 
-const askPatienceMs = 3000;
-const callPatienceMs = 5000;
+const statusTimeoutMs = 3000;
+const gmetricTimeoutMs = 5000;
 
 /** Answers how many were told. Problem codes: gmetric-missing, gmetric-failed. */
-export async function tellGanglia(options: GangliaOptions): Promise<Result<number>> {
+export async function sendToGanglia(options: GangliaOptions): Promise<Result<number>> {
   const { runDir, program, conf, everySeconds } = options;
-  const status = await ask(runDir, 'status', {}, { timeoutMs: askPatienceMs });
-  const figures = gangliaFigures(metricFamilies(status.ok ? status.value : undefined, 0));
-  for (const { name, value, units } of figures) {
+  const status = await ask(runDir, 'status', {}, { timeoutMs: statusTimeoutMs });
+  const metrics = gangliaMetrics(metricFamilies(status.ok ? status.value : undefined, 0));
+  for (const { name, value, units } of metrics) {
     const named = { name, value, type: 'double', units, group: 'pairbeat', tmax: everySeconds, dmax: 3 * everySeconds };
     const args = Object.entries({ ...(conf === undefined ? {} : { conf }), ...named }).map(
-      ([word, one]) => `--${word}=${one}`,
+      ([option, optionValue]) => `--${option}=${optionValue}`,
     );
     const { failed, exitCode, stderr, shortMessage, code } = await execa(program, args, {
       reject: false,
       stdin: 'ignore',
-      timeout: callPatienceMs,
+      timeout: gmetricTimeoutMs,
     });
     if (code === 'ENOENT') return failure('gmetric-missing', { program });
     if (failed)
       return failure('gmetric-failed', { program, reason: stderr.trim() || `exit ${exitCode ?? shortMessage}` });
   }
-  return success(figures.length);
+  return success(metrics.length);
 }

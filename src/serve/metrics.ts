@@ -34,12 +34,12 @@ export async function metricsText(status: StatusReport | undefined, scrapeSecond
 
 /** Without a status: that there is none. */
 export function metricFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
-  return [...ownFamilies(status, scrapeSeconds), ...(status === undefined ? [] : clusterFamilies(status))];
+  return [...pairbeatFamilies(status, scrapeSeconds), ...(status === undefined ? [] : clusterFamilies(status))];
 }
 
 export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
 
-function ownFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
+function pairbeatFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
   const up = status === undefined ? 0 : 1;
   const families: Family[] = [
     { name: 'pairbeat_up', help: 'The heartbeat daemon of this node answers.', rows: [[{}, up]] },
@@ -97,14 +97,14 @@ const countBy = (codes: readonly string[]): Row[] =>
 /** As that exporter has it: each status is a series of its own, 0 or 1. */
 function clusterFamilies(status: StatusReport): Family[] {
   const { nodes, groups, fencing } = status;
-  const members = nodes.filter(isThere).length;
+  const members = nodes.filter(isMember).length;
   return [
     {
       name: 'ha_cluster_pacemaker_nodes',
       help: 'The nodes, one line for each status; 1 means that the node has it.',
       rows: nodes.flatMap((node) =>
         Object.entries(statesOf(node)).map(
-          ([state, holds]): Row => [{ node: node.name, type: 'member', status: state }, holds ? 1 : 0],
+          ([state, isSet]): Row => [{ node: node.name, type: 'member', status: state }, isSet ? 1 : 0],
         ),
       ),
     },
@@ -138,7 +138,7 @@ function clusterFamilies(status: StatusReport): Family[] {
     {
       name: 'ha_cluster_corosync_quorate',
       help: 'This pair decides without a quorum: 1 while this node is a member.',
-      rows: [[{}, nodes.some((node) => node.self && isThere(node)) ? 1 : 0]],
+      rows: [[{}, nodes.some((node) => node.self && isMember(node)) ? 1 : 0]],
     },
     {
       name: 'ha_cluster_corosync_quorum_votes',
@@ -174,11 +174,11 @@ function clusterFamilies(status: StatusReport): Family[] {
   ];
 }
 
-const isThere = ({ status }: NodeReport): boolean => status === 'up' || status === 'active';
+const isMember = ({ status }: NodeReport): boolean => status === 'up' || status === 'active';
 
 function statesOf(node: NodeReport): Record<string, boolean> {
   return {
-    online: isThere(node),
+    online: isMember(node),
     standby: false,
     standby_onfail: false,
     maintenance: false,
@@ -202,7 +202,7 @@ function resourceRows(group: GroupReport, node: string): Row[] {
     failure_ignored: false,
   };
   return group.resources.flatMap((resource) =>
-    Object.entries(states).map(([state, holds]): Row => {
+    Object.entries(states).map(([state, isSet]): Row => {
       const labels = {
         resource: resource.split('::').slice(0, 2).join('::'),
         agent: resource.includes('::') ? (resource.split('::')[0] ?? '') : resource,
@@ -213,7 +213,7 @@ function resourceRows(group: GroupReport, node: string): Row[] {
         role: running ? 'started' : 'stopped',
         status: state,
       };
-      return [labels, holds ? 1 : 0];
+      return [labels, isSet ? 1 : 0];
     }),
   );
 }
@@ -221,9 +221,9 @@ function resourceRows(group: GroupReport, node: string): Row[] {
 function monitored(
   groups: readonly GroupReport[],
   node: string,
-  figureOf: (monitoring: NonNullable<GroupReport['monitoring']>) => number,
+  metricOf: (monitoring: NonNullable<GroupReport['monitoring']>) => number,
 ): Row[] {
   return groups.flatMap(({ key, monitoring }): Row[] =>
-    monitoring === undefined ? [] : [[{ node, resource: key }, figureOf(monitoring)]],
+    monitoring === undefined ? [] : [[{ node, resource: key }, metricOf(monitoring)]],
   );
 }

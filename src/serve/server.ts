@@ -22,61 +22,65 @@ export interface RunningServer {
 }
 
 /** Everybody who asks within this time gets the same answer. */
-const freshMs = 200;
-const askPatienceMs = 3000;
+const cacheMs = 200;
+const statusTimeoutMs = 3000;
 const connectionsMax = 64;
-const requestPatienceMs = 5000;
+const requestTimeoutMs = 5000;
 
 /** Problem codes: serve-address-unusable. */
 export async function serve({ runDir, address, port }: ServeOptions): Promise<Result<RunningServer>> {
   const read = sharedStatus(runDir);
-  const server = createServer({ maxHeaderSize: 8192, requestTimeout: requestPatienceMs }, (request, response) => {
+  const server = createServer({ maxHeaderSize: 8192, requestTimeout: requestTimeoutMs }, (request, response) => {
     // A body is nobody's business here.
     request.resume();
-    void answer(request, response, read).catch(() => response.destroy());
+    void handleRequest(request, response, read).catch(() => response.destroy());
   });
   server.maxConnections = connectionsMax;
-  server.headersTimeout = requestPatienceMs;
-  server.timeout = 2 * requestPatienceMs;
+  server.headersTimeout = requestTimeoutMs;
+  server.timeout = 2 * requestTimeoutMs;
   const listening = await listen(server, address, port);
   return listening.ok ? success({ ...listening.value, close: () => closeAll(server) }) : listening;
 }
 
-interface Reading {
+interface StatusSample {
   readonly status: Result<StatusReport>;
   readonly seconds: number;
 }
 
-function sharedStatus(runDir: string): () => Promise<Reading> {
-  let last: { readonly sinceMs: number; readonly reading: Promise<Reading> } | undefined;
-  const read = async (): Promise<Reading> => {
+function sharedStatus(runDir: string): () => Promise<StatusSample> {
+  let last: { readonly sinceMs: number; readonly reading: Promise<StatusSample> } | undefined;
+  const read = async (): Promise<StatusSample> => {
     const began = performance.now();
-    const status = await ask(runDir, 'status', {}, { timeoutMs: askPatienceMs });
+    const status = await ask(runDir, 'status', {}, { timeoutMs: statusTimeoutMs });
     return { status, seconds: (performance.now() - began) / 1000 };
   };
   return () => {
     const nowMs = performance.now();
-    if (last === undefined || nowMs - last.sinceMs > freshMs) last = { sinceMs: nowMs, reading: read() };
+    if (last === undefined || nowMs - last.sinceMs > cacheMs) last = { sinceMs: nowMs, reading: read() };
     return last.reading;
   };
 }
 
-async function answer(request: IncomingMessage, response: ServerResponse, read: () => Promise<Reading>): Promise<void> {
+async function handleRequest(
+  request: IncomingMessage,
+  response: ServerResponse,
+  read: () => Promise<StatusSample>,
+): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://node');
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
-    return say(response, 405, { error: 'only GET, HEAD and OPTIONS are answered here' });
+    return sendJson(response, 405, { error: 'only GET, HEAD and OPTIONS are answered here' });
   const page = pages[url.pathname];
-  if (page === undefined) return say(response, 404, { error: 'there is no such page', pages: Object.keys(pages) });
+  if (page === undefined) return sendJson(response, 404, { error: 'there is no such page', pages: Object.keys(pages) });
   const { status, seconds } = await read();
   await page(response, status.ok ? status.value : undefined, { seconds, group: url.searchParams.get('group') });
 }
 
-interface Asked {
+interface PageRequest {
   readonly seconds: number;
   readonly group: string | null;
 }
 
-type Page = (response: ServerResponse, status: StatusReport | undefined, asked: Asked) => void | Promise<void>;
+type Page = (response: ServerResponse, status: StatusReport | undefined, request: PageRequest) => void | Promise<void>;
 
 const pages: Readonly<Record<string, Page>> = {
   '/metrics': async (response, status, { seconds }) => {
@@ -85,19 +89,21 @@ const pages: Readonly<Record<string, Page>> = {
   },
   /** 200 as long as clients are served; what is merely doubtful is in the text. */
   '/health': (response, status) => {
-    if (status === undefined) return say(response, 503, { state: 'down', reasons: ['heartbeat does not answer here'] });
+    if (status === undefined)
+      return sendJson(response, 503, { state: 'down', reasons: ['heartbeat does not answer here'] });
     const health = healthOf(status);
-    say(response, health.state === 'down' ? 503 : 200, { node: status.node, ...health });
+    sendJson(response, health.state === 'down' ? 503 : 200, { node: status.node, ...health });
   },
   /** 200 on the node that runs the group (all groups, without a name): a load balancer finds it without the address. */
   '/primary': (response, status, { group }) => {
     const wanted = status?.groups.filter(({ key }) => group === null || key === group) ?? [];
-    const primary = status !== undefined && wanted.length > 0 && wanted.every((one) => runsOn(one, status.node));
-    say(response, primary ? 200 : 503, { node: status?.node, primary, groups: wanted.map(({ key }) => key) });
+    const primary =
+      status !== undefined && wanted.length > 0 && wanted.every((candidate) => runsOn(candidate, status.node));
+    sendJson(response, primary ? 200 : 503, { node: status?.node, primary, groups: wanted.map(({ key }) => key) });
   },
 };
 
-function say(response: ServerResponse, code: number, body: object): void {
+function sendJson(response: ServerResponse, code: number, body: object): void {
   const headers = { 'content-type': 'application/json; charset=utf-8', 'x-content-type-options': 'nosniff' };
   response.writeHead(code, headers).end(`${JSON.stringify(body)}\n`);
 }

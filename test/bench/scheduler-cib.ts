@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto';
 const nodes = ['node1', 'node2'];
 const groupSize = 5;
 
-export function policyCib(primitives: number, withHistory: boolean): string {
+export function benchmarkCib(primitives: number, withHistory: boolean): string {
   const groups = Math.max(1, Math.round(primitives / groupSize));
   const numbers = Array.from({ length: groups }, (_, index) => index);
   return `<cib validate-with="pacemaker-3.9" crm_feature_set="3.16.1" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1" dc-uuid="1">

@@ -14,7 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import { decide } from '../../src/core/scheduler/simulate.ts';
-import { policyCib } from './scheduler-cib.ts';
+import { benchmarkCib } from './scheduler-cib.ts';
 import { formatTable, round } from './statistics.ts';
 
 interface Options {
@@ -74,7 +74,7 @@ function measureAll(): Measured[] {
 
 function measure(primitives: number, history: boolean, shareMs: number): Measured {
   const file = join(folder, `cib-${primitives}-${history}.xml`);
-  const xml = policyCib(primitives, history);
+  const xml = benchmarkCib(primitives, history);
   writeFileSync(file, xml);
   const beganMs = performance.now();
   const isTime = (share: number): boolean => performance.now() - beganMs < shareMs * share;

@@ -14,8 +14,8 @@ const empty = `<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><cr
   <resources/><constraints/></configuration></cib>`;
 
 let folder: string;
-let keeper: ConfigurationManager;
-let clerk: AttributeWriter;
+let manager: ConfigurationManager;
+let writer: AttributeWriter;
 let settled: number[];
 let problems: Problem[];
 let commits: Candidate[];
@@ -25,15 +25,15 @@ let meddle: (() => Promise<Problem | undefined>) | undefined;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-clerk-'));
   [settled, problems, commits, meddle] = [[], [], [], undefined];
-  keeper = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
-  await keeper.open({ node: 'node1', peer: 'node2' });
-  await keeper.commit({ document: empty, parent: '', who: 'root', when: '', tool: 'test' });
-  clerk = new AttributeWriter({
-    state: () => keeper.store!.state,
+  manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
+  await manager.open({ node: 'node1', peer: 'node2' });
+  await manager.commit({ document: empty, parent: '', who: 'root', when: '', tool: 'test' });
+  writer = new AttributeWriter({
+    state: () => manager.store!.state,
     commit: async (candidate) => {
       commits.push(candidate);
       const problem = await meddle?.();
-      return problem === undefined ? keeper.commit(candidate) : { ok: false, problem };
+      return problem === undefined ? manager.commit(candidate) : { ok: false, problem };
     },
     nodes: ['node1', 'node2'],
     now: () => '',
@@ -45,16 +45,16 @@ beforeEach(async () => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const status = (id: number, node: string, value: string): PendingAttribute => ({ id, node, name: 'db-status', value });
-const document = (): string => new TextDecoder().decode(keeper.store!.state.current!.document);
+const document = (): string => new TextDecoder().decode(manager.store!.state.current!.document);
 const valuesIn = (text: string): string[] => [...text.matchAll(/name="db-status" value="(\w+)"/g)].map(([, v]) => v!);
 
 it('commits what is owed at a time in one, and what is so already in none', async () => {
-  clerk.setPending([status(1, 'node1', 'LATEST'), status(2, 'node2', 'DISCONNECT')]);
-  await clerk.whenIdle();
+  writer.setPending([status(1, 'node1', 'LATEST'), status(2, 'node2', 'DISCONNECT')]);
+  await writer.whenIdle();
   expect(valuesIn(document())).toEqual(['LATEST', 'DISCONNECT']);
   expect(document()).toContain('<instance_attributes id="nodes-1">');
-  clerk.setPending([status(3, 'node1', 'LATEST')]);
-  await clerk.whenIdle();
+  writer.setPending([status(3, 'node1', 'LATEST')]);
+  await writer.whenIdle();
   expect(settled).toEqual([1, 2, 3]);
   expect(commits).toHaveLength(1);
 });
@@ -62,37 +62,37 @@ it('commits what is owed at a time in one, and what is so already in none', asyn
 it('takes what comes during a commit after it, and only the last of several values', async () => {
   meddle = async () => {
     meddle = undefined;
-    clerk.setPending([status(2, 'node1', 'SECOND')]);
-    clerk.setPending([status(3, 'node1', 'THIRD')]);
+    writer.setPending([status(2, 'node1', 'SECOND')]);
+    writer.setPending([status(3, 'node1', 'THIRD')]);
     return undefined;
   };
-  clerk.setPending([status(1, 'node1', 'FIRST')]);
-  await clerk.whenIdle();
+  writer.setPending([status(1, 'node1', 'FIRST')]);
+  await writer.whenIdle();
   expect(commits.map((commit) => valuesIn(String(commit.document)))).toEqual([['FIRST'], ['THIRD']]);
   expect(settled).toEqual([1, 3]);
 });
 
 it('does not set again what it has settled, when the daemon has not heard of that yet', async () => {
-  clerk.setPending([status(1, 'node1', 'OLD')]);
-  await clerk.whenIdle();
+  writer.setPending([status(1, 'node1', 'OLD')]);
+  await writer.whenIdle();
   const changed = document().replace('value="OLD"', 'value="BYHAND"');
-  const parent = keeper.store!.state.current!.entry.digest;
-  await keeper.commit({ document: changed, parent, who: 'root', when: '', tool: 'crm' });
-  clerk.setPending([status(1, 'node1', 'OLD'), status(2, 'node2', 'NEW')]);
-  await clerk.whenIdle();
+  const parent = manager.store!.state.current!.entry.digest;
+  await manager.commit({ document: changed, parent, who: 'root', when: '', tool: 'crm' });
+  writer.setPending([status(1, 'node1', 'OLD'), status(2, 'node2', 'NEW')]);
+  await writer.whenIdle();
   expect(valuesIn(document())).toEqual(['BYHAND', 'NEW']);
 });
 
 it('keeps what somebody else has committed meanwhile', async () => {
   meddle = async () => {
     meddle = undefined;
-    const parent = keeper.store!.state.current!.entry.digest;
+    const parent = manager.store!.state.current!.entry.digest;
     const other = empty.replace('<resources/>', '<resources><primitive id="web" class="lsb" type="web"/></resources>');
-    await keeper.commit({ document: other, parent, who: 'root', when: '', tool: 'crm' });
+    await manager.commit({ document: other, parent, who: 'root', when: '', tool: 'crm' });
     return undefined;
   };
-  clerk.setPending([status(1, 'node1', 'LATEST')]);
-  await clerk.whenIdle();
+  writer.setPending([status(1, 'node1', 'LATEST')]);
+  await writer.whenIdle();
   expect(document()).toContain('id="web"');
   expect(valuesIn(document())).toEqual(['LATEST']);
 });
@@ -100,7 +100,7 @@ it('keeps what somebody else has committed meanwhile', async () => {
 it('tries again what could not be written, and says it once', async () => {
   let refusals = 3;
   meddle = async () => (refusals-- > 0 ? failure('disk-failed', { file: 'cib.xml' }).problem : undefined);
-  clerk.setPending([status(1, 'node1', 'LATEST')]);
+  writer.setPending([status(1, 'node1', 'LATEST')]);
   await vi.waitFor(() => expect(settled).toEqual([1]), 100_000);
   expect(valuesIn(document())).toEqual(['LATEST']);
   expect(problems).toMatchObject([{ code: 'disk-failed' }]);
@@ -108,8 +108,8 @@ it('tries again what could not be written, and says it once', async () => {
 
 it('gives up what the other node would not believe, on the second try: a script waits for an answer', async () => {
   meddle = async () => failure('configuration-weak-key').problem;
-  clerk.setPending([status(1, 'node1', 'LATEST')]);
-  await clerk.whenIdle();
+  writer.setPending([status(1, 'node1', 'LATEST')]);
+  await writer.whenIdle();
   expect(settled).toEqual([]);
   await vi.waitFor(() => expect(settled).toEqual([1]), 100_000);
   expect(problems).toMatchObject([{ code: 'configuration-weak-key' }]);
@@ -118,8 +118,8 @@ it('gives up what the other node would not believe, on the second try: a script 
 
 it('does not lose the others for one that makes no valid configuration', async () => {
   const invalid = { id: 1, set: 'no id', name: 'db_REPL_INFO', value: 'node1' };
-  clerk.setPending([invalid, status(2, 'node1', 'LATEST')]);
-  await clerk.whenIdle();
+  writer.setPending([invalid, status(2, 'node1', 'LATEST')]);
+  await writer.whenIdle();
   expect(settled).toEqual([1, 2]);
   expect(valuesIn(document())).toEqual(['LATEST']);
   expect(problems).toHaveLength(1);

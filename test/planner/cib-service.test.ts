@@ -17,13 +17,13 @@ const database = `<primitive id="db" class="ocf" provider="heartbeat" type="Dumm
   <instance_attributes id="db-p"><nvpair id="db-pass" name="passwd" value="s3cret"/></instance_attributes></primitive>`;
 
 let folder: string;
-let desk: CibService;
+let service: CibService;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-desk-'));
-  const keeper = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
-  await keeper.open({ node: 'node1', peer: 'node2' });
-  const adviser = new PlanService(cibOf(database), environment);
+  const manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
+  await manager.open({ node: 'node1', peer: 'node2' });
+  const planService = new PlanService(cibOf(database), environment);
   const reason = 'no socket';
   const failure = {
     resource: 'db',
@@ -35,12 +35,12 @@ beforeEach(async () => {
     reason,
   } as const;
   const here = node('node1', { db: 'running' }, { failures: [failure], attributes: { pingd: '100' } });
-  desk = new CibService({
-    store: keeper.store!,
-    commit: (candidate) => keeper.commit(candidate),
-    confirmationLeftMs: () => keeper.confirmationLeftMs,
+  service = new CibService({
+    store: manager.store!,
+    commit: (candidate) => manager.commit(candidate),
+    confirmationLeftMs: () => manager.confirmationLeftMs,
     situation: () => Promise.resolve(ask(here, node('node2', {}, { state: 'gone' }))),
-    withStatus: (cib, situation) => adviser.withStatus(cib, situation, nowS),
+    withStatus: (cib, situation) => planService.withStatus(cib, situation, nowS),
     nodes: ['node1', 'node2'],
     now: () => '2026-01-01T00:00:00Z',
   });
@@ -48,10 +48,10 @@ beforeEach(async () => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function read(reader = root): Promise<CibRead> {
-  return valueIn((await desk.answer({ ask: 'read' }, reader)) as Result<CibRead>);
+  return valueIn((await service.answer({ ask: 'read' }, reader)) as Result<CibRead>);
 }
 const commit = (text: string, base: string, reader = root): Promise<Result<unknown>> =>
-  desk.answer({ ask: 'commit', text, base, tool: 'crm' }, reader);
+  service.answer({ ask: 'commit', text, base, tool: 'crm' }, reader);
 
 function valueIn<Value>(result: Result<Value>): Value {
   if (!result.ok) throw new Error(JSON.stringify(result.problem));
@@ -88,11 +88,11 @@ it('gives the whole configuration with what the nodes report, and commits nothin
 });
 
 describe('a configuration that is there for now', () => {
-  const confirm = (reader = root): Promise<Result<unknown>> => desk.answer({ ask: 'confirm', tool: 'crm' }, reader);
+  const confirm = (reader = root): Promise<Result<unknown>> => service.answer({ ask: 'confirm', tool: 'crm' }, reader);
   async function changeFor(confirmWithinMs: number): Promise<void> {
     const { text, base } = await withDatabase();
     const changed = text.replace('value="s3cret"', 'value="other"');
-    valueIn(await desk.answer({ ask: 'commit', text: changed, base, tool: 'crm', confirmWithinMs }, root));
+    valueIn(await service.answer({ ask: 'commit', text: changed, base, tool: 'crm', confirmWithinMs }, root));
   }
 
   it('is told to whoever reads it, and stays once it is confirmed', async () => {
@@ -121,7 +121,7 @@ describe('a configuration that is there for now', () => {
   it('is taken back also where it was the first', async () => {
     const { text, base } = await read();
     const first = text.replace('<resources/>', `<resources>${database}</resources>`);
-    valueIn(await desk.answer({ ask: 'commit', text: first, base, tool: 'crm', confirmWithinMs: 60_000 }, root));
+    valueIn(await service.answer({ ask: 'commit', text: first, base, tool: 'crm', confirmWithinMs: 60_000 }, root));
     expect((await read()).pending).toMatchObject({ who: 'root' });
   });
 

@@ -5,7 +5,7 @@ import { clonedAddress } from '../../src/planner/cloned-address.ts';
 const stock = { class: 'ocf', provider: 'heartbeat', type: 'IPaddr2' };
 const own = { class: 'ocf', provider: 'pairbeat', type: 'CLUSTERIP' };
 const place = { ip: '192.168.1.100', cidr_netmask: '24', nic: 'eth0' };
-const told = (clone: number, clone_max = 2) => ({
+const cloneMeta = (clone: number, clone_max = 2) => ({
   globally_unique: 'true',
   clone: String(clone),
   clone_max: String(clone_max),
@@ -26,7 +26,7 @@ describe('an address as a clone whose instances differ', () => {
     ['the own agent', own, {}, 0, '2::sourceip::share=1+director'],
     ['what has no meaning there', stock, { arp_count: '3' }, 1, '2::sourceip-sourceport::share=2'],
   ])('%s', (_, agent, more, number, expected) => {
-    const found = clonedAddress(agent, { ...place, ...more }, told(number));
+    const found = clonedAddress(agent, { ...place, ...more }, cloneMeta(number));
     expect(found).toEqual({ clusterAddress: `192.168.1.100/24/eth0::${expected}` });
     const parameters = parametersFromArguments(found!.clusterAddress!.split('::'));
     if (!parameters.ok) throw new Error(JSON.stringify(parameters.problem));
@@ -36,17 +36,17 @@ describe('an address as a clone whose instances differ', () => {
   });
 
   it('is an address for each instance with unique_clone_address', () => {
-    const wish = { ...place, ip: '192.168.1.255', unique_clone_address: 'true' };
-    expect(clonedAddress(stock, wish, told(0))).toEqual({ address: '192.168.1.255/24/eth0' });
-    expect(clonedAddress(stock, wish, told(1))).toEqual({ address: '192.168.2.0/24/eth0' });
+    const parameter = { ...place, ip: '192.168.1.255', unique_clone_address: 'true' };
+    expect(clonedAddress(stock, parameter, cloneMeta(0))).toEqual({ address: '192.168.1.255/24/eth0' });
+    expect(clonedAddress(stock, parameter, cloneMeta(1))).toEqual({ address: '192.168.2.0/24/eth0' });
   });
 
   it.each([
-    ['an anonymous clone', stock, place, { ...told(0), globally_unique: 'false' }],
+    ['an anonymous clone', stock, place, { ...cloneMeta(0), globally_unique: 'false' }],
     ['no clone', stock, place, {}],
-    ['a single instance', stock, place, told(0, 1)],
-    ['more than the own agent can do', stock, { ...place, lvs_support: 'true' }, told(0)],
-    ['another agent', { ...stock, type: 'Dummy' }, place, told(0)],
+    ['a single instance', stock, place, cloneMeta(0, 1)],
+    ['more than the own agent can do', stock, { ...place, lvs_support: 'true' }, cloneMeta(0)],
+    ['another agent', { ...stock, type: 'Dummy' }, place, cloneMeta(0)],
   ])('is left as it is: %s', (_, agent, parameters, clone) => {
     expect(clonedAddress(agent, parameters, clone)).toBeUndefined();
   });

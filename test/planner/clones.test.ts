@@ -25,10 +25,10 @@ const promotable = (values: Record<string, string> = {}): string =>
 const names = new CallNames();
 const prepared = (resources: string, at = 'node1') =>
   prepareConfiguration(cibOf(resources), 'digest', at, { ...environment, nameCall: (text) => names.name(text) });
-const inWords = ({ tasks }: CrmPlan): string[] =>
+const summaryOf = ({ tasks }: CrmPlan): string[] =>
   tasks.map(({ task, resource, node: at }) => `${task} ${resource} ${at}`);
 const answer = (resources: string, ...nodes: readonly CrmNode[]): string[] =>
-  inWords(new PlanService(cibOf(resources), environment).answer(ask(...nodes), nowS));
+  summaryOf(new PlanService(cibOf(resources), environment).answer(ask(...nodes), nowS));
 
 it.each<[string, string[]]>([
   ['Started', []],

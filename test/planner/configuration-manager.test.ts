@@ -10,7 +10,7 @@ import { ConfigurationManager } from '../../src/planner/configuration-manager.ts
 import { dummy } from './cluster.ts';
 
 let folder: string;
-let inForce: string[];
+let active: string[];
 let problems: string[];
 
 const document = (resources: string, epoch = 7): string => `<cib admin_epoch="0" epoch="${epoch}" num_updates="3">
@@ -20,20 +20,20 @@ const put = (text: string): void => writeFileSync(join(folder, 'cib.xml'), text)
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-keeper-'));
-  inForce = [];
+  active = [];
   problems = [];
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function opened(node = 'node1', directory = folder): Promise<ConfigurationManager> {
-  const keeper = new ConfigurationManager(createPlainFiles(directory), {
-    changed: (cib) => void inForce.push(idsOf(cib)),
+  const manager = new ConfigurationManager(createPlainFiles(directory), {
+    changed: (cib) => void active.push(idsOf(cib)),
     problem: ({ code }) => void problems.push(code),
     send() {},
   });
-  await keeper.open({ node, peer: node === 'node1' ? 'node2' : 'node1' });
-  await keeper.close();
-  return keeper;
+  await manager.open({ node, peer: node === 'node1' ? 'node2' : 'node1' });
+  await manager.close();
+  return manager;
 }
 
 const versionOf = ({ store }: ConfigurationManager): string => versionText(store?.state.current?.entry.version);
@@ -53,23 +53,23 @@ it('takes up a file that was copied over a newer version, at a start and on a re
   put(document(dummy('web')));
   await opened();
   put(document(dummy('mail'), 2));
-  const keeper = await opened();
-  expect(inForce).toEqual(['web', 'web', 'mail']);
-  expect(versionOf(keeper)).toBe('0.8.0');
+  const manager = await opened();
+  expect(active).toEqual(['web', 'web', 'mail']);
+  expect(versionOf(manager)).toBe('0.8.0');
   put(document(dummy('news'), 2));
-  await keeper.reload();
-  expect(inForce.at(-1)).toBe('news');
+  await manager.reload();
+  expect(active.at(-1)).toBe('news');
   expect(problems).toEqual([]);
 });
 
 it('goes on with the last good version when somebody puts a broken file there, says so, and keeps the file', async () => {
   put(document(dummy('web')));
-  const keeper = await opened();
+  const manager = await opened();
   put('<cib epoch="9"><configuration><resources><primitive id="x"');
-  await keeper.reload();
+  await manager.reload();
   expect(problems).toEqual(['cib-xml-malformed']);
   await opened();
-  expect(inForce).toEqual(['web', 'web']);
+  expect(active).toEqual(['web', 'web']);
   expect(problems).toContain('configuration-file-changed');
   expect(readFileSync(join(folder, 'cib.xml.rejected'), 'utf8')).toContain('<primitive id="x"');
   expect(readFileSync(join(folder, 'cib.xml'), 'utf8')).toContain('id="web"');
@@ -80,49 +80,49 @@ it('does not go by a file of its own that does not verify: a changed byte may be
   await opened();
   put(readFileSync(join(folder, 'cib.xml'), 'utf8').replace('id="web"', 'id="wex"'));
   await opened();
-  expect(inForce).toEqual(['web', 'web']);
+  expect(active).toEqual(['web', 'web']);
   expect(problems).toEqual(['configuration-file-changed']);
 });
 
 it('takes up an edit in place when somebody asks for a reload', async () => {
   put(document(dummy('web')));
-  const keeper = await opened();
+  const manager = await opened();
   put(readFileSync(join(folder, 'cib.xml'), 'utf8').replace('id="web"', 'id="wex"'));
-  await keeper.reload();
-  expect(inForce).toEqual(['web', 'wex']);
+  await manager.reload();
+  expect(active).toEqual(['web', 'wex']);
 });
 
 it('does not go back to an older version that stands in cib.xml, and says how that is done', async () => {
   put(document(dummy('web')));
-  const keeper = await opened();
+  const manager = await opened();
   const older = readFileSync(join(folder, 'cib.xml'), 'utf8');
   put(document(dummy('mail')));
-  await keeper.reload();
+  await manager.reload();
   put(older);
-  await keeper.reload();
-  expect(inForce).toEqual(['web', 'mail']);
+  await manager.reload();
+  expect(active).toEqual(['web', 'mail']);
   expect(problems).toEqual(['configuration-file-older']);
 });
 
 it('refuses a commit that the other node would not believe, and takes a file that somebody brings to both', async () => {
   put(document(dummy('web')));
-  const keeper = await opened();
+  const manager = await opened();
   const commit = async () => {
-    const parent = keeper.store!.state.current!.entry.digest;
+    const parent = manager.store!.state.current!.entry.digest;
     const text = document(dummy('mail'));
-    const done = await keeper.commit({ document: text, parent, who: 'root', when: '', tool: 'test' });
+    const done = await manager.commit({ document: text, parent, who: 'root', when: '', tool: 'test' });
     return done.ok ? done.value.notice?.fields['why'] : done.problem.code;
   };
-  const word = { peerLife: '1', isStrong: false, hasFenced: false, held: 0 };
-  keeper.setPeerStatus(word);
+  const pairState = { peerLife: '1', isStrong: false, hasFenced: false, held: 0 };
+  manager.setPeerStatus(pairState);
   expect(await commit()).toBe('configuration-weak-key');
-  expect(inForce).toEqual(['web']);
+  expect(active).toEqual(['web']);
   put(document(dummy('news')));
-  await keeper.reload();
-  expect(inForce).toEqual(['web', 'news']);
-  keeper.setPeerStatus({ ...word, peerLife: '' });
+  await manager.reload();
+  expect(active).toEqual(['web', 'news']);
+  manager.setPeerStatus({ ...pairState, peerLife: '' });
   expect(await commit()).toBe('alone');
-  expect(inForce).toEqual(['web', 'news', 'mail']);
+  expect(active).toEqual(['web', 'news', 'mail']);
   expect(problems).toEqual([]);
 });
 
@@ -132,6 +132,6 @@ it('runs by a file that it cannot write down', async () => {
   chmodSync(folder, 0o500);
   await opened();
   chmodSync(folder, 0o700);
-  expect(inForce).toEqual(['web']);
+  expect(active).toEqual(['web']);
   expect(existsSync(join(folder, 'cib-00.xml'))).toBe(false);
 });

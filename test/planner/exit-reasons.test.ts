@@ -35,8 +35,8 @@ it('fetches the words of the other node, once for each failure', async () => {
     situation: async () => undefined,
   });
   for (let time = 0; time < 2; time += 1) {
-    const told = await beta.withPeerReasons(seenBy([failure]));
-    expect(told.nodes[0]?.failures).toEqual([{ ...failure, reason: 'port 80 is taken' }]);
+    const withReasons = await beta.withPeerReasons(seenBy([failure]));
+    expect(withReasons.nodes[0]?.failures).toEqual([{ ...failure, reason: 'port 80 is taken' }]);
   }
   expect(asked).toBe(1);
   expect(beta.receive(new TextEncoder().encode('something else'))).toBe(false);
@@ -44,7 +44,7 @@ it('fetches the words of the other node, once for each failure', async () => {
 
 it('does without them where the other planner does not answer, and asks no second time', async () => {
   let asked = 0;
-  const words = new ExitReasonExchange({
+  const exchange = new ExitReasonExchange({
     node: 'beta',
     send: () => {
       asked += 1;
@@ -52,6 +52,6 @@ it('does without them where the other planner does not answer, and asks no secon
     situation: async () => undefined,
   });
   for (let time = 0; time < 2; time += 1)
-    expect(await words.withPeerReasons(seenBy([failure]))).toEqual(seenBy([failure]));
+    expect(await exchange.withPeerReasons(seenBy([failure]))).toEqual(seenBy([failure]));
   expect(asked).toBe(1);
 });

@@ -28,18 +28,18 @@ function fencingOf(resources: string, options: Record<string, string> = {}, topo
 const usedBy = (self: string, resources: string, topology = ''): string[] =>
   fencingOf(resources, {}, topology, self).fencing.devices.map(({ name }) => name);
 
-const boards =
+const devices =
   device('st1', { ip: '10.0.0.1', password: 'secret', pcmk_host_list: 'node1' }) +
   device('st2', { ip: '10.0.0.2', password: 'secret', pcmk_host_list: 'node2' });
 
 describe('a fence device of the CIB', () => {
   it('is used against the node that it lists, by the other one', () => {
-    expect(usedBy('node1', boards)).toEqual(['st2']);
-    expect(usedBy('node2', boards)).toEqual(['st1']);
+    expect(usedBy('node1', devices)).toEqual(['st2']);
+    expect(usedBy('node2', devices)).toEqual(['st1']);
   });
 
   it('goes to the agent host with its parameters, and is none of the resources', () => {
-    const { fencing, configuration, calls } = fencingOf(boards);
+    const { fencing, configuration, calls } = fencingOf(devices);
     expect(fencing.devices[0]).toMatchObject({
       type: 'fence_ipmilan',
       kind: 'agent',
@@ -65,14 +65,14 @@ describe('a fence device of the CIB', () => {
   });
 
   it('that proves nothing is left out, and said to be', () => {
-    const { fencing, leftOut } = fencingOf(device('x', {}, 'fence_dummy') + boards);
+    const { fencing, leftOut } = fencingOf(device('x', {}, 'fence_dummy') + devices);
     expect(fencing.devices.map(({ name }) => name)).toEqual(['st2']);
     expect(leftOut).toEqual([{ resource: 'x', why: 'fence-no-proof' }]);
   });
 });
 
 describe('a fencing topology', () => {
-  const two = device('left', { port: '2' }, 'fence_apc') + device('right', { port: '2' }, 'fence_apc') + boards;
+  const two = device('left', { port: '2' }, 'fence_apc') + device('right', { port: '2' }, 'fence_apc') + devices;
 
   it('says the order, and which devices count only together', () => {
     expect(usedBy('node1', two, 'node2=2=left,right node2=1=st2')).toEqual(['st2', 'left+right']);
@@ -98,7 +98,7 @@ describe('the cluster options', () => {
   });
 
   it('say nothing where nothing is written', () => {
-    expect(fencingOf(boards).fencing).toEqual({ devices: expect.any(Array), peerCanFence: true });
+    expect(fencingOf(devices).fencing).toEqual({ devices: expect.any(Array), peerCanFence: true });
   });
 
   it('have the node wait whose device says so, and not the other one', () => {

@@ -19,7 +19,7 @@ it('is not fenced, and no start waits for it', () => {
 });
 
 it('is offline and not unclean for the tools', () => {
-  const told = new PlanService(cib, environment, members).withStatus(withNodes(cib, members), question, nowS);
-  const former = decide(told, environment).cluster.nodes.find(({ name }) => name === 'node2');
+  const messages = new PlanService(cib, environment, members).withStatus(withNodes(cib, members), question, nowS);
+  const former = decide(messages, environment).cluster.nodes.find(({ name }) => name === 'node2');
   expect(former).toMatchObject({ online: false, unclean: false });
 });

@@ -69,13 +69,13 @@ describe('a start that failed', () => {
 
 it('a stop that was given up inside a container neither restarts that again and again nor holds it', () => {
   const inside = '<meta_attributes id="m"><nvpair id="c" name="container" value="box"/></meta_attributes>';
-  const adviser = new PlanService(cibOf(dummy('box') + dummy('web', inside)), environment);
+  const planService = new PlanService(cibOf(dummy('box') + dummy('web', inside)), environment);
   const tasksWith = (attributes: Record<string, string>): string[] => {
     const question = ask(
       node('node1', { box: 'running', web: 'stop-failed' }, { attributes }),
       node('node2', { box: 'stopped', web: 'stopped' }),
     );
-    return adviser.answer(question, nowS).tasks.map(({ task, resource, node: at }) => `${task} ${resource} ${at}`);
+    return planService.answer(question, nowS).tasks.map(({ task, resource, node: at }) => `${task} ${resource} ${at}`);
   };
   expect(tasksWith({})).toEqual([]);
   expect(tasksWith({ standby: 'on' })).toEqual(['stop box node1', 'start box node2']);

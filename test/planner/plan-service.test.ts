@@ -4,7 +4,7 @@ import { PlanService } from '../../src/planner/plan-service.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 const group = `<group id="web">${dummy('vip')}${dummy('www')}</group>`;
-const inWords = ({ tasks }: CrmPlan): string[] =>
+const summaryOf = ({ tasks }: CrmPlan): string[] =>
   tasks.map(
     ({ task, resource, node: at, after, afterFencing }) =>
       `${task} ${resource} ${at}${after.length === 0 ? '' : ` after ${after.join(',')}`}${afterFencing ? ' fenced' : ''}`,
@@ -17,7 +17,7 @@ describe('a plan', () => {
       ask(node('node1', stopped), node('node2', stopped)),
       nowS,
     );
-    expect(inWords(plan)).toEqual(['start vip node1', 'start www node1 after 0']);
+    expect(summaryOf(plan)).toEqual(['start vip node1', 'start www node1 after 0']);
   });
 
   it('is empty when everything is as it should be', () => {
@@ -32,7 +32,7 @@ describe('a plan', () => {
         node('node1', { vip: 'running', old: 'running' }, more),
         node('node2', { vip: 'stopped' }),
       ] as const;
-      return inWords(new PlanService(cibOf(dummy('vip')), environment).answer(ask(...nodes), nowS));
+      return summaryOf(new PlanService(cibOf(dummy('vip')), environment).answer(ask(...nodes), nowS));
     };
     expect(planFor()).toEqual(['stop old node1']);
     expect(planFor({ unmanaged: ['old'] })).toEqual([]);
@@ -42,27 +42,27 @@ describe('a plan', () => {
     const { configuration, ...cib } = cibOf(group);
     const unnamed = { ...cib, configuration: { ...configuration, nodes: [] } };
     const running = node('node1', { vip: 'running', www: 'running' });
-    const adviser = new PlanService(unnamed, environment, ['node1', 'node2']);
-    expect(adviser.answer(ask(running, node('node2', stopped)), nowS).tasks).toEqual([]);
+    const planService = new PlanService(unnamed, environment, ['node1', 'node2']);
+    expect(planService.answer(ask(running, node('node2', stopped)), nowS).tasks).toEqual([]);
   });
 
   it('keeps a resource from a node whose agent has said that it is not installed there', () => {
     const missing = { resource: 'web', task: 'monitor', intervalMs: 0, exitCode: 5, count: 0, ageMs: 0 } as const;
     const without = (name: string) => node(name, { web: 'stopped' }, { failures: [missing] });
-    const adviser = new PlanService(cibOf(dummy('web')), environment);
-    const plan = adviser.answer(ask(without('node1'), node('node2', { web: 'stopped' })), nowS);
-    expect(inWords(plan)).toEqual(['start web node2']);
-    const nowhere = adviser.answer(ask(without('node1'), without('node2')), nowS);
+    const planService = new PlanService(cibOf(dummy('web')), environment);
+    const plan = planService.answer(ask(without('node1'), node('node2', { web: 'stopped' })), nowS);
+    expect(summaryOf(plan)).toEqual(['start web node2']);
+    const nowhere = planService.answer(ask(without('node1'), without('node2')), nowS);
     expect(nowhere.tasks).toEqual([]);
     expect(nowhere.idle).toMatchObject([{ resource: 'web', why: expect.stringContaining('not installed') }]);
-    const { text } = { text: JSON.stringify(adviser.withStatus(cibOf(dummy('web')), ask(without('node1')), nowS)) };
+    const { text } = { text: JSON.stringify(planService.withStatus(cibOf(dummy('web')), ask(without('node1')), nowS)) };
     expect(text).not.toContain('fail-count');
   });
 
   it('moves what ran on a node in standby, and stops it first', () => {
     const here = node('node1', { vip: 'running', www: 'running' }, { attributes: { standby: 'on' } });
     const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
-    expect(inWords(plan)).toEqual([
+    expect(summaryOf(plan)).toEqual([
       'stop www node1',
       'stop vip node1 after 0',
       'start vip node2 after 1',
@@ -73,19 +73,19 @@ describe('a plan', () => {
   it('takes over from a node that is gone', () => {
     const gone = node('node1', {}, { state: 'gone' });
     const plan = new PlanService(cibOf(group), environment).answer(ask(gone, node('node2', stopped)), nowS);
-    expect(inWords(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
+    expect(summaryOf(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
   });
 
   it('waits for the fencing of a lost node where the configuration requires it', () => {
     const lost = node('node1', { vip: 'running', www: 'running' }, { state: 'lost' });
-    const adviser = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
-    const plan = adviser.answer({ ...ask(lost, node('node2', stopped)), canFence: true }, nowS);
-    expect(inWords(plan)).toEqual(['start vip node2 fenced', 'start www node2 after 0 fenced']);
+    const planService = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
+    const plan = planService.answer({ ...ask(lost, node('node2', stopped)), canFence: true }, nowS);
+    expect(summaryOf(plan)).toEqual(['start vip node2 fenced', 'start www node2 after 0 fenced']);
   });
 
   it('starts nothing without a fence device that the configuration requires, and says so', () => {
-    const adviser = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
-    const plan = adviser.answer(ask(node('node1', stopped), node('node2', stopped)), nowS);
+    const planService = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
+    const plan = planService.answer(ask(node('node1', stopped), node('node2', stopped)), nowS);
     expect(plan.tasks).toEqual([]);
     expect(plan.idle[0]?.why).toContain('no fence device');
   });
@@ -94,14 +94,14 @@ describe('a plan', () => {
     const failure = { resource: 'vip', task: 'monitor', intervalMs: 10_000, exitCode: 7, count: 1, ageMs: 0 } as const;
     const here = node('node1', { vip: 'running', www: 'running' }, { failures: [{ ...failure, isPresent: true }] });
     const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
-    expect(inWords(plan).slice(0, 2)).toEqual(['stop www node1', 'stop vip node1 after 0']);
-    expect(inWords(plan)).toContainEqual(expect.stringMatching(/^start vip node1/));
+    expect(summaryOf(plan).slice(0, 2)).toEqual(['stop www node1', 'stop vip node1 after 0']);
+    expect(summaryOf(plan)).toContainEqual(expect.stringMatching(/^start vip node1/));
   });
 
   it('goes to the other node when a start has failed', () => {
     const failure = { resource: 'vip', task: 'start', intervalMs: 0, exitCode: 1, count: 1_000_000, ageMs: 0 } as const;
     const here = node('node1', { vip: 'start-failed', www: 'stopped' }, { failures: [failure] });
     const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
-    expect(inWords(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
+    expect(summaryOf(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
   });
 });

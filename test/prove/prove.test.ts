@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ProveQuestion, ProveReport, ProveStory } from '../../src/protocol/prove-report.ts';
-import { answer } from '../../src/prove/answer.ts';
+import { proveDirectory } from '../../src/prove/prove-directory.ts';
 
 const directories: string[] = [];
 afterEach(() => {
@@ -41,7 +41,7 @@ function files(texts: Readonly<Record<string, string>> = {}): string {
 
 async function ask(directory: string, question: Partial<ProveQuestion>): Promise<ProveReport & ProveStory> {
   const { signal } = new AbortController();
-  const said = await answer(directory, { seeds: 70, signal, onProgress: () => {}, ...question });
+  const said = await proveDirectory(directory, { seeds: 70, signal, onProgress: () => {}, ...question });
   expect(said.ok ? undefined : said.problem).toBeUndefined();
   return (said as unknown as { readonly value: ProveReport & ProveStory }).value;
 }
@@ -148,7 +148,7 @@ describe('files that cannot be tried', () => {
     ['nothing to run', () => files({ haresources: '# nothing yet\n' }), 'prove-no-groups', 0],
   ])('%s is answered at once', async (_what, make, code, findings) => {
     const { signal } = new AbortController();
-    const said = await answer(make(), { seeds: 1_000_000, signal, onProgress: () => expect.unreachable() });
+    const said = await proveDirectory(make(), { seeds: 1_000_000, signal, onProgress: () => expect.unreachable() });
     expect(said).toMatchObject({ ok: false, problem: { code } });
     expect(said.ok ? 0 : said.findings.length).toBeGreaterThanOrEqual(findings);
   });

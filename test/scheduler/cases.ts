@@ -1,7 +1,7 @@
 /** The development cases of `scheduler-cases`, where that folder is there. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SimulationReport } from './answer.ts';
+import type { SimulationReport } from './report-types.ts';
 import { everyElement, parseXml, writeXml } from './xml-tree.ts';
 
 export interface SchedulerCase {

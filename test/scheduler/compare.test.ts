@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { SimulationReport } from './answer.ts';
 import { compare } from './compare.ts';
+import type { SimulationReport } from './report-types.ts';
 
 const answer: SimulationReport = {
   nodesBefore: {},

@@ -3,7 +3,7 @@
  * count), every resource in the same roles on the same nodes afterwards, the same states of the nodes. The strict measure
  * asks for the same multiset of operations of the transition as well.
  */
-import type { ActionEntry, SimulationReport, TransitionEntry } from './answer.ts';
+import type { ActionEntry, SimulationReport, TransitionEntry } from './report-types.ts';
 
 export interface Comparison {
   agrees: boolean;

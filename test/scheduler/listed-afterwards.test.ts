@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { SimulationReport, TransitionEntry } from './answer.ts';
 import { differOnlyInListing } from './listed-afterwards.ts';
+import type { SimulationReport, TransitionEntry } from './report-types.ts';
 
 const answer = (ops: string, places: Record<string, string>): SimulationReport => ({
   nodesBefore: {},

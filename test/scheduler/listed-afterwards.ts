@@ -2,8 +2,9 @@
  * The one difference in which Pairbeat tells the truth: when a resource is stopped and a monitor of it cancelled after that
  * in one transition, `crm_simulate` 2.1 takes the end of the monitor for a sign of life and lists the resource as running there.
  */
-import type { SimulationReport } from './answer.ts';
+
 import { compare } from './compare.ts';
+import type { SimulationReport } from './report-types.ts';
 
 /** Whether the answers would agree without the places that are listed for that reason and no other. */
 export function differOnlyInListing(expected: SimulationReport, actual: SimulationReport): boolean {

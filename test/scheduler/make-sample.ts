@@ -6,7 +6,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { SimulationReport } from './answer.ts';
 import { type Comparison, compare } from './compare.ts';
 import { everyday } from './everyday/generate.ts';
 import { askOracle, oracleTime } from './oracle.ts';
@@ -14,6 +13,7 @@ import { askProduct } from './product.ts';
 import { type Feature, featureNames } from './random-cib/features.ts';
 import { generate, type RandomCib } from './random-cib/generate.ts';
 import { nowS } from './random-cib/world.ts';
+import type { SimulationReport } from './report-types.ts';
 import { writeXml } from './xml-tree.ts';
 
 const wanted = Number(process.argv[2] ?? '40');

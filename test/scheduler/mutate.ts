@@ -4,9 +4,9 @@
  */
 
 import { caseNowS, inOlderVocabulary, type SchedulerCase } from './cases.ts';
-import * as life from './mutations/life.ts';
-import type { Change } from './mutations/places.ts';
+import type { Change } from './mutations/elements.ts';
 import * as settings from './mutations/settings.ts';
+import * as statusChanges from './mutations/status.ts';
 import * as structure from './mutations/structure.ts';
 import { Draw } from './random-cib/draw.ts';
 import { type Element, parseXml, writeXml } from './xml-tree.ts';
@@ -27,13 +27,13 @@ const changes: readonly (readonly [Change, number])[] = [
   [settings.changeParameter, 1],
   [settings.changeNode, 2],
   [settings.changeConstraint, 5],
-  [life.changeResult, 5],
-  [life.changeFailCount, 2],
-  [life.changeNodeState, 3],
-  [life.changeQuorum, 1],
-  [life.changeWhereabouts, 2],
-  [life.dropRecord, 1],
-  [life.dropHistory, 2],
+  [statusChanges.changeResult, 5],
+  [statusChanges.changeFailCount, 2],
+  [statusChanges.changeNodeState, 3],
+  [statusChanges.changeQuorum, 1],
+  [statusChanges.changeCurrentNode, 2],
+  [statusChanges.dropRecord, 1],
+  [statusChanges.dropHistory, 2],
   [structure.dropConstraint, 2],
   [structure.dropResource, 2],
   [structure.swap, 2],
@@ -66,8 +66,8 @@ export function mutate(cases: readonly SchedulerCase[], seed: number): MutatedCa
   const wanted = draw.between(1, 4);
   const made: string[] = [];
   for (let attempt = 0; attempt < 20 && made.length < wanted; attempt++) {
-    const words = draw.pick(urn)(draw, cib);
-    if (words !== undefined) made.push(words);
+    const descriptions = draw.pick(urn)(draw, cib);
+    if (descriptions !== undefined) made.push(descriptions);
   }
   // Written and read again: elements that were put in twice are no longer the same.
   return {

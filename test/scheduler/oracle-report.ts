@@ -1,5 +1,5 @@
-/** From the XML report of `crm_simulate -S` (Pacemaker 2.1) to the form of answer.ts. */
-import type { ActionEntry, ResourceTable, SimulationReport, TransitionEntry } from './answer.ts';
+/** From the XML report of `crm_simulate -S` (Pacemaker 2.1) to the form of report-types.ts. */
+import type { ActionEntry, ResourceTable, SimulationReport, TransitionEntry } from './report-types.ts';
 import { childNamed, childrenNamed, type Element, everyElement, parseXml } from './xml-tree.ts';
 
 export function readReport(xml: string): SimulationReport {

@@ -1,5 +1,5 @@
 /**
- * Pacemaker's own `crm_simulate` as the oracle: what it answers about a CIB, in the form of answer.ts. Its answers depend
+ * Pacemaker's own `crm_simulate` as the oracle: what it answers about a CIB, in the form of report-types.ts. Its answers depend
  * on nothing but the CIB, "now" and its version, so they are kept under a folder outside the repository.
  */
 import { spawn, spawnSync } from 'node:child_process';
@@ -7,8 +7,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { SimulationReport } from './answer.ts';
 import { readReport } from './oracle-report.ts';
+import type { SimulationReport } from './report-types.ts';
 
 export type OracleAnswer =
   | { kind: 'answer'; answer: SimulationReport }
@@ -17,7 +17,7 @@ export type OracleAnswer =
 
 /** `PAIRBEAT_CRM_SIMULATE` names another version: 2.1.5 and 3.0 differ here and there. */
 const program = process.env['PAIRBEAT_CRM_SIMULATE'] ?? '/usr/sbin/crm_simulate';
-const patienceMs = 20_000;
+const timeoutMs = 20_000;
 /** To be raised when what is kept of an answer changes. */
 const cacheGeneration = 3;
 
@@ -83,7 +83,7 @@ function run(args: readonly string[], folder: string): Promise<Ended> {
       cwd: folder,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
-      timeout: patienceMs,
+      timeout: timeoutMs,
       killSignal: 'SIGKILL',
     });
     let out = '';

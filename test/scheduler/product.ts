@@ -1,8 +1,8 @@
-/** What Pairbeat answers about a CIB, in the form of answer.ts. */
+/** What Pairbeat answers about a CIB, in the form of report-types.ts. */
 import { createHash } from 'node:crypto';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import { simulate } from '../../src/core/scheduler/simulate.ts';
-import type { SimulationReport } from './answer.ts';
+import type { SimulationReport } from './report-types.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 

@@ -6,12 +6,12 @@
  * `--seed S --show` prints one of those with both answers, `--seed S --shrink` a small CIB that disagrees in the same way.
  */
 import { parseArgs } from 'node:util';
-import type { SimulationReport } from './answer.ts';
 import { caseNowS, casesFolder, inOlderVocabulary, loadCases, type SchedulerCase } from './cases.ts';
 import { classOf } from './classify.ts';
 import { type Comparison, compare } from './compare.ts';
 import { askOracle } from './oracle.ts';
 import { askProduct } from './product.ts';
+import type { SimulationReport } from './report-types.ts';
 import { runMutated } from './run-mutated.ts';
 
 const { values, positionals } = parseArgs({

@@ -33,7 +33,7 @@ export async function runMutated(cases: readonly SchedulerCase[], options: Mutat
   }
   const first = Number(options.first);
   const count = Number(options.mutated);
-  const verdicts = await judgeSeeds(subject, { first, count, jobs: Number(options.jobs), list, strict });
+  const resolutions = await judgeSeeds(subject, { first, count, jobs: Number(options.jobs), list, strict });
   console.log(`development cases changed from seeds ${first} to ${first + count - 1} against ${version}`);
-  console.log(summary(verdicts));
+  console.log(summary(resolutions));
 }

@@ -49,12 +49,12 @@ async function main(oracle: string): Promise<void> {
   const first = Number(values.first);
   const count = Number(values.seeds);
   const { list, details, strict } = values;
-  const verdicts = await judgeSeeds(subjectOf, { first, count, jobs: Number(values.jobs), list, details, strict });
+  const resolutions = await judgeSeeds(subjectOf, { first, count, jobs: Number(values.jobs), list, details, strict });
   console.log(
     `${values.everyday ? 'everyday situations' : 'random CIBs'}, seeds ${first} to ${first + count - 1} against ${oracle}`,
   );
-  console.log(summary(verdicts));
-  if (values.features) console.log(featureTable(verdicts));
+  console.log(summary(resolutions));
+  if (values.features) console.log(featureTable(resolutions));
 }
 
 function subjectOf(seed: number): Subject {

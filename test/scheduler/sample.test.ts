@@ -3,10 +3,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import type { SimulationReport } from './answer.ts';
 import { compare } from './compare.ts';
 import { askProduct } from './product.ts';
 import { nowS } from './random-cib/world.ts';
+import type { SimulationReport } from './report-types.ts';
 
 const folder = fileURLToPath(new URL('sample', import.meta.url));
 const names = readdirSync(folder).filter((file) => file.endsWith('.xml'));

@@ -29,13 +29,13 @@ interface Run {
 }
 
 export async function judgeSeeds(make: (seed: number) => Subject, run: Run): Promise<Verdict[]> {
-  const verdicts: Verdict[] = [];
+  const resolutions: Verdict[] = [];
   let next = run.first;
   const worker = async (): Promise<void> => {
     while (next < run.first + run.count) {
       const subject = make(next++);
       const verdict = await judge(subject);
-      verdicts.push(verdict);
+      resolutions.push(verdict);
       const wrong =
         verdict.kind === 'disagrees' ||
         verdict.kind === 'product fails' ||
@@ -46,7 +46,7 @@ export async function judgeSeeds(make: (seed: number) => Subject, run: Run): Pro
     }
   };
   await Promise.all(Array.from({ length: run.jobs }, worker));
-  return verdicts;
+  return resolutions;
 }
 
 async function judge({ seed, cib, nowS, features }: Subject): Promise<Verdict> {

@@ -14,14 +14,14 @@ export interface Verdict {
   idle: boolean;
 }
 
-export function summary(verdicts: readonly Verdict[]): string {
-  const asked = verdicts.filter(({ kind }) => kind !== 'refused');
+export function summary(resolutions: readonly Verdict[]): string {
+  const asked = resolutions.filter(({ kind }) => kind !== 'refused');
   const strict = asked.filter(({ kind }) => kind === 'agrees').length;
   const agree = asked.filter(({ kind }) => kind.startsWith('agrees')).length;
   const listed = asked.filter(({ onlyListed }) => onlyListed === true).length;
-  const refused = countBy(verdicts.filter(({ kind }) => kind === 'refused').map(({ detail }) => detail));
+  const refused = countBy(resolutions.filter(({ kind }) => kind === 'refused').map(({ detail }) => detail));
   const lines = [
-    `${verdicts.length} CIBs; crm_simulate refuses ${verdicts.length - asked.length} (${words(refused)})`,
+    `${resolutions.length} CIBs; crm_simulate refuses ${resolutions.length - asked.length} (${words(refused)})`,
     `of the other ${asked.length} agree ${share(agree, asked.length)}, on the operations of the transition too ${share(strict, asked.length)}; nothing to do in ${share(asked.filter(({ idle }) => idle).length, asked.length)}`,
     `beside those that agree ${share(listed, asked.length)} differ only in what crm_simulate lists as running after its stop`,
   ];
@@ -30,14 +30,14 @@ export function summary(verdicts: readonly Verdict[]): string {
   return lines.join('\n');
 }
 
-export function featureTable(verdicts: readonly Verdict[]): string {
+export function featureTable(resolutions: readonly Verdict[]): string {
   const rows = featureNames.map((feature) => {
-    const having = verdicts.filter(({ features }) => features.includes(feature));
+    const having = resolutions.filter(({ features }) => features.includes(feature));
     const wrong = having.filter(({ kind }) => kind === 'disagrees' || kind === 'product fails');
     const refused = having.filter(({ kind }) => kind === 'refused');
     return {
       feature,
-      share: having.length / verdicts.length,
+      share: having.length / resolutions.length,
       wrong: wrong.length,
       of: having.length - refused.length,
       refused: refused.length,

@@ -9,8 +9,8 @@ export function excessesOf(decision: Decision): string[] {
     if (resource?.kind !== 'primitive' || node === undefined || implied) return [];
     if (task !== 'start' && task !== 'promote') return [];
     const over = stepsBefore(decision, step);
-    const rung = task === 'start' ? 1 : 2;
-    const places = (primitive: Primitive): Node[] => placesOf(primitive, rung, over, decision);
+    const role = task === 'start' ? 1 : 2;
+    const places = (primitive: Primitive): Node[] => placesOf(primitive, role, over, decision);
     if (places(resource).includes(node)) return [];
     if (places(resource).length > 0) return [`${key}: also on ${places(resource)[0]?.name}`];
     const clone = enclosingClone(resource);
@@ -37,12 +37,12 @@ function stepsBefore({ after }: Decision, step: Action): Action[] {
 }
 
 /** Where it still is on that rung or higher. What requires no fencing is said to be safe beside a node that is fenced. */
-function placesOf(primitive: Primitive, rung: number, over: readonly Action[], { cluster: facts }: Decision): Node[] {
-  const ends = rung === 1 ? ['stop'] : ['stop', 'demote'];
+function placesOf(primitive: Primitive, role: number, over: readonly Action[], { cluster }: Decision): Node[] {
+  const ends = role === 1 ? ['stop'] : ['stop', 'demote'];
   return primitive.active
-    .filter((activity) => activity.role >= rung)
+    .filter((activity) => activity.role >= role)
     .map(({ node }) => node)
-    .filter((node) => !(facts.options.fencing && node.unclean && !needsFencing(primitive.options)))
+    .filter((node) => !(cluster.options.fencing && node.unclean && !needsFencing(primitive.options)))
     .filter(
       (node) => !over.some((each) => each.node === node && each.resource === primitive && ends.includes(each.task)),
     )

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { success } from '../../src/core/base/result.ts';
-import { tellGanglia } from '../../src/serve/ganglia.ts';
+import { sendToGanglia } from '../../src/serve/ganglia.ts';
 import { startFakeDaemon } from '../cli/fake-daemon.ts';
 import { healthy } from '../cli/fixtures.ts';
 
@@ -21,7 +21,7 @@ const calls = () => readFileSync(join(directory, 'calls'), 'utf8').trimEnd().spl
 
 it('is told each figure under a name of its own', async () => {
   const daemon = await startFakeDaemon({ status: success(healthy) });
-  const told = await tellGanglia({ runDir: daemon.runDir, program, everySeconds: 60 });
+  const told = await sendToGanglia({ runDir: daemon.runDir, program, everySeconds: 60 });
   await daemon.end();
   expect(told).toEqual(success(calls().length));
   const names = calls().map((call) => /--name=(\S+)/.exec(call)![1]!);
@@ -35,14 +35,14 @@ it('is told each figure under a name of its own', async () => {
 });
 
 it('is told when the daemon does not answer', async () => {
-  await tellGanglia({ runDir: directory, program, everySeconds: 60 });
+  await sendToGanglia({ runDir: directory, program, everySeconds: 60 });
   expect(calls().join('\n')).toContain('--name=pairbeat_up --value=0');
 });
 
 it('says that there is no gmetric, or what it said', async () => {
-  const missing = await tellGanglia({ runDir: directory, program: join(directory, 'nowhere'), everySeconds: 60 });
+  const missing = await sendToGanglia({ runDir: directory, program: join(directory, 'nowhere'), everySeconds: 60 });
   expect(missing).toMatchObject({ ok: false, problem: { code: 'gmetric-missing' } });
   writeFileSync(program, '#!/bin/sh\necho no such host >&2; exit 1\n', { mode: 0o755 });
-  const failed = await tellGanglia({ runDir: directory, program, everySeconds: 60 });
+  const failed = await sendToGanglia({ runDir: directory, program, everySeconds: 60 });
   expect(failed).toMatchObject({ ok: false, problem: { code: 'gmetric-failed', fields: { reason: 'no such host' } } });
 });

@@ -12,20 +12,20 @@ const unreachable: FailureKind = {
   name: 'fence-device-unreachable',
   title: 'a node lost power and its fence device did not answer',
   applies,
-  draw: (draw, moment) => {
-    const forMs = moment.lasting(draw, 1.5, 4);
-    const devices = Array.from({ length: moment.pair.setup.fencing!.devices }, (_, index) => `fence${index}`);
+  draw: (draw, context) => {
+    const forMs = context.drawDurationMs(draw, 1.5, 4);
+    const devices = Array.from({ length: context.pair.setup.fencing!.devices }, (_, index) => `fence${index}`);
     return {
-      words: `${moment.nameOf(moment.serves)} and its fence device had no power for ${seconds(forMs)}`,
+      description: `${context.nameOf(context.activeNode)} and its fence device had no power for ${seconds(forMs)}`,
       faults: [
-        moment.fault('fenceUnreachable', { devices, paths: [], forMs }),
-        moment.fault('powerLoss', { nodes: [moment.serves], forMs }, 10),
+        context.fault('fenceUnreachable', { devices, paths: [], forMs }),
+        context.fault('powerLoss', { nodes: [context.activeNode], forMs }, 10),
       ],
     };
   },
 };
 
-const lies: readonly (readonly [FenceBehaviour, string])[] = [
+const misbehaviours: readonly (readonly [FenceBehaviour, string])[] = [
   ['says no, does nothing', 'refused'],
   ['says no, but has done it', 'said that they had failed, and had not'],
   ['says nothing, has done it', 'did what they were told and did not answer'],
@@ -37,14 +37,14 @@ const misbehaves: FailureKind = {
   name: 'fence-device-lied',
   title: 'the nodes lost each other and fence devices did not do what they said',
   applies,
-  draw: (draw, moment) => {
-    const [behaviour, words] = draw.pick(lies);
-    const forMs = moment.lasting(draw, 1.2, 4);
+  draw: (draw, context) => {
+    const [behaviour, description] = draw.pick(misbehaviours);
+    const forMs = context.drawDurationMs(draw, 1.2, 4);
     return {
-      words: `nothing got through between the nodes for ${seconds(forMs)}, and fence devices ${words}`,
+      description: `nothing got through between the nodes for ${seconds(forMs)}, and fence devices ${description}`,
       faults: [
-        moment.fault('fenceMisbehaves', { behaviour, often: draw.pick([0.5, 1]), forMs }),
-        moment.fault('cut', { paths: moment.everyPath(), forMs }, 10),
+        context.fault('fenceMisbehaves', { behaviour, often: draw.pick([0.5, 1]), forMs }),
+        context.fault('cut', { paths: context.everyPath(), forMs }, 10),
       ],
     };
   },

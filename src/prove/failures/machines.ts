@@ -1,6 +1,6 @@
 /** Machines that lose power, boot, stand still, and what happens to Pairbeat's own processes, disks and clocks on them. */
 import type { Draw } from '../../simulator/world/draw.ts';
-import { both, type Failure, type FailureKind, type Moment, seconds } from '../failure.ts';
+import { bothNodes, type Failure, type FailureContext, type FailureKind, seconds } from '../failure.ts';
 
 const powerLost = onOneNode('power-lost', 'a node lost power', 'powerLoss', [0.3, 4], 'lost power for');
 const rebooted = onOneNode(
@@ -10,7 +10,7 @@ const rebooted = onOneNode(
   [0.5, 4],
   'was shut down for',
 );
-const hangs = onOneNode(
+const frozen = onOneNode(
   'stood-still',
   'a machine stood still and went on',
   'freeze',
@@ -40,15 +40,15 @@ const allKilled = onOneNode(
 const bothLostPower: FailureKind = {
   name: 'both-lost-power',
   title: 'both nodes lost power, and one came back',
-  draw: (draw, moment) => {
-    const first = draw.pick(both);
-    const forMs = moment.lasting(draw, 0.3, 2);
-    const laterMs = moment.lasting(draw, 2, 8) + moment.pair.setup.initdeadMs;
+  draw: (draw, context) => {
+    const first = draw.pick(bothNodes);
+    const forMs = context.drawDurationMs(draw, 0.3, 2);
+    const laterMs = context.drawDurationMs(draw, 2, 8) + context.pair.setup.initdeadMs;
     return {
-      words: `both nodes lost power; ${moment.nameOf(first)} had it back after ${seconds(forMs)}, ${moment.nameOf(moment.other(first))} ${seconds(laterMs)} later`,
+      description: `both nodes lost power; ${context.nameOf(first)} had it back after ${seconds(forMs)}, ${context.nameOf(context.peerOf(first))} ${seconds(laterMs)} later`,
       faults: [
-        moment.fault('powerLoss', { nodes: [first], forMs }),
-        moment.fault('powerLoss', { nodes: [moment.other(first)], forMs: forMs + laterMs }),
+        context.fault('powerLoss', { nodes: [first], forMs }),
+        context.fault('powerLoss', { nodes: [context.peerOf(first)], forMs: forMs + laterMs }),
       ],
     };
   },
@@ -57,16 +57,16 @@ const bothLostPower: FailureKind = {
 const oneAfterTheOther: FailureKind = {
   name: 'one-after-the-other',
   title: 'a node lost power soon after the other had come back',
-  draw: (draw, moment) => {
-    const first = draw.pick(both);
-    const forMs = moment.lasting(draw, 1.2, 3);
-    const laterMs = forMs + moment.lasting(draw, 0.1, 2);
-    const secondMs = moment.lasting(draw, 1, 3);
+  draw: (draw, context) => {
+    const first = draw.pick(bothNodes);
+    const forMs = context.drawDurationMs(draw, 1.2, 3);
+    const laterMs = forMs + context.drawDurationMs(draw, 0.1, 2);
+    const secondMs = context.drawDurationMs(draw, 1, 3);
     return {
-      words: `${moment.nameOf(first)} lost power for ${seconds(forMs)}, and ${seconds(laterMs - forMs)} after it was back ${moment.nameOf(moment.other(first))} did for ${seconds(secondMs)}`,
+      description: `${context.nameOf(first)} lost power for ${seconds(forMs)}, and ${seconds(laterMs - forMs)} after it was back ${context.nameOf(context.peerOf(first))} did for ${seconds(secondMs)}`,
       faults: [
-        moment.fault('powerLoss', { nodes: [first], forMs }),
-        moment.fault('powerLoss', { nodes: [moment.other(first)], forMs: secondMs }, laterMs),
+        context.fault('powerLoss', { nodes: [first], forMs }),
+        context.fault('powerLoss', { nodes: [context.peerOf(first)], forMs: secondMs }, laterMs),
       ],
     };
   },
@@ -75,31 +75,31 @@ const oneAfterTheOther: FailureKind = {
 const diskFull: FailureKind = {
   name: 'disk-full',
   title: 'a node died while the disk of the other was full',
-  draw: (draw, moment) => whileOtherDied(draw, moment, 'failingDisk', { probability: 1 }, 'had a full disk'),
+  draw: (draw, context) => takeoverWithDiskFault(draw, context, 'failingDisk', { probability: 1 }, 'had a full disk'),
 };
 
 const diskSlow: FailureKind = {
   name: 'disk-slow',
   title: 'a node died while the disk of the other was slow',
-  draw: (draw, moment) => {
+  draw: (draw, context) => {
     const factor = Math.round(draw.logUniform(20, 500));
-    return whileOtherDied(draw, moment, 'slowDisk', { factor }, `had a disk ${factor} times slower than usual`);
+    return takeoverWithDiskFault(draw, context, 'slowDisk', { factor }, `had a disk ${factor} times slower than usual`);
   },
 };
 
 const clockJumped: FailureKind = {
   name: 'clock-jumped',
   title: 'the clock of a node jumped',
-  draw: (draw, moment) => {
-    const node = moment.node(draw);
+  draw: (draw, context) => {
+    const node = context.drawNode(draw);
     const wallSeconds = draw.between(1, 4_000_000_000);
-    const forMs = moment.lasting(draw, 1, 4);
+    const forMs = context.drawDurationMs(draw, 1, 4);
     const ppm = draw.pick([-5000, 5000]);
     return {
-      words: `the clock of ${moment.nameOf(node)} jumped to the year ${1970 + Math.floor(wallSeconds / 31_556_952)}, and went ${ppm > 0 ? 'too fast' : 'too slowly'} for ${seconds(forMs)}`,
+      description: `the clock of ${context.nameOf(node)} jumped to the year ${1970 + Math.floor(wallSeconds / 31_556_952)}, and went ${ppm > 0 ? 'too fast' : 'too slowly'} for ${seconds(forMs)}`,
       faults: [
-        moment.fault('wallJump', { node, wallSeconds }),
-        moment.fault('clockDrift', { nodes: [node], ppm, forMs }),
+        context.fault('wallJump', { node, wallSeconds }),
+        context.fault('clockDrift', { nodes: [node], ppm, forMs }),
       ],
     };
   },
@@ -108,7 +108,7 @@ const clockJumped: FailureKind = {
 export const machineFailures: readonly FailureKind[] = [
   powerLost,
   rebooted,
-  hangs,
+  frozen,
   daemonStopped,
   daemonKilled,
   allKilled,
@@ -124,31 +124,37 @@ function onOneNode(
   title: string,
   kind: string,
   [low, high]: readonly [number, number],
-  words: string,
-  more: (draw: Draw) => object = () => ({}),
+  description: string,
+  extraParameters: (draw: Draw) => object = () => ({}),
 ): FailureKind {
   return {
     name,
     title,
-    draw: (draw, moment) => {
-      const node = moment.node(draw);
-      const forMs = moment.lasting(draw, low, high);
+    draw: (draw, context) => {
+      const node = context.drawNode(draw);
+      const forMs = context.drawDurationMs(draw, low, high);
       return {
-        words: `${moment.nameOf(node)} ${words} ${seconds(forMs)}`,
-        faults: [moment.fault(kind, { nodes: [node], forMs, ...more(draw) })],
+        description: `${context.nameOf(node)} ${description} ${seconds(forMs)}`,
+        faults: [context.fault(kind, { nodes: [node], forMs, ...extraParameters(draw) })],
       };
     },
   };
 }
 
 /** The disk of the one that has to take over. */
-function whileOtherDied(draw: Draw, moment: Moment, kind: string, parameters: object, words: string): Failure {
-  const forMs = moment.lasting(draw, 1.5, 3);
+function takeoverWithDiskFault(
+  draw: Draw,
+  context: FailureContext,
+  kind: string,
+  parameters: object,
+  description: string,
+): Failure {
+  const forMs = context.drawDurationMs(draw, 1.5, 3);
   return {
-    words: `${moment.nameOf(moment.serves)} lost power for ${seconds(forMs)} while ${moment.nameOf(moment.waits)} ${words}`,
+    description: `${context.nameOf(context.activeNode)} lost power for ${seconds(forMs)} while ${context.nameOf(context.standbyNode)} ${description}`,
     faults: [
-      moment.fault(kind, { nodes: [moment.waits], ...parameters, forMs }),
-      moment.fault('powerLoss', { nodes: [moment.serves], forMs }, 10),
+      context.fault(kind, { nodes: [context.standbyNode], ...parameters, forMs }),
+      context.fault('powerLoss', { nodes: [context.activeNode], forMs }, 10),
     ],
   };
 }

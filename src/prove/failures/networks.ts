@@ -1,6 +1,6 @@
 /** Cables and switches: each network alone, and everything at once. */
 import type { Draw } from '../../simulator/world/draw.ts';
-import { both, type FailureKind, hasDetour, type Moment, pathsOf, seconds } from '../failure.ts';
+import { bothNodes, type FailureContext, type FailureKind, hasDetour, pathsOf, seconds } from '../failure.ts';
 import type { Network, UserPair } from '../user-pair.ts';
 
 const oneNetworkCut: FailureKind = {
@@ -8,12 +8,12 @@ const oneNetworkCut: FailureKind = {
   title: 'one of the heartbeat networks failed',
   // Else it is every network.
   applies: (pair) => pair.networks.length > 1 || hasDetour(pair),
-  draw: (draw, moment) => {
-    const network = draw.pick(moment.pair.networks);
-    const forMs = moment.lasting(draw, 0.3, 3);
+  draw: (draw, context) => {
+    const network = draw.pick(context.pair.networks);
+    const forMs = context.drawDurationMs(draw, 0.3, 3);
     return {
-      words: `${network.device} carried nothing between the nodes for ${seconds(forMs)}`,
-      faults: [moment.fault('cut', { paths: pathsOf(network), forMs })],
+      description: `${network.device} carried nothing between the nodes for ${seconds(forMs)}`,
+      faults: [context.fault('cut', { paths: pathsOf(network), forMs })],
     };
   },
 };
@@ -21,12 +21,12 @@ const oneNetworkCut: FailureKind = {
 const everyNetworkCut: FailureKind = {
   name: 'every-network-cut',
   title: 'every network between the nodes failed',
-  draw: (draw, moment) => {
-    const { pair } = moment;
-    const forMs = moment.lasting(draw, 0.3, 3);
+  draw: (draw, context) => {
+    const { pair } = context;
+    const forMs = context.drawDurationMs(draw, 0.3, 3);
     return {
-      words: `nothing got through between the nodes for ${seconds(forMs)} (${pair.networks.map(({ device }) => device).join(', ')}), and both went on running`,
-      faults: [moment.fault('cut', { paths: moment.everyPath(), forMs })],
+      description: `nothing got through between the nodes for ${seconds(forMs)} (${pair.networks.map(({ device }) => device).join(', ')}), and both went on running`,
+      faults: [context.fault('cut', { paths: context.everyPath(), forMs })],
     };
   },
 };
@@ -35,17 +35,17 @@ const cableOut: FailureKind = {
   name: 'cable-out',
   title: 'the cable that clients come through was pulled at one node',
   applies: hasClientNetwork,
-  draw: (draw, moment) => {
-    const { pair } = moment;
-    const node = moment.node(draw);
-    const forMs = moment.lasting(draw, 0.3, 3);
-    const paths = moment.clientPaths();
+  draw: (draw, context) => {
+    const { pair } = context;
+    const node = context.drawNode(draw);
+    const forMs = context.drawDurationMs(draw, 0.3, 3);
+    const paths = context.clientPaths();
     return {
-      words: `the network cable of ${moment.nameOf(node)} that clients come through was out for ${seconds(forMs)}`,
+      description: `the network cable of ${context.nameOf(node)} that clients come through was out for ${seconds(forMs)}`,
       faults: [
-        moment.fault('unplugged', { nodes: [node], forMs }),
-        ...(paths.length === 0 ? [] : [moment.fault('cut', { paths, forMs })]),
-        ...(pair.setup.pingNodes.length === 0 ? [] : [moment.fault('outsideCut', { nodes: [node], forMs })]),
+        context.fault('unplugged', { nodes: [node], forMs }),
+        ...(paths.length === 0 ? [] : [context.fault('cut', { paths, forMs })]),
+        ...(pair.setup.pingNodes.length === 0 ? [] : [context.fault('outsideCut', { nodes: [node], forMs })]),
       ],
     };
   },
@@ -54,13 +54,13 @@ const cableOut: FailureKind = {
 const oneWay: FailureKind = {
   name: 'one-way',
   title: 'packets got through in one direction only',
-  draw: (draw, moment) => {
-    const from = moment.node(draw);
-    const forMs = moment.lasting(draw, 0.3, 3);
-    const paths = moment.everyPath([from]);
+  draw: (draw, context) => {
+    const from = context.drawNode(draw);
+    const forMs = context.drawDurationMs(draw, 0.3, 3);
+    const paths = context.everyPath([from]);
     return {
-      words: `nothing that ${moment.nameOf(from)} sent arrived for ${seconds(forMs)}, while it heard the other node`,
-      faults: [moment.fault('cut', { paths, forMs })],
+      description: `nothing that ${context.nameOf(from)} sent arrived for ${seconds(forMs)}, while it heard the other node`,
+      faults: [context.fault('cut', { paths, forMs })],
     };
   },
 };
@@ -68,13 +68,13 @@ const oneWay: FailureKind = {
 const loss: FailureKind = {
   name: 'packet-loss',
   title: 'the heartbeat networks lost packets',
-  draw: (draw, moment) => {
+  draw: (draw, context) => {
     const probability = draw.pick([0.1, 0.3, 0.6]);
-    const forMs = moment.lasting(draw, 1, 5);
-    const paths = moment.everyPath();
+    const forMs = context.drawDurationMs(draw, 1, 5);
+    const paths = context.everyPath();
     return {
-      words: `${probability * 100} of 100 packets between the nodes were lost for ${seconds(forMs)}`,
-      faults: [moment.fault('loss', { paths, probability, forMs })],
+      description: `${probability * 100} of 100 packets between the nodes were lost for ${seconds(forMs)}`,
+      faults: [context.fault('loss', { paths, probability, forMs })],
     };
   },
 };
@@ -82,27 +82,27 @@ const loss: FailureKind = {
 const flapping: FailureKind = {
   name: 'loose-contact',
   title: 'a heartbeat network came and went',
-  draw: (draw, moment) => {
-    const network = draw.pick(moment.pair.networks);
-    const [cutMs, wholeMs] = [moment.lasting(draw, 0.2, 1.5), moment.lasting(draw, 0.2, 1.5)];
-    const forMs = moment.lasting(draw, 2, 5);
+  draw: (draw, context) => {
+    const network = draw.pick(context.pair.networks);
+    const [cutMs, wholeMs] = [context.drawDurationMs(draw, 0.2, 1.5), context.drawDurationMs(draw, 0.2, 1.5)];
+    const forMs = context.drawDurationMs(draw, 2, 5);
     return {
-      words: `${network.device} was gone for ${seconds(cutMs)} and back for ${seconds(wholeMs)}, again and again for ${seconds(forMs)}`,
-      faults: [moment.fault('flapping', { paths: pathsOf(network), cutMs, wholeMs, forMs })],
+      description: `${network.device} was gone for ${seconds(cutMs)} and back for ${seconds(wholeMs)}, again and again for ${seconds(forMs)}`,
+      faults: [context.fault('flapping', { paths: pathsOf(network), cutMs, wholeMs, forMs })],
     };
   },
 };
 
-const outside: FailureKind = {
+const pingNodesLost: FailureKind = {
   name: 'ping-nodes-lost',
   title: 'a node lost its way to the ping nodes',
   applies: ({ setup }) => setup.pingNodes.length > 0,
-  draw: (draw, moment) => {
-    const nodes = drawNodes(draw, moment);
-    const forMs = moment.lasting(draw, 0.5, 3);
+  draw: (draw, context) => {
+    const nodes = drawNodes(draw, context);
+    const forMs = context.drawDurationMs(draw, 0.5, 3);
     return {
-      words: `${nodes.map((node) => moment.nameOf(node)).join(' and ')} did not reach the ping nodes for ${seconds(forMs)}`,
-      faults: [moment.fault('outsideCut', { nodes, forMs })],
+      description: `${nodes.map((node) => context.nameOf(node)).join(' and ')} did not reach the ping nodes for ${seconds(forMs)}`,
+      faults: [context.fault('outsideCut', { nodes, forMs })],
     };
   },
 };
@@ -114,7 +114,7 @@ export const networkFailures: readonly FailureKind[] = [
   oneWay,
   loss,
   flapping,
-  outside,
+  pingNodesLost,
 ];
 
 function hasClientNetwork({ networks, setup }: UserPair): boolean {
@@ -122,6 +122,6 @@ function hasClientNetwork({ networks, setup }: UserPair): boolean {
   return setup.serviceNetwork === true || networks.some(isShared);
 }
 
-function drawNodes(draw: Draw, moment: Moment): string[] {
-  return draw.chance(0.2) ? both : [moment.node(draw)];
+function drawNodes(draw: Draw, context: FailureContext): string[] {
+  return draw.chance(0.2) ? bothNodes : [context.drawNode(draw)];
 }

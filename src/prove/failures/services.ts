@@ -1,71 +1,78 @@
 /** Scripts that fail, or take their time, when something has to move; services that end by themselves. */
 import type { Draw } from '../../simulator/world/draw.ts';
-import { both, type Failure, type FailureKind, type Moment, seconds } from '../failure.ts';
+import { bothNodes, type Failure, type FailureContext, type FailureKind, seconds } from '../failure.ts';
 
 /** Beside the usual time. */
-export const slowestScripts = 20;
+export const scriptSlowdownMax = 20;
 
 const startFails: FailureKind = {
   name: 'start-failed',
   title: 'a service could not be started where it was to go',
-  draw: (draw, moment) =>
-    onTheWay(
+  draw: (draw, context) =>
+    duringMove(
       draw,
-      moment,
+      context,
       'startFailure',
-      [moment.waits],
-      `nothing could be started on ${moment.nameOf(moment.waits)}`,
+      [context.standbyNode],
+      `nothing could be started on ${context.nameOf(context.standbyNode)}`,
     ),
 };
 
 const startFailsEverywhere: FailureKind = {
   name: 'start-failed-everywhere',
   title: 'a service could be started on neither node',
-  draw: (draw, moment) => onTheWay(draw, moment, 'startFailure', both, 'nothing could be started on either node'),
+  draw: (draw, context) =>
+    duringMove(draw, context, 'startFailure', bothNodes, 'nothing could be started on either node'),
 };
 
 const stopFails: FailureKind = {
   name: 'stop-failed',
   title: 'a service could not be stopped',
-  draw: (draw, moment) =>
-    onTheWay(
+  draw: (draw, context) =>
+    duringMove(
       draw,
-      moment,
+      context,
       'stopFailure',
-      [moment.serves],
-      `nothing could be stopped on ${moment.nameOf(moment.serves)}`,
+      [context.activeNode],
+      `nothing could be stopped on ${context.nameOf(context.activeNode)}`,
     ),
 };
 
 const slowScripts: FailureKind = {
   name: 'slow-scripts',
   title: 'stops and starts took very long',
-  draw: (draw, moment) =>
-    onTheWay(draw, moment, 'slowAgents', both, `stops and starts took up to ${slowestScripts} times longer than usual`),
+  draw: (draw, context) =>
+    duringMove(
+      draw,
+      context,
+      'slowAgents',
+      bothNodes,
+      `stops and starts took up to ${scriptSlowdownMax} times longer than usual`,
+    ),
 };
 
 const died: FailureKind = {
   name: 'service-died',
   title: 'a service died',
   applies: ({ setup }) => setup.monitoring.intervalMs > 0,
-  draw: (draw, moment) => ({
-    words: `a service died on ${moment.nameOf(moment.serves)}`,
-    faults: [moment.fault('death', { node: moment.serves, which: draw.between(0, 11) })],
+  draw: (draw, context) => ({
+    description: `a service died on ${context.nameOf(context.activeNode)}`,
+    faults: [context.fault('death', { node: context.activeNode, which: draw.between(0, 11) })],
   }),
 };
 
-const diedForGood: FailureKind = {
+const diedAndCannotRestart: FailureKind = {
   name: 'service-died-for-good',
   title: 'a service died and could not be started again on its node',
   applies: died.applies!,
-  draw: (draw, moment) => {
-    const forMs = moment.lasting(draw, 3, 6);
-    const name = moment.nameOf(moment.serves);
+  draw: (draw, context) => {
+    const forMs = context.drawDurationMs(draw, 3, 6);
+    const name = context.nameOf(context.activeNode);
     return {
-      words: `a service died on ${name}, where nothing could be started for ${seconds(forMs)}`,
+      description: `a service died on ${name}, where nothing could be started for ${seconds(forMs)}`,
       faults: [
-        moment.fault('startFailure', { nodes: [moment.serves], probability: 1, forMs }),
-        moment.fault('death', { node: moment.serves, which: draw.between(0, 11) }, 10),
+        context.fault('startFailure', { nodes: [context.activeNode], probability: 1, forMs }),
+        context.fault('death', { node: context.activeNode, which: draw.between(0, 11) }, 10),
       ],
     };
   },
@@ -77,21 +84,27 @@ export const serviceFailures: readonly FailureKind[] = [
   stopFails,
   slowScripts,
   died,
-  diedForGood,
+  diedAndCannotRestart,
 ];
 
 /** While somebody hands everything over, or a node that serves dies. */
-function onTheWay(draw: Draw, moment: Moment, kind: string, nodes: readonly string[], words: string): Failure {
-  const forMs = moment.lasting(draw, 2, 4);
-  const name = moment.nameOf(moment.serves);
-  const isDeath = kind !== 'stopFailure' && draw.chance(0.5);
+function duringMove(
+  draw: Draw,
+  context: FailureContext,
+  kind: string,
+  nodes: readonly string[],
+  description: string,
+): Failure {
+  const forMs = context.drawDurationMs(draw, 2, 4);
+  const name = context.nameOf(context.activeNode);
+  const isPowerLoss = kind !== 'stopFailure' && draw.chance(0.5);
   return {
-    words: `${words} while ${isDeath ? `${name} lost power` : `an administrator ran hb_standby on ${name}`} (${seconds(forMs)})`,
+    description: `${description} while ${isPowerLoss ? `${name} lost power` : `an administrator ran hb_standby on ${name}`} (${seconds(forMs)})`,
     faults: [
-      moment.fault(kind, { nodes, probability: 1, forMs }),
-      isDeath
-        ? moment.fault('powerLoss', { nodes: [moment.serves], forMs }, 10)
-        : moment.fault('operator', { verb: 'standby', nodes: [moment.serves], scope: 'all' }, 10),
+      context.fault(kind, { nodes, probability: 1, forMs }),
+      isPowerLoss
+        ? context.fault('powerLoss', { nodes: [context.activeNode], forMs }, 10)
+        : context.fault('operator', { verb: 'standby', nodes: [context.activeNode], scope: 'all' }, 10),
     ],
   };
 }

@@ -35,29 +35,32 @@ export interface State {
   is?: string;
 }
 
-export function factsOf(cluster: Cluster): ClusterState {
+export function clusterStateOf(cluster: Cluster): ClusterState {
   const parsed = parseCib(xmlOf(cluster));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problem));
   return readClusterState(parsed.value.cib, { nowS, md5 });
 }
 
-export function seatsOf(cluster: Cluster): Record<string, string> {
-  const facts = factsOf(cluster);
-  return seatsIn(facts, assignResources(facts));
+export function assignmentsOf(cluster: Cluster): Record<string, string> {
+  const facts = clusterStateOf(cluster);
+  return assignmentsIn(facts, assignResources(facts));
 }
 
-export function seatsIn(facts: ClusterState, { assignments: seats }: Placement): Record<string, string> {
+export function assignmentsIn(facts: ClusterState, { assignments }: Placement): Record<string, string> {
   return Object.fromEntries(
     facts.primitives.map((primitive) => {
-      const seat = seats.get(primitive);
-      return [primitive.id, seat?.node === undefined ? '-' : `${seat.node.name}${seat.role === 2 ? '+' : ''}`];
+      const assignment = assignments.get(primitive);
+      return [
+        primitive.id,
+        assignment?.node === undefined ? '-' : `${assignment.node.name}${assignment.role === 2 ? '+' : ''}`,
+      ];
     }),
   );
 }
 
 /** What is to become of whom, without reasons: `restart a one, start b one blocked`. */
 export function actionsOf(cluster: Cluster): string {
-  const facts = factsOf(cluster);
+  const facts = clusterStateOf(cluster);
   return actionEntries(buildTransition(facts, assignResources(facts)))
     .map(({ action, resource, instance, node, from, to, blocked }) =>
       [action, instance ?? resource ?? node, ...new Set([from, to]), blocked && 'blocked'].filter(Boolean).join(' '),
@@ -65,11 +68,12 @@ export function actionsOf(cluster: Cluster): string {
     .join(', ');
 }
 
-export const answerOf = (cluster: Cluster): SimulationReport => simulate(factsOf(cluster).cib, { nowS, md5 }).report;
+export const reportOf = (cluster: Cluster): SimulationReport =>
+  simulate(clusterStateOf(cluster).cib, { nowS, md5 }).report;
 
 /** The operations of the transition: `stop a one, start a two`. */
-export const stepsOf = (cluster: Cluster): string =>
-  answerOf(cluster)
+export const transitionOf = (cluster: Cluster): string =>
+  reportOf(cluster)
     .transition.flatMap((entry) =>
       'op' in entry ? [entry.op, entry.resource, entry.node].filter(Boolean).join(' ') : [],
     )
@@ -145,5 +149,10 @@ export const order = (first: string, then: string, more = ''): string =>
   `<rsc_order id="o-${first}-${then}" first="${first}" then="${then}" ${more}/>`;
 export const clone = (id: string, inside: string, options: Record<string, string> = {}): string =>
   `<clone id="${id}">${meta(id, options)}${inside}</clone>`;
-export const together = (dependent: string, primary: string, score: string | number = 'INFINITY', more = ''): string =>
+export const colocation = (
+  dependent: string,
+  primary: string,
+  score: string | number = 'INFINITY',
+  more = '',
+): string =>
   `<rsc_colocation id="c-${dependent}-${primary}" rsc="${dependent}" with-rsc="${primary}" score="${score}" ${more}/>`;

@@ -150,7 +150,7 @@ export class Scene {
           ? [...resource.members]
           : resource.instances.flatMap(leaves);
     const primitives = this.resources.flatMap(leaves);
-    const facts = {
+    const cluster = {
       environment: { nowS: 0, md5: (text: string) => text },
       options,
       quorum: true,
@@ -167,7 +167,7 @@ export class Scene {
       ...more,
     } as unknown as ClusterState;
     return {
-      facts,
+      facts: cluster,
       placement: { assignments: this.seats, scoreEntries: [], scores: new Map(), promotionScores: new Map() },
     };
   }
@@ -192,17 +192,17 @@ export class Scene {
     return group;
   }
 
-  #primitive({ id, runs = '', seat = '', options, monitor, unknownOn = '' }: Wanted): Primitive {
+  #primitive({ id, runs = '', seat: assignment = '', options, monitor, unknownOn = '' }: Wanted): Primitive {
     const active = runs
       .split(' ')
       .filter(Boolean)
-      .map((word): Presence => {
-        const node = this.#node(word.replace(/[*+]/g, ''));
+      .map((value): Presence => {
+        const node = this.#node(value.replace(/[*+]/g, ''));
         const failure = { node, operation: 'monitor', intervalMs: 10_000, code: 1, onFail: 'restart' as const };
         return {
           node,
-          role: word.includes('+') ? 2 : 1,
-          ...(word.includes('*') ? { failure } : {}),
+          role: value.includes('+') ? 2 : 1,
+          ...(value.includes('*') ? { failure } : {}),
         };
       });
     const operation = {
@@ -240,8 +240,8 @@ export class Scene {
         ]),
       ),
     };
-    const rung: Role = seat === '' ? 0 : seat.endsWith('+') ? 2 : 1;
-    this.seats.set(primitive, rung === 0 ? { role: rung } : { node: this.#node(seat.replace('+', '')), role: rung });
+    const role: Role = assignment === '' ? 0 : assignment.endsWith('+') ? 2 : 1;
+    this.seats.set(primitive, role === 0 ? { role } : { node: this.#node(assignment.replace('+', '')), role });
     return primitive;
   }
 }

@@ -1,5 +1,5 @@
 /** What happens to a cluster on an ordinary day, each as a change to a settled one. */
-import { historiesOf, idOf, section, setPair, setTransient } from '../mutations/places.ts';
+import { historiesOf, idOf, section, setPair, setTransient } from '../mutations/elements.ts';
 import type { Draw } from '../random-cib/draw.ts';
 import { childrenNamed, type Element, el, everyElement } from '../xml-tree.ts';
 import { result } from './status.ts';
@@ -21,7 +21,7 @@ function definitionOf({ cib }: Situation, state: Element): Element {
 }
 
 const gone = { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'down' };
-const says = (state: Element, attributes: Record<string, string>): void =>
+const attributesOf = (state: Element, attributes: Record<string, string>): void =>
   void Object.assign(state.attributes, attributes);
 
 /** What the other node is doing meanwhile. */
@@ -31,7 +31,7 @@ export const peers: readonly (readonly [string, Happening | undefined])[] = [
   [
     'the peer is off',
     ({ peer }) => {
-      says(peer, gone);
+      attributesOf(peer, gone);
       peer.children = [];
       return '';
     },
@@ -39,14 +39,14 @@ export const peers: readonly (readonly [string, Happening | undefined])[] = [
   [
     'the peer is lost',
     ({ peer }) => {
-      says(peer, { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'member' });
+      attributesOf(peer, { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'member' });
       return '';
     },
   ],
   [
     'the peer boots',
     ({ peer }) => {
-      says(peer, { in_ccm: 'true', crmd: 'online', join: 'down', expected: 'down' });
+      attributesOf(peer, { in_ccm: 'true', crmd: 'online', join: 'down', expected: 'down' });
       peer.children = [];
       return '';
     },
@@ -95,7 +95,7 @@ const resources = (cib: Element): Element[] =>
     ({ name, attributes }) => ['primitive', 'group', 'clone'].includes(name) && attributes['class'] !== 'stonith',
   );
 
-const marks =
+const flags =
   (name: string, value: string): Happening =>
   ({ cib }, draw) => {
     const resource = draw.pick(resources(cib));
@@ -121,7 +121,7 @@ const node =
 export const events: readonly Happening[] = [
   () => 'nothing happens',
   ({ home }) => {
-    says(home, { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'member' });
+    attributesOf(home, { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'member' });
     return `${nameOf(home)} is lost`;
   },
   ({ home, nowS }) => {
@@ -138,9 +138,9 @@ export const events: readonly Happening[] = [
   fails('start', 0, 1, 'INFINITY'),
   fails('start', 0, 5, 'INFINITY'),
   fails('stop', 0, 1, 'INFINITY'),
-  marks('target-role', 'Stopped'),
-  marks('is-managed', 'false'),
-  marks('migration-threshold', '1'),
+  flags('target-role', 'Stopped'),
+  flags('is-managed', 'false'),
+  flags('migration-threshold', '1'),
   ({ cib }) => {
     cib.attributes['have-quorum'] = '0';
     return 'quorum is lost';
@@ -155,8 +155,8 @@ export const events: readonly Happening[] = [
   ({ cib, peer }, draw) => {
     const tops = section(cib, 'resources').children.filter(({ attributes }) => attributes['class'] !== 'stonith');
     const resource = idOf(draw.pick(tops));
-    const wish = { id: `cli-prefer-${resource}`, rsc: resource, node: nameOf(peer), score: 'INFINITY' };
-    section(cib, 'constraints').children.push(el('rsc_location', wish));
+    const request = { id: `cli-prefer-${resource}`, rsc: resource, node: nameOf(peer), score: 'INFINITY' };
+    section(cib, 'constraints').children.push(el('rsc_location', request));
     return `${resource} is wanted on the peer`;
   },
   ({ home, peer }) => {

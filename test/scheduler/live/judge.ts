@@ -1,6 +1,6 @@
 /** Whether a pair at work does what a scheduler says about the same configuration and status. */
-import type { SimulationReport } from '../answer.ts';
-import type { Episode } from './pair-at-work.ts';
+import type { SimulationReport } from '../report-types.ts';
+import type { Episode } from './running-pair.ts';
 import type { WalkStep } from './walk.ts';
 
 const operations = ['start', 'stop', 'promote', 'demote', 'notify', 'migrate_to', 'migrate_from'];
@@ -17,15 +17,15 @@ export interface StepVerdict {
 export async function judgeStep({ episodes, running }: WalkStep, scheduler: Scheduler): Promise<StepVerdict> {
   const lines: string[] = [];
   let last: SimulationReport | undefined;
-  let owed: readonly string[] = [];
+  let outstanding: readonly string[] = [];
   for (const episode of episodes) {
     last = await scheduler(episode.xml);
     if (last === undefined) return { agrees: false, isKnown: false, lines: [] };
     const { surplus, missing } = held(episode, last);
-    lines.push(...without(surplus, owed).map((each) => `+ ${each}`));
+    lines.push(...without(surplus, outstanding).map((each) => `+ ${each}`));
     if (!episode.isCutShort) lines.push(...missing.map((each) => `- ${each}`));
     // What was cut short must be a part of it, and is told to the instances before anything else happens to them.
-    owed = episode.isCutShort ? missing.filter((each) => each.startsWith('notify ')) : [];
+    outstanding = episode.isCutShort ? missing.filter((each) => each.startsWith('notify ')) : [];
   }
   if (last !== undefined) lines.push(...placementDifferences(running, last));
   return { agrees: lines.length === 0, isKnown: true, lines };

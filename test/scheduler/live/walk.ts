@@ -1,12 +1,12 @@
 /** `walk(seed)`: an ordinary cluster of two nodes to which one ordinary thing after the other happens while it runs. */
 import { services } from '../everyday/services.ts';
 import { Draw } from '../random-cib/draw.ts';
-import { type Episode, PairAtWork } from './pair-at-work.ts';
+import { type Episode, RunningPair } from './running-pair.ts';
 
 const names = ['node1', 'node2'] as const;
 
 /** What commits change. */
-interface Wishes {
+interface Requests {
   /** By resource: its target-role, whether it is managed, how often it has other parameters. */
   readonly roles: Record<string, string>;
   readonly unmanaged: Set<string>;
@@ -32,14 +32,14 @@ export function* walk(seed: number, steps: number): Generator<WalkStep> {
     ...promotable,
   ]);
   const promotable = chosen.flatMap((service) => service.promotable ?? []);
-  const wishes: Wishes = { roles: {}, unmanaged: new Set(), versions: {}, moves: {} };
+  const requests: Requests = { roles: {}, unmanaged: new Set(), versions: {}, moves: {} };
   const write = (): string =>
     cibText(
       chosen.map(({ resources }) => resources).join(''),
       chosen.map(({ constraints = '' }) => constraints).join(''),
-      wishes,
+      requests,
     );
-  const pair = new PairAtWork(write());
+  const pair = new RunningPair(write());
   const commit = (title: string): string => {
     pair.commit(write());
     return title;
@@ -77,28 +77,28 @@ export function* walk(seed: number, steps: number): Generator<WalkStep> {
     },
     () => {
       const top = draw.pick(tops);
-      wishes.moves[top] = [draw.pick(names), draw.pick(['INFINITY', '-INFINITY', '200'])];
-      return commit(`${top} gets ${wishes.moves[top].join(' ')}`);
+      requests.moves[top] = [draw.pick(names), draw.pick(['INFINITY', '-INFINITY', '200'])];
+      return commit(`${top} gets ${requests.moves[top].join(' ')}`);
     },
     () => {
       const top = draw.pick(tops);
-      delete wishes.moves[top];
+      delete requests.moves[top];
       return commit(`${top} may be where it wants`);
     },
     () => {
       const top = draw.pick(tops);
-      wishes.roles[top] = wishes.roles[top] === 'Stopped' ? 'Started' : 'Stopped';
-      return commit(`target-role=${wishes.roles[top]} for ${top}`);
+      requests.roles[top] = requests.roles[top] === 'Stopped' ? 'Started' : 'Stopped';
+      return commit(`target-role=${requests.roles[top]} for ${top}`);
     },
     () => {
       const key = draw.pick(primitives);
-      wishes.versions[key] = (wishes.versions[key] ?? 0) + 1;
+      requests.versions[key] = (requests.versions[key] ?? 0) + 1;
       return commit(`a parameter of ${key} changes`);
     },
     () => {
       const top = draw.pick(tops);
-      if (!wishes.unmanaged.delete(top)) wishes.unmanaged.add(top);
-      return commit(`${top} is ${wishes.unmanaged.has(top) ? 'not ' : ''}managed`);
+      if (!requests.unmanaged.delete(top)) requests.unmanaged.add(top);
+      return commit(`${top} is ${requests.unmanaged.has(top) ? 'not ' : ''}managed`);
     },
     ...(promotable.length === 0 ? [] : [score, score, score]),
   ];
@@ -119,7 +119,7 @@ export function* walk(seed: number, steps: number): Generator<WalkStep> {
 const topsOf = (resources: string): string[] =>
   [...resources.matchAll(/<(primitive|group|clone) id="([^"]+)".*?<\/\1>/gs)].map(([, , id]) => id!);
 
-function cibText(resources: string, constraints: string, { roles, unmanaged, versions, moves }: Wishes): string {
+function cibText(resources: string, constraints: string, { roles, unmanaged, versions, moves }: Requests): string {
   const withMeta = resources.replace(
     /<(primitive|group|clone) id="([^"]+)"[^>]*>/g,
     (start, kind: string, id: string) => {

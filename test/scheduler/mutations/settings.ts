@@ -1,6 +1,6 @@
 /** Changes that an administrator makes to values: options, meta attributes, operations, nodes and constraints. */
 import { childrenNamed, type Element, el, everyElement } from '../xml-tree.ts';
-import { type Change, idOf, oneOf, resourcesOf, section, setPair } from './places.ts';
+import { type Change, idOf, oneOf, resourcesOf, section, setPair } from './elements.ts';
 
 const yesOrNo = ['true', 'false'];
 

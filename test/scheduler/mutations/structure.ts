@@ -1,6 +1,6 @@
 /** Changes to what there is: constraints and resources that go, change places or are put into a group or a clone. */
 import { type Element, el, everyElement } from '../xml-tree.ts';
-import { type Change, idOf, nodeStates, oneOf, remove, resourcesOf, section } from './places.ts';
+import { type Change, idOf, nodeStates, oneOf, remove, resourcesOf, section } from './elements.ts';
 
 export const dropConstraint: Change = (draw, cib) => {
   const constraints = section(cib, 'constraints');

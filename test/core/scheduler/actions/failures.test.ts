@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../src/core/scheduler/simulate.ts';
-import { actionsOf, type Cluster, clone, dummy, factsOf, location, md5, meta, nowS } from '../cluster.ts';
+import { actionsOf, type Cluster, clone, clusterStateOf, dummy, location, md5, meta, nowS } from '../cluster.ts';
 
 const device = '<primitive id="f" class="stonith" type="fence_dummy"/>';
 const fencing = { 'stonith-enabled': 'true' };
@@ -8,9 +8,9 @@ const lost = 'in_ccm="false" crmd="offline" join="member" expected="member"';
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 const changed = '<instance_attributes id="i"><nvpair id="n" name="x" value="new"/></instance_attributes>';
 const promotable = { promotable: 'true' };
-const onFail = (name: string, word: string, interval = '0'): string =>
-  `<operations><op id="op" name="${name}" interval="${interval}" on-fail="${word}"/></operations>`;
-const answerOf = (cluster: Cluster) => simulate(factsOf(cluster).cib, { nowS, md5 }).report;
+const onFail = (name: string, onFailValue: string, interval = '0'): string =>
+  `<operations><op id="op" name="${name}" interval="${interval}" on-fail="${onFailValue}"/></operations>`;
+const answerOf = (cluster: Cluster) => simulate(clusterStateOf(cluster).cib, { nowS, md5 }).report;
 const alone = (resources: string, did: Record<string, string>): Cluster => ({
   resources,
   nodes: ['one'],
@@ -26,16 +26,16 @@ test('what is blocked is freed by the loss of its node, but waits for a fencing 
 
 test.each(['restart', 'ignore'])(
   'without fencing a stop that finds nothing installed blocks despite on-fail=%s',
-  (word) => {
-    const resources = dummy('a', onFail('stop', word));
+  (onFailValue) => {
+    const resources = dummy('a', onFail('stop', onFailValue));
     expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
     expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).not.toBe('');
   },
 );
 
 test('a demotion mends only a failure that has asked for no more', () => {
-  const after = (word: string): string =>
-    actionsOf(alone(clone('c', dummy('a', onFail('promote', word)), promotable), { a: 'promote=1 demote=0' }));
+  const after = (onFailValue: string): string =>
+    actionsOf(alone(clone('c', dummy('a', onFail('promote', onFailValue)), promotable), { a: 'promote=1 demote=0' }));
   expect(after('restart')).toBe('recover a:0 one');
   expect(after('demote')).toBe('');
 });
@@ -83,7 +83,8 @@ test('a node that has left does not count for multiple-active=block, and is uncl
   const did = { a: 'start=0' };
   expect(actionsOf({ resources, options, one: { did }, two: { did, is: left } })).toContain('stop a one');
   const two = { did: { a: 'start=1' }, is: left };
-  const stateAfter = (word: string) => answerOf({ resources: dummy('a', onFail('start', word)), options, two }).nodes;
+  const stateAfter = (onFailValue: string) =>
+    answerOf({ resources: dummy('a', onFail('start', onFailValue)), options, two }).nodes;
   expect(stateAfter('restart')['two']).toBe('offline+unclean');
   expect(stateAfter('stop')['two']).toBe('offline');
 });
@@ -124,7 +125,7 @@ test('each of two records of an anonymous clone on one node is stopped under its
 });
 
 test('a probe that found the resource running but took too long does not expire', () => {
-  const { cib } = factsOf(alone(dummy('a', meta('a', { 'failure-timeout': '5s' })), { a: 'monitor=0' }));
+  const { cib } = clusterStateOf(alone(dummy('a', meta('a', { 'failure-timeout': '5s' })), { a: 'monitor=0' }));
   const timedOut = JSON.parse(JSON.stringify(cib).replace('"op-status":"0"', '"op-status":"2"'));
   expect(simulate(timedOut, { nowS, md5 }).report.actions).toMatchObject([{ action: 'recover' }]);
 });
@@ -140,10 +141,10 @@ test('what says that it requires only fencing has no node unfenced', () => {
 
 test('a member that was only started has no role beside one that is found promoted, but has beside one that did not stop', () => {
   const resources = clone('c', pair, { ...promotable, 'target-role': 'Stopped' });
-  const roleBeside = (a: string) =>
+  const roleOnPeer = (a: string) =>
     answerOf(alone(resources, { a, b: 'start=0' })).actions.find(({ resource }) => resource === 'b')?.fromRole;
-  expect(roleBeside('start=0 monitor/10000=9')).toBeUndefined();
-  expect(roleBeside('start=0 stop=1')).toBe('Unpromoted');
+  expect(roleOnPeer('start=0 monitor/10000=9')).toBeUndefined();
+  expect(roleOnPeer('start=0 stop=1')).toBe('Unpromoted');
 });
 
 test('what is frozen without quorum begins anew although a lost node cannot be fenced', () => {

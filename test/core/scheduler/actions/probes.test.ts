@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest';
 import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
-import { actionsOf, type Cluster, dummy, factsOf, order } from '../cluster.ts';
+import { actionsOf, type Cluster, clusterStateOf, dummy, order } from '../cluster.ts';
 
 const probesOf = (cluster: Cluster): string[] => {
-  const facts = factsOf(cluster);
+  const facts = clusterStateOf(cluster);
   return buildTransition(facts, assignResources(facts)).transition.flatMap(({ task, key }) =>
     task === 'monitor' ? key : [],
   );

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, factsOf, location, meta, primitiveOf, seatsOf } from '../cluster.ts';
+import { actionsOf, assignmentsOf, clone, clusterStateOf, dummy, location, meta, primitiveOf } from '../cluster.ts';
 
 const operations = (...written: string[]): string =>
   `<operations>${written.map((more, index) => `<op id="op-${index}" ${more}/>`).join('')}</operations>`;
 
 test('what is not installed keeps off its node, even where failures are ignored', () => {
   const resources = dummy('a', operations('name="monitor" interval="0" on-fail="ignore"'));
-  expect(seatsOf({ resources, one: { did: { a: 'monitor=5' } } })).toEqual({ a: 'two' });
-  expect(seatsOf({ resources, one: { did: { a: 'monitor=4' } } })).toEqual({ a: 'one' });
+  expect(assignmentsOf({ resources, one: { did: { a: 'monitor=5' } } })).toEqual({ a: 'two' });
+  expect(assignmentsOf({ resources, one: { did: { a: 'monitor=4' } } })).toEqual({ a: 'one' });
 });
 
 test('what is still starting with old parameters starts again, for no agent takes in new ones meanwhile', () => {
   const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
-  const facts = factsOf({ resources: dummy('a', parameters), one: { did: { a: 'start=-1' } } });
-  const [record] = primitiveOf(facts, 'a').records.values();
+  const cluster = clusterStateOf({ resources: dummy('a', parameters), one: { did: { a: 'start=-1' } } });
+  const [record] = primitiveOf(cluster, 'a').records.values();
   expect(record?.definition).toBe('restart');
 });
 
@@ -34,25 +34,25 @@ test('a failed demote is dealt with as the monitor of the promoted role says', (
 test('what has failed with on-fail=stop stays stopped everywhere until somebody cleans up', () => {
   const resources = dummy('a', operations('name="monitor" interval="10s" on-fail="stop"'));
   const two = { did: { a: 'monitor=7' } };
-  expect(seatsOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } }, two })).toEqual({ a: '-' });
-  expect(seatsOf({ resources, one: { did: { a: 'start=0 stop=0' } }, two })).toEqual({ a: 'one' });
+  expect(assignmentsOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } }, two })).toEqual({ a: '-' });
+  expect(assignmentsOf({ resources, one: { did: { a: 'start=0 stop=0' } }, two })).toEqual({ a: 'one' });
 });
 
 test('failures with other parameters than today do not count', () => {
   const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
   const limit = '<meta_attributes id="m"><nvpair id="m-t" name="migration-threshold" value="1"/></meta_attributes>';
   const one = { did: { a: 'start=1' }, attributes: { 'fail-count-a#start_0': '1' } };
-  expect(seatsOf({ resources: dummy('a', limit), one })).toEqual({ a: 'two' });
-  expect(seatsOf({ resources: dummy('a', limit + parameters), one })).toEqual({ a: 'one' });
+  expect(assignmentsOf({ resources: dummy('a', limit), one })).toEqual({ a: 'two' });
+  expect(assignmentsOf({ resources: dummy('a', limit + parameters), one })).toEqual({ a: 'one' });
   const unkept = { ...one, did: { a: 'start=1!' } };
-  expect(seatsOf({ resources: dummy('a', limit + parameters), one: unkept })).toEqual({ a: 'two' });
+  expect(assignmentsOf({ resources: dummy('a', limit + parameters), one: unkept })).toEqual({ a: 'two' });
 });
 
 test('a resource with a failure that was ignored is kept from no node by the number of its failures', () => {
   const limit = '<meta_attributes id="m"><nvpair id="m-t" name="migration-threshold" value="1"/></meta_attributes>';
   const resources = dummy('a', limit + operations('name="start" interval="0" on-fail="ignore"'));
   const having = (did: string) =>
-    seatsOf({ resources, one: { did: { a: did }, attributes: { 'fail-count-a#start_0': '1' } } });
+    assignmentsOf({ resources, one: { did: { a: did }, attributes: { 'fail-count-a#start_0': '1' } } });
   expect(having('start=1')).toEqual({ a: 'one' });
   expect(having('start=0')).toEqual({ a: 'two' });
 });
@@ -66,22 +66,25 @@ test('a probe whose failure is ignored has found nothing', () => {
 test('what nobody manages is stopped when its monitor says so, even where failures are ignored', () => {
   const watched = operations('name="monitor" interval="10s" on-fail="ignore"');
   const one = { did: { a: 'start=0 monitor/10000=7' } };
-  const facts = factsOf({ resources: dummy('a', watched), one, options: { 'maintenance-mode': 'true' } });
-  expect(primitiveOf(facts, 'a').active).toEqual([]);
+  const cluster = clusterStateOf({ resources: dummy('a', watched), one, options: { 'maintenance-mode': 'true' } });
+  expect(primitiveOf(cluster, 'a').active).toEqual([]);
 });
 
 test('with other parameters a monitor that found nothing does not count either, but an anonymous clone stays away', () => {
   const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
   const one = { did: { a: 'start=0 monitor/10000=7' }, attributes: { 'fail-count-a#monitor_10000': 'INFINITY' } };
   const single = dummy('a', parameters);
-  expect(seatsOf({ resources: single, one })).toEqual({ a: 'one' });
-  expect(seatsOf({ resources: clone('c', single, { 'clone-max': '1' }), one })).toEqual({ 'a:0': 'two' });
+  expect(assignmentsOf({ resources: single, one })).toEqual({ a: 'one' });
+  expect(assignmentsOf({ resources: clone('c', single, { 'clone-max': '1' }), one })).toEqual({ 'a:0': 'two' });
 });
 
 test('what is blocked by a failed demote is still promoted', () => {
   const inside = dummy('a', operations('name="demote" interval="0" on-fail="block"'));
-  const facts = factsOf({ resources: clone('c', inside, { promotable: 'true' }), one: { did: { a: 'demote=1' } } });
-  expect(primitiveOf(facts, 'a:0').active[0]?.role).toBe(2);
+  const cluster = clusterStateOf({
+    resources: clone('c', inside, { promotable: 'true' }),
+    one: { did: { a: 'demote=1' } },
+  });
+  expect(primitiveOf(cluster, 'a:0').active[0]?.role).toBe(2);
 });
 
 test('with stop-orphan-resources=false a unique instance beyond clone-max is left running', () => {
@@ -100,7 +103,9 @@ test('defaults of operations that say nothing of on-fail leave a failed demote t
   const inside = dummy('a', operations('name="monitor" interval="9" role="Promoted" on-fail="block"'));
   const defaults = `<op_defaults>${meta('ops', { timeout: '30s' })}</op_defaults>`;
   const resources = clone('c', inside, { promotable: 'true' });
-  expect(primitiveOf(factsOf({ resources, defaults, one: { did: { a: 'demote=1' } } }), 'a:0').blocked).toBeDefined();
+  expect(
+    primitiveOf(clusterStateOf({ resources, defaults, one: { did: { a: 'demote=1' } } }), 'a:0').blocked,
+  ).toBeDefined();
 });
 
 test('a stop that finds nothing installed blocks where it asks for fencing and there is none', () => {
@@ -111,8 +116,12 @@ test('a stop that finds nothing installed blocks where it asks for fencing and t
 
 test('what is not managed and was found stopped on the target of a migration does not run there', () => {
   const resources = dummy('a', meta('a', { 'is-managed': 'false' }));
-  const facts = factsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two: { did: { a: 'migrate_from=7' } } });
-  expect(primitiveOf(facts, 'a').active.map(({ node }) => node.name)).toEqual(['one']);
+  const cluster = clusterStateOf({
+    resources,
+    one: { did: { a: 'migrate_to=0' } },
+    two: { did: { a: 'migrate_from=7' } },
+  });
+  expect(primitiveOf(cluster, 'a').active.map(({ node }) => node.name)).toEqual(['one']);
 });
 
 test('defaults for what has no provider hold for a group or clone, and so inside it', () => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { parseCib } from '../../../../src/core/cib/xml.ts';
 import { upgradeOldOptions } from '../../../../src/core/scheduler/cluster-state/upgrade.ts';
-import { type Cluster, dummy, factsOf, md5, meta, nowS, primitiveOf } from '../cluster.ts';
+import { type Cluster, clusterStateOf, dummy, md5, meta, nowS, primitiveOf } from '../cluster.ts';
 
 const web = (did: string, inside = '', more: Partial<Cluster> = {}) =>
-  primitiveOf(factsOf({ resources: dummy('web', inside), one: { did: { web: did } }, ...more }), 'web');
+  primitiveOf(clusterStateOf({ resources: dummy('web', inside), one: { did: { web: did } }, ...more }), 'web');
 
 describe('what a recorded answer means', () => {
   it.each([
@@ -23,8 +23,8 @@ describe('what a recorded answer means', () => {
     ['start=0 promote=0 demote=0', 'one 1'],
     ['start=-1', 'one 1 (start)'],
   ])('%s: %s', (did, expected) => {
-    const seen = web(did).active.map(({ node, role: rung, failure, pending }) =>
-      [node.name, rung, failure?.onFail, pending && `(${pending})`].filter(Boolean).join(' '),
+    const seen = web(did).active.map(({ node, role, failure, pending }) =>
+      [node.name, role, failure?.onFail, pending && `(${pending})`].filter(Boolean).join(' '),
     );
     expect(seen.join()).toBe(expected);
   });
@@ -53,7 +53,7 @@ describe('what a recorded answer means', () => {
   it('believes what a forgotten failure has told of a promoted role', () => {
     const timeout = meta('web', { 'failure-timeout': '60s' });
     const { active } = web(`start=0 monitor/10000=9@${nowS - 100}`, timeout);
-    expect(active.map(({ role: rung, failure }) => [rung, failure])).toEqual([[2, undefined]]);
+    expect(active.map(({ role, failure }) => [role, failure])).toEqual([[2, undefined]]);
   });
 
   it('knows whether parameters have changed since the start', () => {
@@ -66,8 +66,8 @@ describe('what a recorded answer means', () => {
   it('expects on the target what has left the source', () => {
     const active = (one: string, two: string) => {
       const resources = dummy('vm', meta('vm', { 'allow-migrate': 'true' }));
-      const facts = factsOf({ resources, one: { did: { vm: one } }, two: { did: { vm: two } } });
-      return primitiveOf(facts, 'vm').active.map(({ node, migrating }) =>
+      const cluster = clusterStateOf({ resources, one: { did: { vm: one } }, two: { did: { vm: two } } });
+      return primitiveOf(cluster, 'vm').active.map(({ node, migrating }) =>
         `${node.name} ${migrating?.arrived ?? ''}`.trim(),
       );
     };
@@ -82,7 +82,7 @@ describe('what a recorded answer means', () => {
 describe('what a node is', () => {
   const node = (is: string, fencing: string) => {
     const options = { 'stonith-enabled': fencing };
-    const [, two] = factsOf({ resources: '', options, two: { is } }).nodes;
+    const [, two] = clusterStateOf({ resources: '', options, two: { is } }).nodes;
     return [two?.online && 'online', two?.unclean && 'unclean', two?.pending && 'pending'].filter(Boolean).join(' ');
   };
   it.each([
@@ -98,14 +98,14 @@ describe('what a node is', () => {
 
 it('keeps a node in standby for a failure that asked for it, also when the resource has stopped', () => {
   const resources = dummy('a', '<operations><op id="m" name="monitor" interval="10s" on-fail="standby"/></operations>');
-  const [one] = factsOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } } }).nodes;
+  const [one] = clusterStateOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } } }).nodes;
   expect(one?.standbyOnFail).toBe(true);
 });
 
 it('does not fence a node that is to be terminated once it has left', () => {
   const down = 'in_ccm="false" crmd="offline" join="down" expected="down"';
   const fence = (is?: string) =>
-    factsOf({
+    clusterStateOf({
       resources: dummy('a'),
       options: { 'stonith-enabled': 'true' },
       one: { attributes: { terminate: 'true' }, ...(is === undefined ? {} : { is }) },
@@ -116,14 +116,14 @@ it('does not fence a node that is to be terminated once it has left', () => {
 it('takes a lost ticket that asks for fencing as one that asks for a stop where fencing is off', () => {
   const constraints = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="fence"/>';
   const onLossWith = (fencing: string) =>
-    factsOf({ resources: dummy('a'), constraints, options: { 'stonith-enabled': fencing } }).tickets[0]?.onLoss;
+    clusterStateOf({ resources: dummy('a'), constraints, options: { 'stonith-enabled': fencing } }).tickets[0]?.onLoss;
   expect([onLossWith('false'), onLossWith('true')]).toEqual(['stop', 'fence']);
 });
 
 it('leaves alone what runs without its ticket and is frozen', () => {
   const constraints = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="freeze"/>';
-  const facts = factsOf({ resources: dummy('a'), constraints, one: { did: { a: 'start=0' } } });
-  expect(primitiveOf(facts, 'a').options.unmanaged).toEqual({ rule: 'ticket', by: 'T' });
+  const cluster = clusterStateOf({ resources: dummy('a'), constraints, one: { did: { a: 'start=0' } } });
+  expect(primitiveOf(cluster, 'a').options.unmanaged).toEqual({ rule: 'ticket', by: 'T' });
 });
 
 it('reads options of old schemas where they stand there', () => {
@@ -137,13 +137,15 @@ it('reads options of old schemas where they stand there', () => {
 });
 
 it('bounds the instances of a clone, and says so', () => {
-  const facts = factsOf({
+  const cluster = clusterStateOf({
     resources: `<clone id="c">${meta('c', { 'clone-max': '100000000' })}${dummy('web')}</clone>`,
   });
-  expect(facts.primitives).toHaveLength(1000);
-  expect(facts.warnings[0]?.code).toBe('clone-max-too-large');
+  expect(cluster.primitives).toHaveLength(1000);
+  expect(cluster.warnings[0]?.code).toBe('clone-max-too-large');
 });
 
 it('gives the digest that an agent host records', () => {
-  expect(web('start=0').digestOf(factsOf({ resources: '' }).nodes[0]!, 0, 'start')).toBe(md5(' <parameters/>\n'));
+  expect(web('start=0').digestOf(clusterStateOf({ resources: '' }).nodes[0]!, 0, 'start')).toBe(
+    md5(' <parameters/>\n'),
+  );
 });

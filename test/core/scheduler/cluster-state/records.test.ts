@@ -1,5 +1,16 @@
 import { expect, test } from 'vitest';
-import { actionsOf, answerOf, type Cluster, clone, dummy, location, meta, nowS, order, stepsOf } from '../cluster.ts';
+import {
+  actionsOf,
+  type Cluster,
+  clone,
+  dummy,
+  location,
+  meta,
+  nowS,
+  order,
+  reportOf,
+  transitionOf,
+} from '../cluster.ts';
 
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 const lost = 'in_ccm="false" crmd="offline" join="member" expected="member"';
@@ -13,8 +24,8 @@ const resting = { maintenance: 'true' };
 const running = { did: { a: 'start=0' } };
 const stopped = { 'target-role': 'Stopped' };
 const single = clone('c', dummy('a'), { 'clone-max': '1' });
-const operations = (...said: string[]): string =>
-  `<operations>${said.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
+const operations = (...configured: string[]): string =>
+  `<operations>${configured.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
 const standbyOnFail = 'name="monitor" interval="10s" on-fail="standby"';
 const grouped = (...members: string[]): string =>
   clone('c', `<group id="g">${members.join('')}</group>`, { promotable: 'true' });
@@ -26,7 +37,7 @@ test('a migration that is wanted back on its source begins anew there', () => {
     one: { did: { a: 'migrate_to=0' } },
     two: { did: { a: `monitor=7${old}` } },
   };
-  expect(stepsOf(cluster)).toBe('stop a one, stop a two, start a one');
+  expect(transitionOf(cluster)).toBe('stop a one, stop a two, start a one');
 });
 
 test('a migration whose source is fenced begins anew on the target', () => {
@@ -36,7 +47,7 @@ test('a migration whose source is fenced begins anew on the target', () => {
     one: { is: lost, did: { a: 'migrate_to=0' } },
     two: { did: { a: `monitor=7${old}` } },
   };
-  expect(stepsOf(cluster)).toBe('stop a two, monitor f two, fence one, start f two, start a two');
+  expect(transitionOf(cluster)).toBe('stop a two, monitor f two, fence one, start f two, start a two');
 });
 
 test('what has failed while half moved is recovered from the target', () => {
@@ -112,7 +123,7 @@ test('maintenance of the source does not hold what has arrived', () => {
 
 test('an expired stop that found nothing installed blocks, and says nothing of where it runs', () => {
   const cluster: Cluster = { resources: dummy('a', forgetful), one: { did: { a: `stop=5${old}` } } };
-  expect(answerOf(cluster).revised.resources).toEqual({ a: {} });
+  expect(reportOf(cluster).revised.resources).toEqual({ a: {} });
 });
 
 test('a clone forgets a failure with on-fail=block in time', () => {
@@ -132,12 +143,12 @@ test.each([
   ['runs in maintenance', { ...running, attributes: resting }],
 ])('found stopped is a failure also of what %s on the other node', (_, one) => {
   const cluster: Cluster = { resources: dummy('a'), one, two: { did: { a: 'start=7' } } };
-  expect(answerOf(cluster).current.resources).toEqual({ a: { one: 'Started', two: 'Started' } });
+  expect(reportOf(cluster).current.resources).toEqual({ a: { one: 'Started', two: 'Started' } });
 });
 
 test('a stop that is under way does not save the probe', () => {
   const cluster: Cluster = { resources: dummy('a'), one: { did: { a: 'stop=-1' } }, two: running };
-  expect(stepsOf(cluster)).toBe('monitor a one');
+  expect(transitionOf(cluster)).toBe('monitor a one');
 });
 
 test('a promotion that is under way leaves the other members of a group merely started', () => {
@@ -146,7 +157,7 @@ test('a promotion that is under way leaves the other members of a group merely s
     options: { 'stop-all-resources': 'true' },
     one: { did: { a: 'start=0 promote=-1', b: 'start=0' } },
   };
-  expect(answerOf(cluster).actions.map(({ fromRole }) => fromRole ?? 'Started')).toEqual(['Promoted', 'Started']);
+  expect(reportOf(cluster).actions.map(({ fromRole }) => fromRole ?? 'Started')).toEqual(['Promoted', 'Started']);
 });
 
 test('a node in maintenance that has left with a failure is fenced', () => {
@@ -174,7 +185,7 @@ test('without fencing a node that has left stays in standby for its failure', ()
     options: { 'shutdown-lock': 'true' },
     two: { is: left, did: { a: 'start=0 monitor/10000=1' } },
   };
-  expect(answerOf(cluster).nodes).toEqual({ one: 'online', two: 'offline+standby+standby_onfail' });
+  expect(reportOf(cluster).nodes).toEqual({ one: 'online', two: 'offline+standby+standby_onfail' });
 });
 
 test('a lost node does not block what needs no fencing', () => {
@@ -203,7 +214,7 @@ test('an instance that has failed anywhere is listed without a role', () => {
     one: { did: { 'a:0': 'start=0' } },
     two: { did: { 'a:0': 'start=1' } },
   };
-  expect(answerOf(cluster).revised.resources).toEqual({ 'a:0': { one: 'Started', two: 'Started' }, 'a:1': {} });
+  expect(reportOf(cluster).revised.resources).toEqual({ 'a:0': { one: 'Started', two: 'Started' }, 'a:1': {} });
 });
 
 test('no new monitor hides the failure that keeps a node in standby', () => {
@@ -212,7 +223,7 @@ test('no new monitor hides the failure that keeps a node in standby', () => {
     one: { did: { a: 'start=0 monitor/10000=1' } },
     two: { did: { a: 'monitor=7' } },
   };
-  expect(stepsOf(cluster)).toBe('');
+  expect(transitionOf(cluster)).toBe('');
 });
 
 test('an anonymous clone is not watched where it is stopped', () => {
@@ -221,7 +232,7 @@ test('an anonymous clone is not watched where it is stopped', () => {
     one: running,
     two: running,
   };
-  expect(stepsOf(cluster)).toBe('stop a one, stop a two');
+  expect(transitionOf(cluster)).toBe('stop a one, stop a two');
 });
 
 test('a record is kept on a node that is in standby for a failure', () => {
@@ -229,7 +240,7 @@ test('a record is kept on a node that is in standby for a failure', () => {
     resources: dummy('a', operations(standbyOnFail)),
     one: { did: { a: 'start=0 monitor/10000=1', gone: 'monitor=7' } },
   };
-  expect(stepsOf(cluster)).toBe('monitor a two, stop a one, start a two, monitor a two');
+  expect(transitionOf(cluster)).toBe('monitor a two, stop a one, start a two, monitor a two');
 });
 
 test('a reload is not called blocked when only the promotion is', () => {
@@ -308,8 +319,8 @@ test('a failed migration without a date is over when both ends have stopped', ()
     one: { did: { a: 'migrate_to=1@0' } },
     two: { did: { a: 'monitor=7@0' } },
   };
-  expect(stepsOf(cluster)).toBe('stop a one, stop a two');
-  expect(answerOf(cluster).revised.resources).toEqual({ a: {} });
+  expect(transitionOf(cluster)).toBe('stop a one, stop a two');
+  expect(reportOf(cluster).revised.resources).toEqual({ a: {} });
 });
 
 test('what a migration has left is stopped without a word when it cannot begin anew', () => {
@@ -319,5 +330,5 @@ test('what a migration has left is stopped without a word when it cannot begin a
     one: { did: { a: 'migrate_to=0' } },
     two: { is: left, did: { a: 'migrate_from=0' } },
   };
-  expect([actionsOf(cluster), stepsOf(cluster)]).toEqual(['', 'stop a one']);
+  expect([actionsOf(cluster), transitionOf(cluster)]).toEqual(['', 'stop a one']);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { answerOf, type Cluster, clone, dummy, factsOf, primitiveOf, type State } from '../cluster.ts';
+import { type Cluster, clone, clusterStateOf, dummy, primitiveOf, reportOf, type State } from '../cluster.ts';
 
 const histories = ['monitor=7', 'start=0', 'start=7', 'start=0 monitor/10000=7', 'start=0 stop=1', 'stop=5'];
 const states = histories.flatMap((a): State[] => [{ did: { a } }, { did: { a }, attributes: { maintenance: 'true' } }]);
@@ -12,7 +12,7 @@ test.each([
   ['a clone', clone('c', dummy('a'))],
 ])('what is so of %s does not depend on the order of nodes in the status', (_, resources) => {
   const whatIs = (cluster: Cluster) => {
-    const { current, nodesBefore } = answerOf(cluster);
+    const { current, nodesBefore } = reportOf(cluster);
     return { current, nodesBefore };
   };
   for (const pair of pairs) {
@@ -22,7 +22,7 @@ test.each([
 });
 
 test('why it is not managed does not depend on the order of nodes in the status', () => {
-  const why = (cluster: Cluster) => primitiveOf(factsOf(cluster), 'a').options.unmanaged;
+  const why = (cluster: Cluster) => primitiveOf(clusterStateOf(cluster), 'a').options.unmanaged;
   for (const pair of pairs) {
     const cluster = { resources: dummy('a'), ...pair };
     expect(why(turned(cluster)), JSON.stringify(pair)).toEqual(why(cluster));

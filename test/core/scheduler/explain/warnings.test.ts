@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { clusterWarnings } from '../../../../src/core/scheduler/explain/warnings.ts';
 import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
-import { clone, dummy, factsOf } from '../cluster.ts';
+import { clone, clusterStateOf, dummy } from '../cluster.ts';
 
 function codes(resources: string): string[] {
-  const facts = factsOf({ resources });
-  return clusterWarnings(buildTransition(facts, assignResources(facts))).map(({ code }) => code);
+  const cluster = clusterStateOf({ resources });
+  return clusterWarnings(buildTransition(cluster, assignResources(cluster))).map(({ code }) => code);
 }
 
 const failing = (operation: string, value: string): string =>

@@ -1,6 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
-import { actionsOf, type Cluster, dummy, factsOf, location, meta, seatsIn, seatsOf, together } from '../cluster.ts';
+import {
+  actionsOf,
+  assignmentsIn,
+  assignmentsOf,
+  type Cluster,
+  clusterStateOf,
+  colocation,
+  dummy,
+  location,
+  meta,
+} from '../cluster.ts';
 
 const both = dummy('a') + dummy('b');
 const clone = (id: string, child: string, options: Record<string, string> = {}) =>
@@ -68,7 +78,7 @@ describe('where a resource is seated', () => {
     ],
   ];
   it.each(table)('%s', (_, cluster, expected) => {
-    expect(seatsOf(cluster)).toEqual(expected);
+    expect(assignmentsOf(cluster)).toEqual(expected);
   });
 });
 
@@ -76,7 +86,7 @@ describe('who is seated together', () => {
   const table: [string, Cluster, Record<string, string>][] = [
     [
       'the dependent has its say in where both go',
-      { resources: both, constraints: together('a', 'b') + location('a', 'two', 50) + location('b', 'one', 40) },
+      { resources: both, constraints: colocation('a', 'b') + location('a', 'two', 50) + location('b', 'one', 40) },
       { a: 'two', b: 'two' },
     ],
     [
@@ -84,7 +94,7 @@ describe('who is seated together', () => {
       {
         resources: both,
         constraints:
-          together('a', 'b') +
+          colocation('a', 'b') +
           location('a', 'one', '-INFINITY') +
           location('a', 'two', '-INFINITY') +
           location('b', 'two', 1),
@@ -93,14 +103,14 @@ describe('who is seated together', () => {
     ],
     [
       'apart is apart',
-      { resources: both, constraints: together('a', 'b', '-INFINITY') + location('a', 'one', 5) },
+      { resources: both, constraints: colocation('a', 'b', '-INFINITY') + location('a', 'one', 5) },
       { a: 'one', b: 'two' },
     ],
     [
       'a preference never keeps anything from running',
       {
         resources: both,
-        constraints: together('a', 'b', -100) + location('a', 'two', '-INFINITY') + location('b', 'one', 200),
+        constraints: colocation('a', 'b', -100) + location('a', 'two', '-INFINITY') + location('b', 'one', 200),
       },
       { a: 'one', b: 'one' },
     ],
@@ -109,7 +119,7 @@ describe('who is seated together', () => {
       {
         resources: both + dummy('c'),
         constraints:
-          together('c', 'a') + together('c', 'b', 100) + location('a', 'one', 100) + location('b', 'two', 50),
+          colocation('c', 'a') + colocation('c', 'b', 100) + location('a', 'one', 100) + location('b', 'two', 50),
       },
       { a: 'one', b: 'two', c: 'one' },
     ],
@@ -117,7 +127,8 @@ describe('who is seated together', () => {
       'a follower of a follower counts by its own constraint',
       {
         resources: both + dummy('c'),
-        constraints: together('b', 'a', 1) + together('c', 'b') + location('a', 'one', 100) + location('c', 'two', 200),
+        constraints:
+          colocation('b', 'a', 1) + colocation('c', 'b') + location('a', 'one', 100) + location('c', 'two', 200),
       },
       { a: 'two', b: 'two', c: 'two' },
     ],
@@ -126,8 +137,8 @@ describe('who is seated together', () => {
       {
         resources: both + dummy('c'),
         constraints:
-          together('b', 'a', '-INFINITY') +
-          together('c', 'b', -9) +
+          colocation('b', 'a', '-INFINITY') +
+          colocation('c', 'b', -9) +
           location('a', 'one', 100) +
           location('c', 'two', 9),
       },
@@ -138,9 +149,9 @@ describe('who is seated together', () => {
       {
         resources: both + dummy('d') + clone('c', dummy('e')),
         constraints:
-          together('a', 'd', '-INFINITY') +
-          together('b', 'd', '-INFINITY') +
-          together('c', 'd', '-INFINITY') +
+          colocation('a', 'd', '-INFINITY') +
+          colocation('b', 'd', '-INFINITY') +
+          colocation('c', 'd', '-INFINITY') +
           location('a', 'one', 'INFINITY') +
           location('b', 'one', 'INFINITY') +
           location('c', 'two', 'INFINITY'),
@@ -152,7 +163,7 @@ describe('who is seated together', () => {
       {
         resources: both + dummy('c'),
         constraints:
-          together('c', 'b') + together('c', 'a', -200) + location('b', 'two', 500) + location('a', 'two', 500),
+          colocation('c', 'b') + colocation('c', 'a', -200) + location('b', 'two', 500) + location('a', 'two', 500),
       },
       { a: 'two', b: 'two', c: '-' },
     ],
@@ -161,8 +172,8 @@ describe('who is seated together', () => {
       {
         resources: dummy('b') + dummy('d') + clone('c', dummy('a')),
         constraints:
-          together('d', 'c', 200) +
-          together('d', 'b') +
+          colocation('d', 'c', 200) +
+          colocation('d', 'b') +
           location('b', 'two', 'INFINITY') +
           location('c', 'two', '-INFINITY'),
       },
@@ -172,7 +183,7 @@ describe('who is seated together', () => {
       'a preference does not cut off the rest of a group',
       {
         resources: group + dummy('c'),
-        constraints: together('g', 'c', -200) + location('b', 'one', '-INFINITY') + location('c', 'two', 'INFINITY'),
+        constraints: colocation('g', 'c', -200) + location('b', 'one', '-INFINITY') + location('c', 'two', 'INFINITY'),
       },
       { a: 'two', b: 'two', c: 'two' },
     ],
@@ -180,20 +191,20 @@ describe('who is seated together', () => {
       'a follower is heard whatever role the constraint is about',
       {
         resources: clone('c', dummy('a'), { promotable: 'true' }) + dummy('b'),
-        constraints: together('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + location('c', 'two', 50),
+        constraints: colocation('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + location('c', 'two', 50),
       },
       { 'a:0': 'two+', 'a:1': 'one', b: 'two' },
     ],
     [
       'a preference that would close all nodes alike closes none',
-      { resources: both, constraints: together('b', 'a', -100, 'node-attribute="site"') + location('a', 'two', 5) },
+      { resources: both, constraints: colocation('b', 'a', -100, 'node-attribute="site"') + location('a', 'two', 5) },
       { a: 'two', b: 'one' },
     ],
     [
       'an instance that cannot be stopped is no company where another one is',
       {
         resources: dummy('d') + clone('c', dummy('a')),
-        constraints: together('d', 'c') + location('d', 'one', 10),
+        constraints: colocation('d', 'c') + location('d', 'one', 10),
         one: { did: { a: 'start=0 stop=1' } },
         two: { did: { a: 'start=0' } },
         options: { 'stonith-enabled': 'false' },
@@ -204,7 +215,7 @@ describe('who is seated together', () => {
       'those that one resource depends on meet where it can be with both',
       {
         resources: both + dummy('c'),
-        constraints: together('a', 'b') + together('a', 'c') + location('b', 'one', 10) + location('c', 'two', 10),
+        constraints: colocation('a', 'b') + colocation('a', 'c') + location('b', 'one', 10) + location('c', 'two', 10),
       },
       { a: 'one', b: 'one', c: 'one' },
     ],
@@ -222,7 +233,7 @@ describe('who is seated together', () => {
       {
         resources: dummy('b') + clone('c', dummy('a')),
         constraints:
-          together('b', 'c', -100) + together('b', 'c', 100).replace('c-b-c', 'c-later') + location('b', 'one', 1),
+          colocation('b', 'c', -100) + colocation('b', 'c', 100).replace('c-b-c', 'c-later') + location('b', 'one', 1),
       },
       { b: 'one', 'a:0': 'two', 'a:1': 'one' },
     ],
@@ -232,7 +243,7 @@ describe('who is seated together', () => {
         resources:
           dummy('d') +
           clone('c', `<group id="g">${dummy('a')}${dummy('b', meta('b', { 'target-role': 'Stopped' }))}</group>`),
-        constraints: together('d', 'c'),
+        constraints: colocation('d', 'c'),
       },
       { 'a:0': 'one', 'a:1': 'two', 'b:0': '-', 'b:1': '-', d: 'one' },
     ],
@@ -240,7 +251,7 @@ describe('who is seated together', () => {
       'whoever may not run for want of a ticket is not heard',
       {
         resources: both,
-        constraints: `${together('a', 'b')}${location('a', 'two', 50)}<rsc_ticket id="t" rsc="a" ticket="T"/>`,
+        constraints: `${colocation('a', 'b')}${location('a', 'two', 50)}<rsc_ticket id="t" rsc="a" ticket="T"/>`,
       },
       { a: '-', b: 'one' },
     ],
@@ -268,47 +279,49 @@ describe('who is seated together', () => {
     ],
   ];
   it.each(table)('%s', (_, cluster, expected) => {
-    expect(seatsOf(cluster)).toEqual(expected);
+    expect(assignmentsOf(cluster)).toEqual(expected);
   });
 });
 
 it('moves nobody for the sake of a follower without influence', () => {
   const cluster = {
     resources: both,
-    constraints: together('a', 'b', 'INFINITY', 'influence="false"') + location('a', 'two', 5),
+    constraints: colocation('a', 'b', 'INFINITY', 'influence="false"') + location('a', 'two', 5),
   };
-  expect(seatsOf(cluster)).toEqual({ a: 'two', b: 'two' });
-  expect(seatsOf({ ...cluster, one: { did: { b: 'start=0' } } })).toEqual({ a: 'one', b: 'one' });
+  expect(assignmentsOf(cluster)).toEqual({ a: 'two', b: 'two' });
+  expect(assignmentsOf({ ...cluster, one: { did: { b: 'start=0' } } })).toEqual({ a: 'one', b: 'one' });
 });
 
 it('starts what has not stopped in a container where it was: the container restarts', () => {
   const one = { did: { a: 'start=0', b: 'start=0 stop=1' } };
   const resources = dummy('a') + dummy('b', meta('b', { container: 'a' }));
-  expect(seatsOf({ resources, one })).toEqual({ a: 'one', b: 'one' });
+  expect(assignmentsOf({ resources, one })).toEqual({ a: 'one', b: 'one' });
 });
 
 it('has no place for what is to be stopped when it runs twice, except on the way from one node to the other', () => {
   const resources = dummy('a', meta('a', { 'multiple-active': 'stop_only', 'allow-migrate': 'true' }));
   const two = { did: { a: 'migrate_from=0' } };
-  expect(seatsOf({ resources, one: { did: { a: 'start=0' } }, two: { did: { a: 'start=0' } } })).toEqual({ a: '-' });
-  expect(seatsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two })).toEqual({ a: 'two' });
+  expect(assignmentsOf({ resources, one: { did: { a: 'start=0' } }, two: { did: { a: 'start=0' } } })).toEqual({
+    a: '-',
+  });
+  expect(assignmentsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two })).toEqual({ a: 'two' });
 });
 
 it('starts nothing again where it could not be stopped', () => {
   const stop = '<operations><op id="s" name="stop" interval="0" on-fail="restart"/></operations>';
   const one = { did: { a: 'start=0 stop=1' } };
-  expect(seatsOf({ resources: dummy('a', stop), one })).toEqual({ a: 'two' });
+  expect(assignmentsOf({ resources: dummy('a', stop), one })).toEqual({ a: 'two' });
 });
 
 it('packs everything together where the strategy is minimal', () => {
   const options = { 'placement-strategy': 'minimal' };
-  expect(seatsOf({ resources: both, options, two: { did: running } })).toEqual({ a: 'one', b: 'one' });
+  expect(assignmentsOf({ resources: both, options, two: { did: running } })).toEqual({ a: 'one', b: 'one' });
 });
 
 it('counts the health of a node once for all of a group', () => {
   const options = { 'node-health-strategy': 'custom' };
   const one = { attributes: { '#health-disk': '30' } };
-  expect(seatsOf({ resources: group, options, one, constraints: location('g', 'two', 40) })).toEqual({
+  expect(assignmentsOf({ resources: group, options, one, constraints: location('g', 'two', 40) })).toEqual({
     a: 'two',
     b: 'two',
   });
@@ -317,13 +330,15 @@ it('counts the health of a node once for all of a group', () => {
 describe('clones', () => {
   it('have no instance where an agent has refused, whichever instance it was', () => {
     const cluster = { resources: clone('c', dummy('a')), one: { did: { a: 'monitor=5' } } };
-    expect(Object.values(seatsOf(cluster)).sort()).toEqual(['-', 'two']);
+    expect(Object.values(assignmentsOf(cluster)).sort()).toEqual(['-', 'two']);
   });
 
   it('an instance goes to a node that is better and free, but not for the sake of others', () => {
     const cluster = { resources: clone('c', dummy('a')) + dummy('b'), ...runsOnOne };
-    expect(seatsOf({ ...cluster, constraints: location('c', 'two', 50) })['a:0']).toBe('two');
-    expect(seatsOf({ ...cluster, constraints: location('b', 'two', 50) + together('b', 'c') })['a:0']).toBe('one');
+    expect(assignmentsOf({ ...cluster, constraints: location('c', 'two', 50) })['a:0']).toBe('two');
+    expect(assignmentsOf({ ...cluster, constraints: location('b', 'two', 50) + colocation('b', 'c') })['a:0']).toBe(
+      'one',
+    );
   });
 
   it('stop the last of too many instances, and the least fit where nothing can be fenced', () => {
@@ -335,12 +350,12 @@ describe('clones', () => {
 
   it('have an instance on each node, and one that runs keeps its place', () => {
     const cluster = { resources: clone('c', dummy('a')), two: { did: { a: 'start=0' } } };
-    expect(seatsOf(cluster)).toEqual({ 'a:0': 'two', 'a:1': 'one' });
+    expect(assignmentsOf(cluster)).toEqual({ 'a:0': 'two', 'a:1': 'one' });
   });
 
   it('promote where the agent finds it fittest, and nowhere without a word from it', () => {
     const promotable = (one: string, two: string) =>
-      seatsOf({
+      assignmentsOf({
         resources: clone('c', dummy('a'), { promotable: 'true' }),
         one: { did: { a: 'start=0' }, attributes: { 'master-a': one } },
         two: { did: { a: 'start=0' }, attributes: { 'master-a': two } },
@@ -353,30 +368,33 @@ describe('clones', () => {
 
   it('keep an instance where it would rather not be, if there is no other place', () => {
     const cluster = { resources: clone('c', dummy('a')) + dummy('b'), ...everywhere };
-    const constraints = together('c', 'b', -20) + location('b', 'one', 100);
-    expect(seatsOf({ ...cluster, constraints })).toEqual({ 'a:0': 'one', 'a:1': 'two', b: 'one' });
+    const constraints = colocation('c', 'b', -20) + location('b', 'one', 100);
+    expect(assignmentsOf({ ...cluster, constraints })).toEqual({ 'a:0': 'one', 'a:1': 'two', b: 'one' });
   });
 
   it('spread unique instances that are as well off elsewhere', () => {
     const options = { 'globally-unique': 'true', 'clone-node-max': '2', 'resource-stickiness': '0' };
     const one = { did: { 'a:0': 'start=0', 'a:1': 'start=0' } };
-    expect(seatsOf({ resources: clone('c', dummy('a'), options), one })).toEqual({ 'a:0': 'one', 'a:1': 'two' });
+    expect(assignmentsOf({ resources: clone('c', dummy('a'), options), one })).toEqual({ 'a:0': 'one', 'a:1': 'two' });
     const constraints = location('c', 'one', 5);
-    expect(seatsOf({ resources: clone('c', dummy('a'), options), one, constraints })['a:1']).toBe('one');
+    expect(assignmentsOf({ resources: clone('c', dummy('a'), options), one, constraints })['a:1']).toBe('one');
   });
 
   it('stop as a whole when a failure asks for that', () => {
     const monitor = '<operations><op id="m" name="monitor" interval="10s" on-fail="stop"/></operations>';
     const cluster = { one: { did: { a: 'start=0 monitor/10000=1' } }, two: { did: { a: 'start=0' } } };
-    expect(seatsOf({ ...cluster, resources: clone('c', dummy('a', monitor)) })).toEqual({ 'a:0': '-', 'a:1': '-' });
+    expect(assignmentsOf({ ...cluster, resources: clone('c', dummy('a', monitor)) })).toEqual({
+      'a:0': '-',
+      'a:1': '-',
+    });
     const unique = clone('c', dummy('a', monitor), { 'globally-unique': 'true' });
     const did = { one: { did: { 'a:0': 'start=0 monitor/10000=1' } }, two: { did: { 'a:1': 'start=0' } } };
-    expect(seatsOf({ resources: unique, ...did })).toEqual({ 'a:0': '-', 'a:1': 'two' });
+    expect(assignmentsOf({ resources: unique, ...did })).toEqual({ 'a:0': '-', 'a:1': 'two' });
   });
 
   it('are nowhere where the clone is not wanted, however they stick there', () => {
     const resources = clone('c', dummy('a'), { 'resource-stickiness': '10' });
-    expect(seatsOf({ resources, constraints: location('c', 'one', -5), ...runsOnOne })).toEqual({
+    expect(assignmentsOf({ resources, constraints: location('c', 'one', -5), ...runsOnOne })).toEqual({
       'a:0': 'two',
       'a:1': '-',
     });
@@ -384,39 +402,48 @@ describe('clones', () => {
 
   it('move an instance that others drive away, and stop one that may not be there itself', () => {
     const resources = dummy('b') + clone('c', dummy('a'));
-    const apart = together('c', 'b', '-INFINITY') + location('b', 'one', 1);
-    expect(seatsOf({ resources, constraints: apart, ...runsOnOne })).toEqual({ 'a:0': 'two', 'a:1': '-', b: 'one' });
+    const apart = colocation('c', 'b', '-INFINITY') + location('b', 'one', 1);
+    expect(assignmentsOf({ resources, constraints: apart, ...runsOnOne })).toEqual({
+      'a:0': 'two',
+      'a:1': '-',
+      b: 'one',
+    });
     const banned = location('c', 'one', '-INFINITY');
-    expect(seatsOf({ resources, constraints: banned, ...runsOnOne })).toMatchObject({ 'a:0': '-', 'a:1': 'two' });
+    expect(assignmentsOf({ resources, constraints: banned, ...runsOnOne })).toMatchObject({ 'a:0': '-', 'a:1': 'two' });
   });
 
   it('leave alone who is promoted when the ticket for that is lost and frozen', () => {
     const resources = clone('c', dummy('a'), promotable);
     const ticket = '<rsc_ticket id="t" rsc="c" ticket="T" rsc-role="Promoted" loss-policy="freeze"/>';
     const states = { one: { did: { a: 'start=0 promote=0' } }, two: { did: { a: 'start=0' } } };
-    const seats = seatsOf({ resources, constraints: ticket + location('c', 'one', '-INFINITY'), ...states });
-    expect(seats).toEqual({ 'a:0': 'one+', 'a:1': 'two' });
+    const assignments = assignmentsOf({
+      resources,
+      constraints: ticket + location('c', 'one', '-INFINITY'),
+      ...states,
+    });
+    expect(assignments).toEqual({ 'a:0': 'one+', 'a:1': 'two' });
   });
 
   it('count no instance that is one too many, also where nobody may stop it', () => {
     const left = clone('c', dummy('a'), { 'clone-max': '0', 'is-managed': 'false' });
-    expect(seatsOf({ resources: left + dummy('b'), ...runsOnOne })['b']).toBe('one');
+    expect(assignmentsOf({ resources: left + dummy('b'), ...runsOnOne })['b']).toBe('one');
   });
 
   it('have room beside an instance that could not be stopped', () => {
     const cluster = { resources: clone('c', dummy('a'), { 'clone-max': '2' }), nodes: ['one'] as const };
-    const having = (did: string) => seatsOf({ ...cluster, one: { did: { a: did } } });
+    const having = (did: string) => assignmentsOf({ ...cluster, one: { did: { a: did } } });
     expect(having('start=0')).toEqual({ 'a:0': 'one', 'a:1': '-' });
     expect(having('start=0 stop=1')).toEqual({ 'a:0': 'one', 'a:1': 'one' });
   });
 
   it('promote another instance when a promotion has failed', () => {
-    const attributes = (points: string) => ({ 'master-a': points });
+    const attributes = (score: string) => ({ 'master-a': score });
     const cluster = {
       resources: clone('c', dummy('a'), promotable),
       two: { did: { a: 'start=0' }, attributes: attributes('5') },
     };
-    const having = (did: string) => seatsOf({ ...cluster, one: { did: { a: did }, attributes: attributes('10') } });
+    const having = (did: string) =>
+      assignmentsOf({ ...cluster, one: { did: { a: did }, attributes: attributes('10') } });
     expect(having('start=0')).toEqual({ 'a:0': 'one+', 'a:1': 'two' });
     expect(having('start=0 promote=1')).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
   });
@@ -424,65 +451,65 @@ describe('clones', () => {
   it('promote even where those that want to come along cannot', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const one = { did: { a: 'start=0' }, attributes: { 'master-a': '5' } };
-    const constraints = together('b', 'c', 20, 'with-rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
-    expect(seatsOf({ resources, constraints, one })['a:0']).toBe('one+');
+    const constraints = colocation('b', 'c', 20, 'with-rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
+    expect(assignmentsOf({ resources, constraints, one })['a:0']).toBe('one+');
   });
 
   it('with names of their own have failures of their own', () => {
     const options = { 'migration-threshold': '2', 'clone-max': '1' };
     const one = { attributes: { 'fail-count-a:1#monitor_10000': '2' } };
-    const seat = (more: Record<string, string>) =>
-      seatsOf({ resources: clone('c', dummy('a'), { ...options, ...more }), one })['a:0'];
-    expect([seat({}), seat({ 'globally-unique': 'true' })]).toEqual(['two', 'one']);
+    const assignment = (more: Record<string, string>) =>
+      assignmentsOf({ resources: clone('c', dummy('a'), { ...options, ...more }), one })['a:0'];
+    expect([assignment({}), assignment({ 'globally-unique': 'true' })]).toEqual(['two', 'one']);
   });
 
   it('of groups go by what agents say only when one is promoted', () => {
     const attributes = { 'master-a': '1000000', 'master-b': '-INFINITY' };
     const cluster = { resources: clone('c', group, { ...promotable, 'clone-max': '1' }), two: { attributes } };
-    expect(seatsOf(cluster)).toEqual({ 'a:0': 'one', 'b:0': 'one' });
+    expect(assignmentsOf(cluster)).toEqual({ 'a:0': 'one', 'b:0': 'one' });
     // Their members' scores are added up as plain numbers.
     const there = { ...cluster, two: { attributes, did: running } };
-    expect(seatsOf(there)).toEqual({ 'a:0': 'two+', 'b:0': 'two+' });
+    expect(assignmentsOf(there)).toEqual({ 'a:0': 'two+', 'b:0': 'two+' });
   });
 
   it('promote by what is said of a role, and not only for the sake of others', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const at = location('b', 'one', 1000);
-    const promotedAt = (constraints: string, fitness: string | undefined) => {
-      const attributes = (points: string | undefined) => (points === undefined ? {} : { 'master-a': points });
+    const promotedAt = (constraints: string, promotionScore: string | undefined) => {
+      const attributes = (score: string | undefined) => (score === undefined ? {} : { 'master-a': score });
       const states = {
-        one: { did: running, attributes: attributes(fitness) },
-        two: { did: running, attributes: attributes(fitness && '6') },
+        one: { did: running, attributes: attributes(promotionScore) },
+        two: { did: running, attributes: attributes(promotionScore && '6') },
       };
-      const seats = seatsOf({ resources, constraints: at + constraints, ...states });
-      return [seats['a:0'], seats['a:1']].find((seat) => seat?.endsWith('+'));
+      const assignments = assignmentsOf({ resources, constraints: at + constraints, ...states });
+      return [assignments['a:0'], assignments['a:1']].find((assignment) => assignment?.endsWith('+'));
     };
-    expect(promotedAt(together('c', 'b', -5, 'rsc-role="Promoted"'), '8')).toBe('two+');
-    expect(promotedAt(together('c', 'b', -5, 'rsc-role="Unpromoted"'), '5')).toBe('one+');
-    expect(promotedAt(together('c', 'b', 20, 'rsc-role="Unpromoted"'), '8')).toBe('one+');
-    expect(promotedAt(together('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"'), undefined)).toBeUndefined();
+    expect(promotedAt(colocation('c', 'b', -5, 'rsc-role="Promoted"'), '8')).toBe('two+');
+    expect(promotedAt(colocation('c', 'b', -5, 'rsc-role="Unpromoted"'), '5')).toBe('one+');
+    expect(promotedAt(colocation('c', 'b', 20, 'rsc-role="Unpromoted"'), '8')).toBe('one+');
+    expect(promotedAt(colocation('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"'), undefined)).toBeUndefined();
   });
 
   it('promote where another one wants to be that is to be with the promoted one', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
-    const constraints = together('c', 'b', 20, 'rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
+    const constraints = colocation('c', 'b', 20, 'rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
     const states = { one: { attributes: { 'master-a': '10' } }, two: { attributes: { 'master-a': '5' } } };
-    expect(seatsOf({ resources, constraints, ...states })).toEqual({ 'a:0': 'one', 'a:1': 'two+', b: 'two' });
+    expect(assignmentsOf({ resources, constraints, ...states })).toEqual({ 'a:0': 'one', 'a:1': 'two+', b: 'two' });
   });
 
   it('promote beside the promoted one of another where both must be together', () => {
     const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'), promotable);
-    const constraints = together('d', 'c', 'INFINITY', 'rsc-role="Promoted" with-rsc-role="Promoted"');
+    const constraints = colocation('d', 'c', 'INFINITY', 'rsc-role="Promoted" with-rsc-role="Promoted"');
     const one = { attributes: { 'master-b': '10' } };
     const two = { attributes: { 'master-a': '10', 'master-b': '5' } };
-    const seats = Object.values(seatsOf({ resources, constraints, one, two }));
-    expect(seats.sort()).toEqual(['one', 'one', 'two+', 'two+']);
+    const assignments = Object.values(assignmentsOf({ resources, constraints, one, two }));
+    expect(assignments.sort()).toEqual(['one', 'one', 'two+', 'two+']);
   });
 
   it('let only the promoted instance have company where the constraint asks for that', () => {
     const resources = clone('c', dummy('a'), { promotable: 'true' }) + dummy('b');
-    const constraints = together('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
-    expect(seatsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } })['b']).toBe('two');
+    const constraints = colocation('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
+    expect(assignmentsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } })['b']).toBe('two');
   });
 });
 
@@ -492,25 +519,31 @@ describe('the order of instances', () => {
   it('one that runs goes first, also when it has failed, but not where its clone may not be', () => {
     const resources = clone('c', dummy('a'));
     const failed = { did: { a: 'start=0 monitor/1000=1' }, attributes: standby };
-    expect(seatsOf({ resources, one: failed })).toEqual({ 'a:0': 'two', 'a:1': '-' });
+    expect(assignmentsOf({ resources, one: failed })).toEqual({ 'a:0': 'two', 'a:1': '-' });
     const one = { ...runsOnOne.one, attributes: standby };
-    expect(seatsOf({ resources, one, constraints: location('c', 'one', -2) })).toEqual({ 'a:0': '-', 'a:1': 'two' });
+    expect(assignmentsOf({ resources, one, constraints: location('c', 'one', -2) })).toEqual({
+      'a:0': '-',
+      'a:1': 'two',
+    });
   });
 
   it('the fittest for promotion on an open node goes before one that runs', () => {
     const one = { ...runsOnOne.one, attributes: { ...standby, 'master-a': '100' } };
     const two = { attributes: { 'master-a': '5' } };
-    expect(seatsOf({ resources: clone('c', dummy('a'), promotable), one, two })).toEqual({ 'a:0': '-', 'a:1': 'two+' });
+    expect(assignmentsOf({ resources: clone('c', dummy('a'), promotable), one, two })).toEqual({
+      'a:0': '-',
+      'a:1': 'two+',
+    });
   });
 
   it('a cloned group whose first member could not be stopped keeps its node', () => {
-    const seats = seatsOf({ resources: clone('c', group), one: { did: { a: 'start=0 stop=1' } } });
-    expect(seats).toMatchObject({ 'a:0': 'one', 'a:1': 'two', 'b:1': 'two' });
+    const assignments = assignmentsOf({ resources: clone('c', group), one: { did: { a: 'start=0 stop=1' } } });
+    expect(assignments).toMatchObject({ 'a:0': 'one', 'a:1': 'two', 'b:1': 'two' });
   });
 
   it('one that has failed keeps its node only if anything speaks for that', () => {
     const resources = dummy('b') + clone('c', dummy('a'), { 'clone-max': '1', 'resource-stickiness': '0' });
-    const having = (did: string) => seatsOf({ resources, one: { did: { a: did } } })['a:0'];
+    const having = (did: string) => assignmentsOf({ resources, one: { did: { a: did } } })['a:0'];
     expect([having('start=0'), having('start=0 monitor/1000=1')]).toEqual(['one', 'two']);
   });
 
@@ -518,47 +551,48 @@ describe('the order of instances', () => {
     const attributes = { 'master-a': '5' };
     const one = { did: { a: 'start=0 monitor/1000=1' }, attributes };
     const cluster = { resources: clone('c', dummy('a'), promotable), one, two: { did: { a: 'start=0' }, attributes } };
-    expect(seatsOf(cluster)).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
+    expect(assignmentsOf(cluster)).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
   });
 
   it('who would avoid them all avoids the best to be promoted', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const two = { did: { a: 'start=0 promote=0' }, attributes: { 'master-a': '5' } };
-    expect(seatsOf({ resources, constraints: together('b', 'c', -5), ...runsOnOne, two })['b']).toBe('one');
+    expect(assignmentsOf({ resources, constraints: colocation('b', 'c', -5), ...runsOnOne, two })['b']).toBe('one');
   });
 });
 
 it('hears the agent of a unique instance only where that is known, once it is known anywhere', () => {
   const resources = clone('c', dummy('a'), { ...promotable, 'globally-unique': 'true', 'clone-max': '1' });
   const two = { attributes: { 'master-a:0': '5' } };
-  expect(seatsOf({ resources, two })).toEqual({ 'a:0': 'two+' });
-  expect(seatsOf({ resources, two, one: { did: { 'a:0': 'monitor=7' } } })).toEqual({ 'a:0': 'one' });
+  expect(assignmentsOf({ resources, two })).toEqual({ 'a:0': 'two+' });
+  expect(assignmentsOf({ resources, two, one: { did: { 'a:0': 'monitor=7' } } })).toEqual({ 'a:0': 'one' });
 });
 
 it('has instances only beside a clone that their unpromoted role must be with, and promotes them there', () => {
   const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'));
-  const constraints = together('c', 'd', 'INFINITY', 'rsc-role="Unpromoted"') + location('d', 'one', '-INFINITY');
-  const seats = seatsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } });
-  expect(seats).toMatchObject({ 'a:0': 'two+', 'a:1': '-' });
+  const constraints = colocation('c', 'd', 'INFINITY', 'rsc-role="Unpromoted"') + location('d', 'one', '-INFINITY');
+  const assignments = assignmentsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } });
+  expect(assignments).toMatchObject({ 'a:0': 'two+', 'a:1': '-' });
 });
 
 it('seats instances away from what one of their roles would rather avoid', () => {
   const resources = dummy('b') + clone('c', dummy('a'), { ...promotable, 'clone-max': '1' });
-  const constraints = together('c', 'b', -5, 'rsc-role="Promoted"') + location('c', 'one', 2) + location('b', 'one', 9);
-  expect(seatsOf({ resources, constraints })).toEqual({ 'a:0': 'two', b: 'one' });
+  const constraints =
+    colocation('c', 'b', -5, 'rsc-role="Promoted"') + location('c', 'one', 2) + location('b', 'one', 9);
+  expect(assignmentsOf({ resources, constraints })).toEqual({ 'a:0': 'two', b: 'one' });
 });
 
 describe('who is heard', () => {
   it('a clone without its ticket all the same', () => {
     const ticket = '<rsc_ticket id="t" rsc="c" ticket="T"/>';
-    const constraints = ticket + together('c', 'b', 20) + location('c', 'two', 5);
-    expect(seatsOf({ resources: dummy('b') + clone('c', dummy('a')), constraints })['b']).toBe('two');
+    const constraints = ticket + colocation('c', 'b', 20) + location('c', 'two', 5);
+    expect(assignmentsOf({ resources: dummy('b') + clone('c', dummy('a')), constraints })['b']).toBe('two');
   });
 
   it('not a follower that would leave only closed nodes to a clone', () => {
     const resources = clone('c', dummy('a'), { 'clone-max': '1' }) + dummy('b');
-    const constraints = together('b', 'c', '-INFINITY') + location('b', 'two', 30);
-    expect(seatsOf({ resources, constraints, one: { attributes: { standby: 'on' } } })).toEqual({
+    const constraints = colocation('b', 'c', '-INFINITY') + location('b', 'two', 30);
+    expect(assignmentsOf({ resources, constraints, one: { attributes: { standby: 'on' } } })).toEqual({
       'a:0': 'two',
       b: '-',
     });
@@ -566,124 +600,127 @@ describe('who is heard', () => {
 
   it('not those behind a follower that would leave no place', () => {
     const nowhere = location('b', 'one', -1) + location('b', 'two', -1);
-    const constraints = together('b', 'a') + together('c', 'b') + nowhere + location('c', 'two', 5);
-    expect(seatsOf({ resources: both + dummy('c'), constraints })['a']).toBe('one');
+    const constraints = colocation('b', 'a') + colocation('c', 'b') + nowhere + location('c', 'two', 5);
+    expect(assignmentsOf({ resources: both + dummy('c'), constraints })['a']).toBe('one');
   });
 
   it('the members of a group before other followers', () => {
-    const constraints = together('A', 'g', '-INFINITY') + location('A', 'two', 3) + location('b', 'one', '-INFINITY');
+    const constraints = colocation('A', 'g', '-INFINITY') + location('A', 'two', 3) + location('b', 'one', '-INFINITY');
     const resources = group + dummy('A', meta('A', { priority: '1' }));
-    expect(seatsOf({ resources, constraints })).toEqual({ a: 'two', b: 'two', A: 'one' });
+    expect(assignmentsOf({ resources, constraints })).toEqual({ a: 'two', b: 'two', A: 'one' });
   });
 
   it('a promotable clone before another clone, and a member of a group like any primitive', () => {
     const single = { 'clone-max': '1' };
     const clones = clone('c', dummy('a'), single) + clone('d', dummy('b'), { ...single, ...promotable });
-    const avoids = (...others: string[]) => others.map((other) => together('e', other, -5)).join('');
+    const avoids = (...others: string[]) => others.map((other) => colocation('e', other, -5)).join('');
     const apart = location('c', 'one', 9) + location('d', 'two', 9);
-    expect(seatsOf({ resources: clones + dummy('e'), constraints: apart + avoids('c', 'd') })['e']).toBe('one');
+    expect(assignmentsOf({ resources: clones + dummy('e'), constraints: apart + avoids('c', 'd') })['e']).toBe('one');
     const resources = `${dummy('a')}<group id="g">${dummy('b')}</group>${dummy('e')}`;
     const constraints = location('a', 'one', 9) + location('b', 'two', 9) + avoids('a', 'b');
-    expect(seatsOf({ resources, constraints })['e']).toBe('two');
+    expect(assignmentsOf({ resources, constraints })['e']).toBe('two');
   });
 });
 
 describe('capacities', () => {
   const needing = (id: string, cpu: number, more = '') =>
     dummy(id, `${more}<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="${cpu}"/></utilization>`);
-  const seatsWith = (cpus: number[], cluster: Cluster) => {
-    const facts = factsOf({ ...cluster, options: { 'placement-strategy': 'utilization' } });
+  const assignmentsWith = (cpus: number[], cluster: Cluster) => {
+    const facts = clusterStateOf({ ...cluster, options: { 'placement-strategy': 'utilization' } });
     for (const [index, node] of facts.nodes.entries())
       Object.assign(node, { capacity: new Map([['cpu', cpus[index]]]) });
-    return seatsIn(facts, assignResources(facts));
+    return assignmentsIn(facts, assignResources(facts));
   };
 
   it('a group that fits nowhere as a whole begins where there is most room', () => {
     const resources = `<group id="g">${needing('a', 1)}${needing('b', 5)}</group>`;
-    expect(seatsWith([2, 3], { resources })).toEqual({ a: 'two', b: '-' });
+    expect(assignmentsWith([2, 3], { resources })).toEqual({ a: 'two', b: '-' });
   });
 
   it('leaves room for an instance of a clone that must come along', () => {
     const resources = dummy('b') + clone('c', needing('a', 2));
-    expect(seatsWith([1, 2], { resources, constraints: together('c', 'b') })).toMatchObject({ b: 'two', 'a:0': 'two' });
+    expect(assignmentsWith([1, 2], { resources, constraints: colocation('c', 'b') })).toMatchObject({
+      b: 'two',
+      'a:0': 'two',
+    });
   });
 
   it('a cloned group moves as a whole to where it fits', () => {
     const resources = clone('c', `<group id="g">${needing('a', 4)}${needing('b', 1)}</group>`, { 'clone-max': '1' });
-    expect(seatsWith([3, 5], { resources, one: { did: running } })).toEqual({ 'a:0': 'two', 'b:0': 'two' });
+    expect(assignmentsWith([3, 5], { resources, one: { did: running } })).toEqual({ 'a:0': 'two', 'b:0': 'two' });
   });
 
   it('what is frozen without its ticket is not seated earlier for that', () => {
     const constraints = '<rsc_ticket id="t" rsc="g" ticket="T" loss-policy="freeze"/>';
     const resources = `${needing('a', 4)}<group id="g">${needing('b', 4)}${dummy('d')}</group>`;
     const one = { did: { ...running, d: 'start=0' } };
-    expect(seatsWith([7, 0], { resources, constraints, one })).toEqual({ a: 'one', b: 'one', d: 'one' });
+    expect(assignmentsWith([7, 0], { resources, constraints, one })).toEqual({ a: 'one', b: 'one', d: 'one' });
   });
 
   it('nothing is used up of a capacity that a node does not have', () => {
     const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + dummy('b');
-    const facts = factsOf({ resources, options: { 'placement-strategy': 'balanced' }, ...runsOnOne });
+    const facts = clusterStateOf({ resources, options: { 'placement-strategy': 'balanced' }, ...runsOnOne });
     Object.assign(facts.nodes[0]!, { capacity: new Map([['memory', 1]]) });
-    expect(seatsIn(facts, assignResources(facts))).toEqual({ a: 'one', b: 'one' });
+    expect(assignmentsIn(facts, assignResources(facts))).toEqual({ a: 'one', b: 'one' });
   });
 
   it('an instance that is one too many and left alone takes room all the same', () => {
     const resources = clone('c', needing('a', 2), { 'clone-max': '0', 'is-managed': 'false' }) + needing('b', 2);
-    expect(seatsWith([3], { resources, nodes: ['one'], ...runsOnOne })['b']).toBe('-');
+    expect(assignmentsWith([3], { resources, nodes: ['one'], ...runsOnOne })['b']).toBe('-');
   });
 
   it('what asks for 0 of a capacity does not fit on a node that is overfull', () => {
     const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + needing('b', 0);
-    expect(seatsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: '-' });
+    expect(assignmentsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: '-' });
   });
 
   it('what runs on a closed node has its turn like what may stay', () => {
     const one = { ...runsOnOne.one, attributes: { standby: 'on' } };
     const cluster = { resources: needing('a', 2) + needing('b', 2), one, two: { did: { b: 'start=0' } } };
-    expect(seatsWith([3, 3], cluster)).toEqual({ a: 'two', b: '-' });
+    expect(assignmentsWith([3, 3], cluster)).toEqual({ a: 'two', b: '-' });
   });
 });
 
 it('leaves out what no node has room for, the least important first', () => {
-  const needs = (id: string, priority: string) =>
+  const dependencies = (id: string, priority: string) =>
     dummy(
       id,
       `${meta(id, { priority })}<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="2"/></utilization>`,
     );
-  const facts = factsOf({
-    resources: needs('a', '1') + needs('b', '2'),
+  const facts = clusterStateOf({
+    resources: dependencies('a', '1') + dependencies('b', '2'),
     options: { 'placement-strategy': 'utilization' },
     nodes: ['one'],
   });
   const [one] = facts.nodes;
   const roomy = { ...facts, nodes: [Object.assign(one!, { capacity: new Map([['cpu', 3]]) })] };
-  expect(seatsIn(roomy, assignResources(roomy))).toEqual({ a: '-', b: 'one' });
+  expect(assignmentsIn(roomy, assignResources(roomy))).toEqual({ a: '-', b: 'one' });
 });
 
 it('seats those first that want most to stay, where capacities count', () => {
   const needing = (id: string) =>
     dummy(id, `<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="2"/></utilization>`);
   const cluster = { resources: needing('a') + needing('b'), options: { 'placement-strategy': 'utilization' } };
-  const seatsWith = (constraints: string, did: Record<string, string>) => {
-    const facts = factsOf({ ...cluster, constraints, nodes: ['one'], one: { did } });
+  const assignmentsWith = (constraints: string, did: Record<string, string>) => {
+    const facts = clusterStateOf({ ...cluster, constraints, nodes: ['one'], one: { did } });
     const [one] = facts.nodes;
     const narrow = { ...facts, nodes: [Object.assign(one!, { capacity: new Map([['cpu', 3]]) })] };
-    return seatsIn(narrow, assignResources(narrow));
+    return assignmentsIn(narrow, assignResources(narrow));
   };
-  expect(seatsWith('', {})).toEqual({ a: 'one', b: '-' });
-  expect(seatsWith('', { b: 'start=0' })).toEqual({ a: '-', b: 'one' });
-  expect(seatsWith(location('b', 'one', 1), {})).toEqual({ a: '-', b: 'one' });
+  expect(assignmentsWith('', {})).toEqual({ a: 'one', b: '-' });
+  expect(assignmentsWith('', { b: 'start=0' })).toEqual({ a: '-', b: 'one' });
+  expect(assignmentsWith(location('b', 'one', 1), {})).toEqual({ a: '-', b: 'one' });
 });
 
 it('does not care in which order nodes and constraints are written', () => {
   const constraints = [
-    together('a', 'b', 10),
+    colocation('a', 'b', 10),
     location('a', 'two', 5),
     location('b', 'one', 5),
     location('c', 'one', 1),
   ];
   const resources = both + dummy('c') + clone('d', dummy('e'));
-  const written = seatsOf({ resources, constraints: constraints.join('') });
-  const turned = seatsOf({ resources, constraints: constraints.reverse().join(''), nodes: ['two', 'one'] });
+  const written = assignmentsOf({ resources, constraints: constraints.join('') });
+  const turned = assignmentsOf({ resources, constraints: constraints.reverse().join(''), nodes: ['two', 'one'] });
   expect(turned).toEqual(written);
 });

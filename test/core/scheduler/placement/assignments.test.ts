@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { actionsOf, type Cluster, clone, dummy, location, meta, type State, together } from '../cluster.ts';
+import { actionsOf, type Cluster, clone, colocation, dummy, location, meta, type State } from '../cluster.ts';
 
-const onFail = (name: string, remedy: string): string =>
-  `<operations><op id="op-${name}" name="${name}" interval="0" on-fail="${remedy}"/></operations>`;
+const onFail = (name: string, reaction: string): string =>
+  `<operations><op id="op-${name}" name="${name}" interval="0" on-fail="${reaction}"/></operations>`;
 const running = { did: { a: 'start=0' } };
 const promotable = { promotable: 'true' };
 const single = { 'clone-max': '1' };
 const unique = { 'globally-unique': 'true' };
 const group = (id: string, ...members: string[]): string => `<group id="${id}">${members.join('')}</group>`;
 const left = (id: string): string => dummy(id, meta(id, { 'is-managed': 'false' }));
-const scored = (points: number, did: Record<string, string> = { a: 'start=0' }): State => ({
+const scored = (score: number, did: Record<string, string> = { a: 'start=0' }): State => ({
   did,
-  attributes: { 'master-a': String(points) },
+  attributes: { 'master-a': String(score) },
 });
 const ofPromoted = 'rsc-role="Promoted"';
 
@@ -51,7 +51,7 @@ const instances: Row[] = [
     'what a follower dislikes weighs against stickiness, and closes no node to the clone',
     {
       resources: clone('c', dummy('a'), single) + dummy('b'),
-      constraints: together('b', 'c', 1) + location('b', 'one', '-INFINITY'),
+      constraints: colocation('b', 'c', 1) + location('b', 'one', '-INFINITY'),
       one: running,
     },
     'start b two',
@@ -60,7 +60,7 @@ const instances: Row[] = [
     'with one for every node they still make way for a follower that would avoid them',
     {
       resources: clone('c', dummy('a')) + dummy('b'),
-      constraints: together('b', 'c', -500_000) + location('b', 'one', 50),
+      constraints: colocation('b', 'c', -500_000) + location('b', 'one', 50),
       one: running,
     },
     'move a:0 one two, start a:1 one, start b one',
@@ -89,7 +89,7 @@ const instances: Row[] = [
     'one that is frozen without its ticket is no company',
     {
       resources: clone('c', dummy('a')) + dummy('b'),
-      constraints: `${together('b', 'c')}<rsc_ticket id="t" rsc="c" ticket="T" loss-policy="freeze"/>`,
+      constraints: `${colocation('b', 'c')}<rsc_ticket id="t" rsc="c" ticket="T" loss-policy="freeze"/>`,
       one: { did: { a: 'start=0', b: 'start=0' } },
     },
     'stop b one',
@@ -99,7 +99,7 @@ const instances: Row[] = [
     {
       resources: clone('c', dummy('a')) + dummy('b'),
       constraints:
-        together('b', 'c', 'INFINITY', 'node-attribute="site"') + location('c', 'one', -1) + location('b', 'one', 5),
+        colocation('b', 'c', 'INFINITY', 'node-attribute="site"') + location('c', 'one', -1) + location('b', 'one', 5),
     },
     'start a:0 two, start b two',
   ],
@@ -136,7 +136,7 @@ const instances: Row[] = [
     'one beyond clone-max is no company',
     {
       resources: clone('c', left('a'), single) + dummy('b'),
-      constraints: together('b', 'c'),
+      constraints: colocation('b', 'c'),
       one: running,
       two: running,
     },
@@ -186,7 +186,7 @@ const members: Row[] = [
     'one stops without what its group must be with, although the one before it is left there',
     {
       resources: group('g', left('a'), dummy('b')) + left('d'),
-      constraints: together('g', 'd'),
+      constraints: colocation('g', 'd'),
       one: { did: { a: 'start=0', b: 'start=0' } },
     },
     'stop b one',
@@ -201,12 +201,12 @@ const members: Row[] = [
   ],
 ];
 
-const heard: Row[] = [
+const counted: Row[] = [
   [
     'not what a failure stops',
     {
       resources: dummy('b') + dummy('a', onFail('start', 'stop')),
-      constraints: together('a', 'b') + location('a', 'two', 50),
+      constraints: colocation('a', 'b') + location('a', 'two', 50),
       one: { did: { a: 'start=1' } },
     },
     'start b one, stop a one',
@@ -215,7 +215,7 @@ const heard: Row[] = [
     'not what is stopped for running twice',
     {
       resources: dummy('b') + dummy('a', meta('a', { 'multiple-active': 'stop_only' })),
-      constraints: together('a', 'b') + location('a', 'two', 50),
+      constraints: colocation('a', 'b') + location('a', 'two', 50),
       one: running,
       two: running,
     },
@@ -228,7 +228,7 @@ const heard: Row[] = [
   ],
   [
     'in a circle a resource hears itself once more',
-    { resources: dummy('a') + dummy('b'), constraints: together('a', 'b', 1) + together('b', 'a', -100) },
+    { resources: dummy('a') + dummy('b'), constraints: colocation('a', 'b', 1) + colocation('b', 'a', -100) },
     'start a two, start b one',
   ],
 ];
@@ -248,7 +248,7 @@ const promotion: Row[] = [
     'a preference for what can run nowhere keeps nobody down',
     {
       resources: clone('c', dummy('a'), promotable) + dummy('b'),
-      constraints: together('c', 'b', 20, ofPromoted) + location('b', 'one', '-INFINITY'),
+      constraints: colocation('c', 'b', 20, ofPromoted) + location('b', 'one', '-INFINITY'),
       nodes: ['one'],
       one: scored(5),
     },
@@ -258,7 +258,7 @@ const promotion: Row[] = [
     'with fewer instances than nodes a preference counts where the other one is',
     {
       resources: clone('c', dummy('a'), { ...promotable, ...single }) + clone('d', dummy('b')),
-      constraints: together('c', 'd', 20, ofPromoted),
+      constraints: colocation('c', 'd', 20, ofPromoted),
       one: { did: { a: 'start=0', b: 'start=0' } },
       two: { did: { b: 'start=0' } },
     },
@@ -268,7 +268,7 @@ const promotion: Row[] = [
     'an interleaved one is promoted beside the instance that it must be with',
     {
       resources: clone('c', dummy('a'), { ...promotable, interleave: 'true' }) + clone('d', dummy('b')),
-      constraints: together('c', 'd', 'INFINITY', ofPromoted),
+      constraints: colocation('c', 'd', 'INFINITY', ofPromoted),
       nodes: ['one'],
       one: { did: { a: 'start=0', b: 'start=0' } },
     },
@@ -309,7 +309,7 @@ const promotion: Row[] = [
     'a preference counts where the other one is although only one node is open to the clone',
     {
       resources: clone('c', dummy('a'), { ...promotable, ...single }) + clone('d', dummy('b')),
-      constraints: together('c', 'd', 100, 'rsc-role="Unpromoted"') + location('c', 'two', -200),
+      constraints: colocation('c', 'd', 100, 'rsc-role="Unpromoted"') + location('c', 'two', -200),
       one: scored(10, { a: 'start=0', b: 'start=0' }),
       two: { did: { b: 'start=0' } },
     },
@@ -319,7 +319,7 @@ const promotion: Row[] = [
     'a group is not promoted just for being beside what it must be with',
     {
       resources: clone('c', group('g', dummy('a')), promotable) + dummy('b'),
-      constraints: together('c', 'b', 'INFINITY', ofPromoted),
+      constraints: colocation('c', 'b', 'INFINITY', ofPromoted),
       nodes: ['one'],
       one: { did: { a: 'start=0', b: 'start=0' } },
     },
@@ -330,7 +330,7 @@ const promotion: Row[] = [
 describe.each([
   ['instances', instances],
   ['members of a group', members],
-  ['who is heard', heard],
+  ['who is heard', counted],
   ['promotion', promotion],
 ])('%s', (_, rows) => {
   it.each(rows)('%s', (_, cluster, expected) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionsOf, type Cluster, clone, dummy, location, meta, together } from '../cluster.ts';
+import { actionsOf, type Cluster, clone, colocation, dummy, location, meta } from '../cluster.ts';
 
 const promotable = { promotable: 'true' };
 const running = { did: { a: 'start=0' } };
@@ -27,7 +27,7 @@ test('a group is demoted when the member that is left alone is not promoted', ()
 test('a colocation of the unpromoted role does not demote a group', () => {
   const cluster: Cluster = {
     resources: grouped(dummy('a')) + dummy('b'),
-    constraints: together('c', 'b', 'INFINITY', 'rsc-role="Unpromoted"'),
+    constraints: colocation('c', 'b', 'INFINITY', 'rsc-role="Unpromoted"'),
     nodes: ['one'],
     one: { did: { a: 'promote=0', b: 'start=0' }, attributes: { 'master-a': '5' } },
   };

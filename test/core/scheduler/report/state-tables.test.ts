@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { resourceTable } from '../../../../src/core/scheduler/report/state-tables.ts';
-import { clone, dummy, factsOf } from '../cluster.ts';
+import { clone, clusterStateOf, dummy } from '../cluster.ts';
 
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 
@@ -10,14 +10,15 @@ test('nothing is told of a clone that nobody manages and that runs on no node th
     options: { 'stonith-enabled': 'true' },
     two: { is: left, did: { a: 'start=0' } },
   };
-  expect(resourceTable(factsOf(cluster)).resources).toEqual({});
-  const both = factsOf({ ...cluster, one: { did: { a: 'start=0' } } });
+  expect(resourceTable(clusterStateOf(cluster)).resources).toEqual({});
+  const both = clusterStateOf({ ...cluster, one: { did: { a: 'start=0' } } });
   expect(resourceTable(both).resources).toEqual({ a: { one: 'Started', two: 'Started' } });
 });
 
 test('what is no longer configured and left alone is told of, also on a node that has left', () => {
   const tableOf = (options: Record<string, string>) =>
-    resourceTable(factsOf({ resources: dummy('a'), options, two: { is: left, did: { gone: 'start=0' } } })).resources;
+    resourceTable(clusterStateOf({ resources: dummy('a'), options, two: { is: left, did: { gone: 'start=0' } } }))
+      .resources;
   const kept = { 'stop-orphan-resources': 'false' };
   expect(tableOf({ 'stonith-enabled': 'true', ...kept })).toEqual({ a: {}, gone: { two: 'Started' } });
   expect(tableOf({ 'shutdown-lock': 'true', ...kept })).toEqual({ a: {}, gone: { two: 'Started' } });
@@ -27,7 +28,8 @@ test('what is no longer configured and left alone is told of, also on a node tha
 test('what a migration has left behind is told of only where it has failed', () => {
   const tableOf = (more: string) => {
     const one = { did: { a: `start=0 migrate_to=0${more}` } };
-    return resourceTable(factsOf({ resources: dummy('a'), one, two: { did: { a: 'migrate_from=0' } } })).resources;
+    return resourceTable(clusterStateOf({ resources: dummy('a'), one, two: { did: { a: 'migrate_from=0' } } }))
+      .resources;
   };
   expect(tableOf('')).toEqual({ a: { two: 'Started' } });
   expect(tableOf(' stop=1')).toEqual({ a: { one: 'Started', two: 'Started' } });
@@ -38,8 +40,9 @@ test('of a node that is lost nobody knows what else has failed there', () => {
   const did = 'start=0 monitor/10000=1';
   const device = '<primitive id="f" class="stonith" type="x"/>';
   const flagsOf = (resources: string) =>
-    resourceTable(factsOf({ resources, options: { 'stonith-enabled': 'true' }, one: { did: { a: did, b: did } } }))
-      .flags;
+    resourceTable(
+      clusterStateOf({ resources, options: { 'stonith-enabled': 'true' }, one: { did: { a: did, b: did } } }),
+    ).flags;
   expect(flagsOf(`${device}${dummy('a', operations)}${dummy('b')}`)).toEqual({ a: ['failed'] });
   expect(flagsOf(`${device}${dummy('b')}${dummy('a', operations)}`)).toEqual({ a: ['failed'], b: ['failed'] });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseCib } from '../../../../src/core/cib/xml.ts';
 import { type Simulation, simulate } from '../../../../src/core/scheduler/simulate.ts';
 import type { OperationSpec } from '../../../../src/core/scheduler/simulation/operation-spec.ts';
-import { type Cluster, clone, dummy, factsOf, meta } from '../cluster.ts';
+import { type Cluster, clone, clusterStateOf, dummy, meta } from '../cluster.ts';
 
 const xml = `<cib have-quorum="1"><configuration>
   <crm_config><cluster_property_set id="p"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -24,22 +24,21 @@ function simulated(failures: OperationSpec[] = []): Simulation {
 }
 
 test('everything runs afterwards, and the next decision finds nothing to do', () => {
-  const { applied: played, report: answer } = simulated();
-  expect(answer.revised.resources).toEqual({ disk: { one: 'Started' }, web: { one: 'Started' } });
-  expect(played).toMatchObject({ failed: [], skipped: [] });
-  expect(simulate(played.cib, environment).report.transition).toEqual([]);
+  const { applied, report } = simulated();
+  expect(report.revised.resources).toEqual({ disk: { one: 'Started' }, web: { one: 'Started' } });
+  expect(applied).toMatchObject({ failed: [], skipped: [] });
+  expect(simulate(applied.cib, environment).report.transition).toEqual([]);
 });
 
 test('a failure that is wanted ends the play there', () => {
-  const { applied: played, report: answer } = simulated([
-    { resource: 'disk', task: 'start', intervalMs: 0, node: 'one', rc: 1 },
-  ]);
-  expect(played.failed.map(({ key }) => key)).toEqual(['disk_start_0 one']);
-  expect(played.skipped.map(({ key }) => key)).toEqual(['web_start_0 one', 'web_monitor_10000 one']);
-  expect(answer.revised.resources['web']).toEqual({});
+  const { applied, report } = simulated([{ resource: 'disk', task: 'start', intervalMs: 0, node: 'one', rc: 1 }]);
+  expect(applied.failed.map(({ key }) => key)).toEqual(['disk_start_0 one']);
+  expect(applied.skipped.map(({ key }) => key)).toEqual(['web_start_0 one', 'web_monitor_10000 one']);
+  expect(report.revised.resources['web']).toEqual({});
 });
 
-const afterwards = (cluster: Cluster): unknown => simulate(factsOf(cluster).cib, environment).report.revised.resources;
+const afterwards = (cluster: Cluster): unknown =>
+  simulate(clusterStateOf(cluster).cib, environment).report.revised.resources;
 
 test('what a monitor has seen stays true when the monitor is cancelled', () => {
   const resources = dummy('web', meta('web', { maintenance: 'true' }));

@@ -2,7 +2,17 @@
 import { expect, test } from 'vitest';
 import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
-import { actionsOf, type Cluster, clone, dummy, factsOf, location, meta, order, together } from '../cluster.ts';
+import {
+  actionsOf,
+  type Cluster,
+  clone,
+  clusterStateOf,
+  colocation,
+  dummy,
+  location,
+  meta,
+  order,
+} from '../cluster.ts';
 
 const stopped = { 'target-role': 'Stopped' };
 const runs = (...ids: string[]) => ({ did: Object.fromEntries(ids.map((id) => [id, 'start=0'])) });
@@ -52,7 +62,12 @@ test('a resource migrates although its parameters have changed', () => {
 test('with stop_unexpected a resource goes on where it belongs, unless it has to begin anew there', () => {
   const startOf = (cluster: Partial<Cluster>): boolean => {
     const b = dummy('b', meta('b', { 'multiple-active': 'stop_unexpected', 'resource-stickiness': '5' }));
-    const facts = factsOf({ resources: dummy('a') + b, constraints: order('a', 'b'), two: runs('b'), ...cluster });
+    const facts = clusterStateOf({
+      resources: dummy('a') + b,
+      constraints: order('a', 'b'),
+      two: runs('b'),
+      ...cluster,
+    });
     return buildTransition(facts, assignResources(facts)).transition.some(
       ({ key, implied }) => key.startsWith('b_start') && !implied,
     );
@@ -106,7 +121,12 @@ test('nothing stands on what nobody may touch on a node that is gone', () => {
 test('of a group only the place counts for those that are to be with it', () => {
   const needsNothing = dummy('a', meta('a', { requires: 'nothing' }));
   const start = (inner: string, primary: string): string =>
-    actionsOf({ resources: needsNothing + inner, constraints: together('a', primary), quorum: false, nodes: ['one'] });
+    actionsOf({
+      resources: needsNothing + inner,
+      constraints: colocation('a', primary),
+      quorum: false,
+      nodes: ['one'],
+    });
   expect(start(dummy('b'), 'b')).toBe('start a one blocked, start b one blocked');
   expect(start(`<group id="g">${dummy('b')}</group>`, 'g')).toBe('start a one, start b one blocked');
   expect(start(`<group id="g">${dummy('b')}</group>`, 'b')).toBe('start a one, start b one blocked');
@@ -145,7 +165,7 @@ const unmanaged = (id: string): string => dummy(id, meta(id, { 'is-managed': 'fa
 test('a dependent keeps running beside a failed primary that cannot be stopped', () => {
   const resources = clone('c', `<group id="g">${dummy('a')}${unmanaged('b')}</group>`) + dummy('d');
   const one = { did: { a: 'start=0 monitor/10000=1', b: 'start=0', d: 'start=0' } };
-  expect(actionsOf({ resources, constraints: together('d', 'c'), nodes: ['one'], one })).toBe('stop a:0 one blocked');
+  expect(actionsOf({ resources, constraints: colocation('d', 'c'), nodes: ['one'], one })).toBe('stop a:0 one blocked');
 });
 
 test.each([
@@ -153,7 +173,7 @@ test.each([
   ['switched off', dummy('b', meta('b', stopped))],
 ])('in a circle of colocations a dependent stops when its primary in a group is %s and does not run', (_, primary) => {
   const resources = `<group id="g">${dummy('a')}${primary}</group>${dummy('d')}`;
-  expect(actionsOf({ resources, constraints: together('a', 'd') + together('d', 'b'), two: runs('d') })).toBe(
+  expect(actionsOf({ resources, constraints: colocation('a', 'd') + colocation('d', 'b'), two: runs('d') })).toBe(
     'stop d two',
   );
 });

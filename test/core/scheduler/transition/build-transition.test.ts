@@ -6,8 +6,8 @@ import { buildTransition } from '../../../../src/core/scheduler/transition/build
 import { Scene, type Situation } from '../situation.ts';
 
 /** `stop b one, start b one`: what becomes of whom, without reasons. */
-function actions({ facts, placement }: Situation): string {
-  return actionEntries(buildTransition(facts, placement))
+function actions({ facts: cluster, placement }: Situation): string {
+  return actionEntries(buildTransition(cluster, placement))
     .map(({ action, resource, instance, node, from, to, blocked }) =>
       [action, instance ?? resource ?? node, ...new Set([from, to].filter(Boolean)), blocked ? 'blocked' : '']
         .filter(Boolean)
@@ -16,8 +16,8 @@ function actions({ facts, placement }: Situation): string {
     .join(', ');
 }
 
-function steps({ facts, placement }: Situation): string[] {
-  return transitionEntries(buildTransition(facts, placement)).map((entry) =>
+function steps({ facts: cluster, placement }: Situation): string[] {
+  return transitionEntries(buildTransition(cluster, placement)).map((entry) =>
     'pseudo' in entry
       ? entry.pseudo
       : [entry.op, entry.instance ?? entry.resource, entry.node].filter(Boolean).join(' '),
@@ -169,13 +169,13 @@ test('a resource is looked for everywhere before it starts, and watched from the
 });
 
 test('of several foundations any one is enough, and none of them makes the resource begin anew', () => {
-  for (const [seat, expected] of [
+  for (const [assignment, expected] of [
     ['one', 'recover a one'],
     ['', 'recover a one'],
   ] as const) {
     const scene = new Scene('one', 'two');
     const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
-    const b = scene.primitive({ id: 'b', runs: seat, seat });
+    const b = scene.primitive({ id: 'b', runs: assignment, seat: assignment });
     const c = scene.primitive({ id: 'c', runs: 'one', seat: 'one' });
     scene.order('o', [a, b], c);
     expect(actions(scene.end())).toBe(expected);
@@ -191,8 +191,8 @@ test('orders in a circle are found, and name the steps that wait for each other'
   const [a, b] = [scene.primitive({ id: 'a', seat: 'one' }), scene.primitive({ id: 'b', seat: 'one' })];
   scene.order('o', a, b);
   scene.order('p', b, a);
-  const { facts, placement } = scene.end();
-  const { cycles, transition } = buildTransition(facts, placement);
-  expect(cycles.map((circle) => circle.map(({ key }) => key).sort())).toEqual([['a_start_0 one', 'b_start_0 one']]);
+  const { facts: cluster, placement } = scene.end();
+  const { cycles, transition } = buildTransition(cluster, placement);
+  expect(cycles.map((cycle) => cycle.map(({ key }) => key).sort())).toEqual([['a_start_0 one', 'b_start_0 one']]);
   expect(transition).toEqual([]);
 });

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { decide } from '../../../../src/core/scheduler/simulate.ts';
-import { actionsOf, clone, dummy, factsOf, location, md5, meta, nowS, order, together } from '../cluster.ts';
+import { actionsOf, clone, clusterStateOf, colocation, dummy, location, md5, meta, nowS, order } from '../cluster.ts';
 
 const both = { a: 'start=0', b: 'start=0' };
-const beside = clone('d', dummy('b'), { interleave: 'true' });
+const partner = clone('d', dummy('b'), { interleave: 'true' });
 
 test('an interleaved instance does not run after the promotion of one that is not to be promoted', () => {
   const actions = actionsOf({
-    resources: clone('c', dummy('a'), { promotable: 'true' }) + beside,
+    resources: clone('c', dummy('a'), { promotable: 'true' }) + partner,
     constraints: order('c', 'd', 'first-action="promote" then-action="start"'),
     one: { did: { ...both, a: 'promote=0' }, attributes: { 'master-a': '5' } },
     two: { did: both },
@@ -17,7 +17,7 @@ test('an interleaved instance does not run after the promotion of one that is no
 
 test('after a stop an interleaved instance has to do with the one that stops beside it', () => {
   const actions = actionsOf({
-    resources: clone('c', dummy('a'), { 'clone-max': '1' }) + beside,
+    resources: clone('c', dummy('a'), { 'clone-max': '1' }) + partner,
     constraints: order('c', 'd', 'first-action="stop" then-action="start"') + location('c', 'two', 100),
     one: { did: both },
     two: { did: { b: 'start=0' } },
@@ -27,7 +27,7 @@ test('after a stop an interleaved instance has to do with the one that stops bes
 
 test('an interleaved instance with none beside it may stop', () => {
   const actions = actionsOf({
-    resources: clone('c', dummy('a')) + beside,
+    resources: clone('c', dummy('a')) + partner,
     constraints: order('c', 'd', 'then-action="stop"'),
     one: { did: both },
     two: { did: both, attributes: { standby: 'on' } },
@@ -42,7 +42,7 @@ test('nothing stands on an instance beyond clone-max, though it is left alone', 
 
 test('in a circle of colocations nothing starts beside what has no place', () => {
   const resources = dummy('a', meta('a', { 'target-role': 'Stopped' })) + dummy('b');
-  const constraints = together('a', 'b') + together('b', 'a');
+  const constraints = colocation('a', 'b') + colocation('b', 'a');
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start b one blocked');
 });
 
@@ -50,7 +50,7 @@ const promotable = { promotable: 'true' };
 const fit = { 'master-a': '5' };
 
 test('nor does it run after the promotion of a group that is not to be promoted', () => {
-  const resources = clone('c', `<group id="g">${dummy('a')}</group>`, promotable) + beside;
+  const resources = clone('c', `<group id="g">${dummy('a')}</group>`, promotable) + partner;
   const constraints = order('c', 'd', 'first-action="promote" then-action="start"');
   expect(actionsOf({ resources, constraints, nodes: ['one'], one: { did: both } })).toBe('stop b:0 one');
 });
@@ -59,7 +59,7 @@ test('what others restart is promoted again in the next transition, unless a mon
   const isPromotedAgain = (inside = '', more = ''): boolean => {
     const resources = clone('c', dummy('a', inside), promotable) + dummy('b') + dummy('e');
     const one = { did: { a: 'promote=0' }, attributes: fit };
-    const { cib } = factsOf({ resources, constraints: order('b', 'c') + more, nodes: ['one'], one });
+    const { cib } = clusterStateOf({ resources, constraints: order('b', 'c') + more, nodes: ['one'], one });
     return decide(cib, { nowS, md5 }).transition.some(({ task }) => task === 'promote');
   };
   expect(isPromotedAgain()).toBe(false);
@@ -75,8 +75,8 @@ test('the reverse of an order holds back only a stop, and only for a stop', () =
   const after = (actions: string, did: Record<string, string>, attributes = {}): string =>
     actionsOf({ resources, constraints: order('c', 'b', actions), nodes: ['one'], one: { did, attributes } });
   expect(after('first-action="demote"', both, fit)).toBe('promote a:0 one');
-  const stuck = { a: 'promote=0', b: 'start=0 stop=1' };
-  expect(after('first-action="promote" then-action="start"', stuck)).toBe('demote a:0 one');
+  const failedStop = { a: 'promote=0', b: 'start=0 stop=1' };
+  expect(after('first-action="promote" then-action="start"', failedStop)).toBe('demote a:0 one');
 });
 
 test('clone-min counts for stops too', () => {

@@ -1,29 +1,31 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../src/core/scheduler/simulate.ts';
-import { actionsOf, dummy, factsOf, md5, meta, nowS, order } from '../cluster.ts';
+import { actionsOf, clusterStateOf, dummy, md5, meta, nowS, order } from '../cluster.ts';
 
 const resources = dummy('box') + dummy('a', meta('a', { container: 'box' }));
-const stuck = { resources, nodes: ['one'], one: { did: { box: 'start=0', a: 'start=0 stop=1' } } } as const;
+const failedStop = { resources, nodes: ['one'], one: { did: { box: 'start=0', a: 'start=0 stop=1' } } } as const;
 
 test('what did not stop ends with its container, and starts again', () => {
-  expect(actionsOf(stuck)).toBe('restart box one, start a one');
+  expect(actionsOf(failedStop)).toBe('restart box one, start a one');
 });
 
 test.each(['', order('box', 'a')])(
   'a stop that keeps failing does not keep the container from restarting %s',
   (constraints) => {
     const failure = { resource: 'a', task: 'stop', intervalMs: 0, node: 'one', rc: 1 };
-    const { applied: played, report: answer } = simulate(factsOf({ ...stuck, constraints }).cib, { nowS, md5 }, [
+    const { applied, report: answer } = simulate(clusterStateOf({ ...failedStop, constraints }).cib, { nowS, md5 }, [
       failure,
     ]);
     const done = answer.transition.flatMap((each) => ('op' in each ? [`${each.op} ${each.resource}`] : []));
     expect(done).toEqual(['stop box', 'start box', 'stop a']);
-    expect(played.skipped.map(({ key }) => key)).toEqual(['a_start_0 one']);
+    expect(applied.skipped.map(({ key }) => key)).toEqual(['a_start_0 one']);
   },
 );
 
 test('a container in which something has failed is not said to start when it may only stop', () => {
-  expect(actionsOf({ ...stuck, one: { did: { box: 'monitor=7', a: 'start=1' } }, quorum: false })).toBe('stop a one');
+  expect(actionsOf({ ...failedStop, one: { did: { box: 'monitor=7', a: 'start=1' } }, quorum: false })).toBe(
+    'stop a one',
+  );
 });
 
 test.each([

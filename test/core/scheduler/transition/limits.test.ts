@@ -1,6 +1,6 @@
 /** What cannot come down keeps its place: nothing goes up instead of it. */
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, location, order, stepsOf } from '../cluster.ts';
+import { actionsOf, clone, dummy, location, order, transitionOf } from '../cluster.ts';
 
 const stopThenDemote = order('x', 'c', 'first-action="stop" then-action="demote"');
 const handOver = (inside: string, options: Record<string, string> = {}) => ({
@@ -14,7 +14,7 @@ test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
   'nobody is promoted instead of one whose demotion is held back: %s',
   (inside) => {
     expect(actionsOf(handOver(inside))).toBe('demote a:0 one blocked, promote a:1 two blocked');
-    expect(stepsOf({ ...handOver(inside), constraints: '' })).toBe('demote a one, promote a two');
+    expect(transitionOf({ ...handOver(inside), constraints: '' })).toBe('demote a one, promote a two');
   },
 );
 
@@ -37,16 +37,16 @@ test('nobody is promoted beside one that is out of reach', () => {
     one: { did: { a: 'start=0' }, attributes: { 'master-a': '10' } },
     two: { did: { a: 'start=0 promote=0' }, is: left },
   };
-  expect(stepsOf(cluster)).toBe('');
+  expect(transitionOf(cluster)).toBe('');
 });
 
 test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
   'what is still listed on a node that has left does not begin anew on the other: %s',
   (resources) => {
     const cluster = { resources, options: locked, two: { did: { a: 'start=0' }, is: left } };
-    expect(stepsOf({ ...cluster, one: { did: { a: 'start=1' } } })).toBe('stop a one');
+    expect(transitionOf({ ...cluster, one: { did: { a: 'start=1' } } })).toBe('stop a one');
     expect(actionsOf({ ...cluster, one: { did: { a: 'start=1' } } })).toBe('stop a one');
-    expect(stepsOf({ ...cluster, one: { did: { a: 'start=0' } } })).toBe('');
+    expect(transitionOf({ ...cluster, one: { did: { a: 'start=0' } } })).toBe('');
   },
 );
 
@@ -57,5 +57,5 @@ test('what is still listed as promoted on a node that has left is not promoted o
     one: { did: { 'a:0': 'start=0' }, attributes: { 'master-a:0': '10' } },
     two: { did: { 'a:0': 'start=0 promote=0' }, is: left },
   };
-  expect(stepsOf(cluster)).toBe('');
+  expect(transitionOf(cluster)).toBe('');
 });

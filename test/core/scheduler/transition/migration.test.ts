@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../src/core/scheduler/simulate.ts';
-import { actionsOf, clone, dummy, factsOf, location, md5, meta, nowS, order } from '../cluster.ts';
+import { actionsOf, clone, clusterStateOf, dummy, location, md5, meta, nowS, order } from '../cluster.ts';
 
 const at = (secondsAgo: number): string => `@${nowS - secondsAgo}`;
 
@@ -63,7 +63,7 @@ test('what has arrived, and was monitored on the source since, runs twice', () =
 });
 
 test('what has arrived and is wanted back is stopped on both nodes and started', () => {
-  const { report: answer } = simulate(factsOf(arrived('migrate_to=0', 'one')).cib, { nowS, md5 });
+  const { report: answer } = simulate(clusterStateOf(arrived('migrate_to=0', 'one')).cib, { nowS, md5 });
   expect(answer.revised.resources).toEqual({ a: { one: 'Started' } });
 });
 
@@ -84,8 +84,8 @@ test('what failed to leave begins anew under freeze, and has gone nowhere if it 
   const two = { did: { a: `monitor=7${at(50)}` } };
   const frozen = { options: { 'no-quorum-policy': 'freeze' }, quorum: false };
   expect(actionsOf({ ...arrived('migrate_to=1', 'two'), two, ...frozen })).toBe('recover a two');
-  const facts = factsOf({ ...arrived('migrate_to=7', 'two'), two, options: { 'maintenance-mode': 'true' } });
-  expect(facts.primitives[0]?.active).toEqual([]);
+  const cluster = clusterStateOf({ ...arrived('migrate_to=7', 'two'), two, options: { 'maintenance-mode': 'true' } });
+  expect(cluster.primitives[0]?.active).toEqual([]);
 });
 
 test('what the target could not take in, and has stopped since, begins anew instead of migrating once more', () => {

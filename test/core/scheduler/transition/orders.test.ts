@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, location, meta, order, together } from '../cluster.ts';
+import { actionsOf, clone, colocation, dummy, location, meta, order } from '../cluster.ts';
 
 const stopped = { 'target-role': 'Stopped' };
 const runs = { did: { a: 'start=0', b: 'start=0' } };
@@ -66,7 +66,7 @@ test('nothing starts after what is blocked or frozen, but beside it', () => {
   const frozen = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="freeze"/>';
   expect(start(order('a', 'b'), 'start=0 stop=1')).toBe('start b one blocked');
   expect(start(order('a', 'b') + frozen, 'start=0')).toBe('start b one blocked');
-  expect(start(together('b', 'a'), 'start=0 stop=1')).toBe('start b one');
+  expect(start(colocation('b', 'a'), 'start=0 stop=1')).toBe('start b one');
 });
 
 test('where any of several is enough, a group always is', () => {
@@ -144,13 +144,13 @@ test('an interleaved instance with none beside it is not missed, whatever else h
 
 test('what must be with a cloned group that is held back is held back too', () => {
   const resources = dummy('z', meta('z', stopped)) + clone('c', `<group id="g">${dummy('a')}</group>`) + dummy('b');
-  const constraints = order('z', 'c') + together('b', 'c');
+  const constraints = order('z', 'c') + colocation('b', 'c');
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start a:0 one blocked, start b one blocked');
 });
 
 test('what must be with a clone that has no place is held back, although it was seated first', () => {
   const resources = clone('c', dummy('a'), stopped) + dummy('b');
-  const constraints = together('b', 'c') + together('c', 'b', 100);
+  const constraints = colocation('b', 'c') + colocation('c', 'b', 100);
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start b one blocked');
 });
 

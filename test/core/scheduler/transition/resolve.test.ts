@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Action, Dependency, Resolution } from '../../../../src/core/scheduler/model.ts';
 import { resolveActions } from '../../../../src/core/scheduler/transition/resolve.ts';
 
-const bonds = ['after', 'requires', 'blocked-with', 'triggered-by', 'if-blocked', 'unless'] as const;
+const kinds = ['after', 'requires', 'blocked-with', 'triggered-by', 'if-blocked', 'unless'] as const;
 
 interface Problem {
   steps: Action[];
@@ -22,27 +22,27 @@ const problems: fc.Arbitrary<Problem> = fc
       .record({
         action: anyStep,
         others: fc.uniqueArray(anyStep, { maxLength: 3 }),
-        kind: fc.constantFrom(...bonds),
+        kind: fc.constantFrom(...kinds),
         by: fc.nat(5),
       })
-      .map(({ by, ...row }): Dependency => ({ ...row, why: { rule: 'row', by: String(by) } }));
+      .map(({ by, ...dependency }): Dependency => ({ ...dependency, why: { rule: 'row', by: String(by) } }));
     return fc.record({ steps: fc.constant(steps), needs: fc.array(need, { maxLength: 30 }) });
   });
 
 /** The same by going over all rows again and again until nothing changes. */
-function patiently({ steps, needs }: Problem): Map<Action, { needed: boolean; barred: boolean }> {
+function resolveNaively({ steps, needs: dependencies }: Problem): Map<Action, { needed: boolean; barred: boolean }> {
   const found = new Map(steps.map((step) => [step, { needed: step.required, barred: step.impossible !== undefined }]));
   for (let before = ''; before !== JSON.stringify([...found.values()]); ) {
     before = JSON.stringify([...found.values()]);
-    for (const { action: step, others, kind: bond } of needs) {
+    for (const { action: step, others, kind } of dependencies) {
       const own = found.get(step) as { needed: boolean; barred: boolean };
       const all = others.map((other) => found.get(other) as { needed: boolean; barred: boolean });
       const needed = all.some((other) => other.needed);
       const held = all.every((other) => other.needed && other.barred);
-      if (bond === 'triggered-by' && needed) own.needed = true;
-      if (bond === 'unless' && needed) own.barred = true;
-      if (bond === 'if-blocked' && held) own.needed = true;
-      if ((bond === 'requires' || bond === 'blocked-with') && held) own.barred = true;
+      if (kind === 'triggered-by' && needed) own.needed = true;
+      if (kind === 'unless' && needed) own.barred = true;
+      if (kind === 'if-blocked' && held) own.needed = true;
+      if ((kind === 'requires' || kind === 'blocked-with') && held) own.barred = true;
     }
   }
   return found;
@@ -51,9 +51,9 @@ function patiently({ steps, needs }: Problem): Map<Action, { needed: boolean; ba
 test('finds what going over all rows again and again finds', () => {
   fc.assert(
     fc.property(problems, (problem) => {
-      const verdicts = resolveActions(problem.steps, problem.needs);
-      for (const [step, { needed, barred }] of patiently(problem)) {
-        const { outcome } = verdicts.get(step) as Resolution;
+      const resolutions = resolveActions(problem.steps, problem.needs);
+      for (const [step, { needed, barred }] of resolveNaively(problem)) {
+        const { outcome } = resolutions.get(step) as Resolution;
         if (!needed) expect(outcome).toBe('unneeded');
         else if (!barred) expect(outcome).toBe('scheduled');
         else expect(outcome).not.toBe('scheduled');
@@ -72,9 +72,10 @@ test('the order of steps and rows changes neither a verdict nor its cause', () =
           needs: fc.shuffledSubarray(problem.needs, { minLength: problem.needs.length }),
         }),
       ),
-      ({ problem, steps, needs }) => {
-        const verdicts = resolveActions(problem.steps, problem.needs);
-        for (const [step, verdict] of resolveActions(steps, needs)) expect(verdict).toEqual(verdicts.get(step));
+      ({ problem, steps, needs: dependencies }) => {
+        const resolutions = resolveActions(problem.steps, problem.needs);
+        for (const [step, verdict] of resolveActions(steps, dependencies))
+          expect(verdict).toEqual(resolutions.get(step));
       },
     ),
   );
@@ -82,7 +83,7 @@ test('the order of steps and rows changes neither a verdict nor its cause', () =
 
 test('the work grows with the rows and no faster', () => {
   const looked = (length: number): number => {
-    let looks = 0;
+    let reads = 0;
     const steps = Array.from(
       { length },
       (_, index): Action => ({
@@ -93,22 +94,24 @@ test('the work grows with the rows and no faster', () => {
         implied: false,
       }),
     );
-    const needs = steps.slice(1).map((step, index): Dependency => {
-      const row: Dependency = {
+    const dependencies = steps.slice(1).map((step, index): Dependency => {
+      const dependency: Dependency = {
         action: step,
         others: [steps[index] as Action],
         kind: 'triggered-by',
         why: { rule: 'chain' },
       };
-      return Object.defineProperty({ ...row }, 'kind', {
+      return Object.defineProperty({ ...dependency }, 'kind', {
         get: () => {
-          looks += 1;
+          reads += 1;
           return 'triggered-by';
         },
       });
     });
-    expect([...resolveActions(steps, needs).values()].every(({ outcome }) => outcome === 'scheduled')).toBe(true);
-    return looks;
+    expect([...resolveActions(steps, dependencies).values()].every(({ outcome }) => outcome === 'scheduled')).toBe(
+      true,
+    );
+    return reads;
   };
   expect(looked(2000)).toBeLessThan(2.1 * looked(1000));
 });

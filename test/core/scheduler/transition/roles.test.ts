@@ -1,6 +1,6 @@
 /** What an order does to an instance that is promoted already, and what is said of a demotion. */
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, location, order, stepsOf } from '../cluster.ts';
+import { actionsOf, clone, dummy, location, order, transitionOf } from '../cluster.ts';
 
 const leaves = location('x', 'one', '-INFINITY');
 const ends = leaves + location('x', 'two', '-INFINITY');
@@ -19,7 +19,7 @@ test.each([
     one: { did: { m: 'start=0', a: 'start=0 promote=0' }, attributes: { 'master-a': '10' } },
     two: { did: { m: 'monitor=7', a: 'start=0' }, attributes: { 'master-a': '5' } },
   };
-  expect(stepsOf(cluster)).toBe(steps);
+  expect(transitionOf(cluster)).toBe(steps);
 });
 
 test('an instance that is demoted and promoted again where it is is among the actions', () => {

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { actionsOf, answerOf, type Cluster, clone, dummy, location, meta, order, together } from '../cluster.ts';
+import { actionsOf, type Cluster, clone, colocation, dummy, location, meta, order, reportOf } from '../cluster.ts';
 
 const promotable = { promotable: 'true' };
 const resting = { maintenance: 'true' };
 const running = { did: { a: 'start=0' } };
 const both = { did: { a: 'start=0', b: 'start=0' } };
 const stopped = { 'target-role': 'Stopped' };
-const operations = (...said: string[]): string =>
-  `<operations>${said.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
+const operations = (...configured: string[]): string =>
+  `<operations>${configured.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
 
 test('on the way down the first clone says whether they are interleaved', () => {
   const cluster: Cluster = {
@@ -105,11 +105,11 @@ test('an interleaved instance does not stand on one beyond clone-max', () => {
 test('what is promoted stays so beside a primary that is held back', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), promotable) + dummy('b') + dummy('e', meta('e', stopped)),
-    constraints: together('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + order('e', 'b'),
+    constraints: colocation('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + order('e', 'b'),
     nodes: ['one'],
     one: { did: { a: 'promote=0' }, attributes: { 'master-a': '5' } },
   };
-  expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Promoted' }, b: {}, e: {} });
+  expect(reportOf(cluster).revised.resources).toEqual({ a: { one: 'Promoted' }, b: {}, e: {} });
 });
 
 test('an interleaved group with none beside it is not said to start', () => {

@@ -3,8 +3,8 @@ import type { Problem } from '../core/base/result.ts';
 import { nodeNames } from '../simulator/world/setup.ts';
 import type { UserPair } from './user-pair.ts';
 
-export function withNames({ names }: UserPair, { code, fields }: Problem): Problem {
-  const read = (value: string | number | boolean): string | number | boolean =>
+export function withRealNodeNames({ names }: UserPair, { code, fields }: Problem): Problem {
+  const convert = (value: string | number | boolean): string | number | boolean =>
     typeof value === 'number'
       ? Math.round(value)
       : typeof value === 'string'
@@ -15,5 +15,5 @@ export function withNames({ names }: UserPair, { code, fields }: Problem): Probl
         : value;
   // Simulated scripts have no exit code.
   const shown = Object.entries(fields).filter(([name, value]) => name !== 'exitCode' || value !== -1);
-  return { code, fields: Object.fromEntries(shown.map(([name, value]) => [name, read(value)])) };
+  return { code, fields: Object.fromEntries(shown.map(([name, value]) => [name, convert(value)])) };
 }

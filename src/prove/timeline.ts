@@ -3,57 +3,57 @@ import { describeLine } from '../messages/catalogue.ts';
 import type { Checker } from '../simulator/checkers/checker.ts';
 import type { World } from '../simulator/world/world.ts';
 import { serves } from './measure.ts';
-import { withNames } from './names.ts';
+import { withRealNodeNames } from './node-names.ts';
 import type { UserPair } from './user-pair.ts';
 
-export class Story {
+export class Timeline {
   readonly #world: World;
   readonly #pair: UserPair;
-  readonly #tell: (line: string) => void;
+  readonly #print: (line: string) => void;
   #beganUs: number | undefined;
   readonly #serving = new Map<string, string>();
 
-  constructor(world: World, pair: UserPair, tell: (line: string) => void) {
+  constructor(world: World, pair: UserPair, print: (line: string) => void) {
     this.#world = world;
     this.#pair = pair;
-    this.#tell = tell;
+    this.#print = print;
     const observer: Checker = {
       effect: (_world, { machine }, effect) => {
         if (effect.type !== 'log' || effect.level === 'debug') return;
-        this.#say(this.#pair.names[machine.index]!, describeLine(withNames(pair, effect.message)));
+        this.#printLine(this.#pair.names[machine.index]!, describeLine(withRealNodeNames(pair, effect.message)));
       },
-      stepped: () => this.#whoServes(),
+      stepped: () => this.#printChanges(),
     };
     world.addChecker(observer);
   }
 
-  begin(words: string): void {
+  begin(description: string): void {
     this.#beganUs = this.#world.nowUs;
-    this.#whoServes();
-    this.#say('', `FAILURE: ${words}`);
+    this.#printChanges();
+    this.#printLine('', `FAILURE: ${description}`);
   }
 
   end(): void {
-    this.#whoServes();
+    this.#printChanges();
   }
 
-  #whoServes(): void {
+  #printChanges(): void {
     if (this.#beganUs === undefined) return;
     const world = this.#world;
     for (const { key } of world.files.groups) {
       const nodes = world.machines.flatMap((machine) =>
         serves(world, machine, key) ? [this.#pair.names[machine.index]!] : [],
       );
-      const now = nodes.length === 0 ? 'serves nobody' : `runs on ${nodes.join(' AND ')}`;
-      if (this.#serving.get(key) === now) continue;
-      this.#serving.set(key, now);
-      this.#say('', `${key} ${now}`);
+      const state = nodes.length === 0 ? 'serves nobody' : `runs on ${nodes.join(' AND ')}`;
+      if (this.#serving.get(key) === state) continue;
+      this.#serving.set(key, state);
+      this.#printLine('', `${key} ${state}`);
     }
   }
 
-  #say(who: string, text: string): void {
+  #printLine(node: string, text: string): void {
     if (this.#beganUs === undefined) return;
     const seconds = ((this.#world.nowUs - this.#beganUs) / 1e6).toFixed(1);
-    this.#tell(`${seconds.padStart(8)} s  ${who === '' ? '' : `${who}: `}${text}`);
+    this.#print(`${seconds.padStart(8)} s  ${node === '' ? '' : `${node}: `}${text}`);
   }
 }

@@ -4,16 +4,16 @@ import { differenceOf } from '../core/node/membership/configuration-difference.t
 import type { ProveAnswer, ProveQuestion } from '../protocol/prove-report.ts';
 import { loadPair } from './load-pair.ts';
 import { withPeerCopy } from './peer-copy.ts';
-import { prove, tellStory } from './prove.ts';
+import { prove, traceSeed } from './prove.ts';
 
-export async function answer(directory: string, question: ProveQuestion): Promise<ProveAnswer> {
+export async function proveDirectory(directory: string, question: ProveQuestion): Promise<ProveAnswer> {
   const loaded = await loadPair(directory);
   if (!loaded.ok) return loaded;
   const { peer, story, seeds, signal, onProgress } = question;
   const { meaning, protection } = loaded.value;
   const onlyThere = peer === undefined ? [] : differenceOf(meaning, peer.meaning).onlyThere;
   const pair = peer === undefined || onlyThere.length === 0 ? loaded.value.pair : withPeerCopy(loaded.value.pair, peer);
-  if (story !== undefined) return success(tellStory(pair, story));
-  const found = await prove(pair, { seeds, firstSeed: 1, signal, onProgress });
-  return success({ directory, nodes: pair.names, onlyThere, protection, ...found });
+  if (story !== undefined) return success(traceSeed(pair, story));
+  const results = await prove(pair, { seeds, firstSeed: 1, signal, onProgress });
+  return success({ directory, nodes: pair.names, onlyThere, protection, ...results });
 }

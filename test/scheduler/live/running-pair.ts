@@ -42,7 +42,7 @@ function read(text: string): Cib {
   return parsed.value.cib;
 }
 
-export class PairAtWork {
+export class RunningPair {
   readonly #pair: Pair;
   readonly #alive: Readonly<Record<Name, Set<string>>> = { node1: new Set(), node2: new Set() };
   #asked: Asked[] = [];

@@ -13,56 +13,56 @@ export interface Job {
   readonly setup?: Setup;
 }
 
-export interface CrewOptions {
+export interface PoolOptions {
   readonly signal: AbortSignal;
   /** After each trial. */
   readonly onDone: () => void;
 }
 
-const program = new URL('./prove-worker.js', import.meta.url);
-const crewMax = 8;
+const workerProgram = new URL('./prove-worker.js', import.meta.url);
+const workersMax = 8;
 
 /** In the order of the jobs; those that were not begun when the signal came are missing at the end. */
-export async function runAll(pair: UserPair, jobs: readonly Job[], options: CrewOptions): Promise<Trial[]> {
+export async function runAll(pair: UserPair, jobs: readonly Job[], options: PoolOptions): Promise<Trial[]> {
   const trials: Trial[] = [];
   let next = 0;
   const take = (): number | undefined => (options.signal.aborted || next >= jobs.length ? undefined : next++);
-  const done = (place: number, trial: Trial): void => {
-    trials[place] = trial;
+  const done = (index: number, trial: Trial): void => {
+    trials[index] = trial;
     options.onDone();
   };
-  const size = existsSync(program) ? Math.min(crewMax, availableParallelism(), Math.ceil(jobs.length / 4)) : 0;
-  if (size < 2) await runHere(pair, jobs, take, done);
+  const size = existsSync(workerProgram) ? Math.min(workersMax, availableParallelism(), Math.ceil(jobs.length / 4)) : 0;
+  if (size < 2) await runInThisThread(pair, jobs, take, done);
   else await Promise.all(Array.from({ length: size }, () => runWorker(pair, jobs, take, done)));
   return trials.filter((trial) => trial !== undefined);
 }
 
-type Take = () => number | undefined;
-type Done = (place: number, trial: Trial) => void;
+type TakeJob = () => number | undefined;
+type OnTrialDone = (index: number, trial: Trial) => void;
 
-async function runHere(pair: UserPair, jobs: readonly Job[], take: Take, done: Done): Promise<void> {
-  for (let place = take(); place !== undefined; place = take()) {
-    done(place, runJob(pair, jobs[place]!));
+async function runInThisThread(pair: UserPair, jobs: readonly Job[], take: TakeJob, done: OnTrialDone): Promise<void> {
+  for (let index = take(); index !== undefined; index = take()) {
+    done(index, runJob(pair, jobs[index]!));
     // Ctrl-C gets a turn.
     await setImmediate();
   }
 }
 
-function runWorker(pair: UserPair, jobs: readonly Job[], take: Take, done: Done): Promise<void> {
+function runWorker(pair: UserPair, jobs: readonly Job[], take: TakeJob, done: OnTrialDone): Promise<void> {
   return new Promise((resolve, reject) => {
-    const worker = new Worker(program, { workerData: pair });
-    let place = take();
-    const go = (): void => {
-      if (place === undefined) void worker.terminate().then(() => resolve());
-      else worker.postMessage(jobs[place]);
+    const worker = new Worker(workerProgram, { workerData: pair });
+    let index = take();
+    const sendNextJob = (): void => {
+      if (index === undefined) void worker.terminate().then(() => resolve());
+      else worker.postMessage(jobs[index]);
     };
     worker.on('message', (trial: Trial) => {
-      done(place!, trial);
-      place = take();
-      go();
+      done(index!, trial);
+      index = take();
+      sendNextJob();
     });
     worker.once('error', reject);
-    go();
+    sendNextJob();
   });
 }
 
@@ -72,6 +72,6 @@ export function runJob(pair: UserPair, { seed, setup }: Job): Trial {
     return runTrial(pair, seed, setup === undefined ? {} : { setup });
   } catch (error) {
     const fault = error instanceof Error ? error.message : String(error);
-    return { seed, kind: '', words: '', outages: [], twice: undefined, stuck: [], fault };
+    return { seed, kind: '', description: '', outages: [], twice: undefined, stillDown: [], fault };
   }
 }

@@ -1,7 +1,7 @@
 /** Changes that the life of a cluster makes: results of operations, fail counts, nodes that come and go, quorum. */
 import type { Draw } from '../random-cib/draw.ts';
 import { childNamed, childrenNamed, type Element, el } from '../xml-tree.ts';
-import { type Change, historiesOf, idOf, nodeStates, oneOf, remove, section, setTransient } from './places.ts';
+import { type Change, historiesOf, idOf, nodeStates, oneOf, remove, section, setTransient } from './elements.ts';
 
 export const dropRecord: Change = (draw, cib) => {
   const history = oneOf(draw, nodeStates(cib).flatMap(historiesOf));
@@ -83,7 +83,7 @@ export const changeQuorum: Change = (draw, cib) => {
 };
 
 /** A resource is found where it did not run: somebody has started or stopped it by hand. */
-export const changeWhereabouts: Change = (draw, cib) => {
+export const changeCurrentNode: Change = (draw, cib) => {
   const states = nodeStates(cib);
   const state = oneOf(draw, states);
   const known = state === undefined ? undefined : oneOf(draw, historiesOf(state));
