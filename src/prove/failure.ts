@@ -1,4 +1,8 @@
-/** A failure that a pair is taken through: some faults of the simulator, and what an administrator would call them. */
+/**
+ * Defines the failures that `pairbeat prove` injects, and helpers for writing them; the folder `failures` has the
+ * actual kinds. A kind, such as "a node lost power", uses a seeded random generator to draw one concrete failure. That
+ * consists of a description for the report, and the simulator faults that produce it.
+ */
 import { type Fault, roundMs } from '../simulator/faults/fault.ts';
 import { pathsOver } from '../simulator/faults/network.ts';
 import type { Draw } from '../simulator/world/draw.ts';
@@ -6,31 +10,30 @@ import { nodeNames, type Setup } from '../simulator/world/setup.ts';
 import type { Network, UserPair } from './user-pair.ts';
 
 export interface FailureKind {
-  /** Stable: scripts read it. */
+  /** A stable identifier, which scripts read. */
   readonly name: string;
-  /** Goes on behind "after": `a node lost power`. */
+  /** A phrase that follows "after" in the report, such as `a node lost power`. */
   readonly title: string;
-  /** Whether this pair has what it strikes. */
+  /** Returns whether the pair has the component that this failure affects. */
   applies?(pair: UserPair): boolean;
   draw(draw: Draw, moment: FailureContext): Failure;
 }
 
 export interface Failure {
-  /** With names and times: `node1 lost power for 42 s`. */
+  /** The failure with names and times, such as `node1 lost power for 42 s`. */
   readonly description: string;
   readonly faults: readonly Fault[];
 }
 
-/** A deadtime as most pairs have it. */
 const typicalDeadtimeMs = 10_000;
 
-/** What a failure may look at when it strikes. */
+/** The state of the simulated pair at the time of the failure. */
 export class FailureContext {
   readonly pair: UserPair;
-  /** That of the pair, or with the line that is being tried. */
+  /** The pair's setup, or the changed setup that is being tried. */
   readonly setup: Setup;
   readonly atMs: number;
-  /** Runs the first group. */
+  /** The node that runs the first group. */
   readonly activeNode: string;
   readonly standbyNode: string;
 
@@ -42,7 +45,7 @@ export class FailureContext {
     this.standbyNode = nodeNames.find((node) => node !== activeNode)!;
   }
 
-  /** More often the one whose failure matters. */
+  /** Draws a node. The active one is more likely, because its failure matters more. */
   drawNode(draw: Draw): string {
     return draw.chance(0.7) ? this.activeNode : this.standbyNode;
   }
@@ -55,18 +58,21 @@ export class FailureContext {
     return this.pair.names[(nodeNames as readonly string[]).indexOf(node)]!;
   }
 
-  /** So many deadtimes, since it matters on which side of one it falls; no cable is back within a second or two every time. */
+  /**
+   * Draws a duration between `low` and `high` deadtimes. The upper bound uses a typical deadtime if the pair's is
+   * shorter, because real faults do not end sooner for such a pair.
+   */
   drawDurationMs(draw: Draw, low: number, high: number): number {
     const { deadtimeMs } = this.pair.setup;
     return roundMs(Math.round(draw.logUniform(low * deadtimeMs, high * Math.max(deadtimeMs, typicalDeadtimeMs))));
   }
 
-  /** Every way between the nodes, also one that was added. */
+  /** Returns all network paths from these nodes, including the detour and any link that is being tried. */
   everyPath(from: readonly string[] = bothNodes): string[] {
     return pathsOver([...this.setup.links.keys(), ...this.#detour], from);
   }
 
-  /** What goes over the cables that clients come through. */
+  /** Returns the paths that share a network with the clients. */
   clientPaths(): string[] {
     const shared = this.pair.networks.filter(({ carriesClients }) => carriesClients);
     return pathsOver([...shared.flatMap(({ links }) => links), ...this.#detour], bothNodes);
@@ -82,7 +88,7 @@ export class FailureContext {
   }
 }
 
-/** Over a network without heartbeats the nodes still find each other when no link gets through. */
+/** Returns whether the nodes can reach each other over a network without heartbeat links when all links fail. */
 export const hasDetour = ({ setup }: UserPair): boolean => setup.serviceNetwork === true;
 
 export const bothNodes = [...nodeNames];

@@ -1,4 +1,7 @@
-/** Every kind of failure that `pairbeat prove` tries, in the order in which seeds take them. */
+/**
+ * Lists every kind of failure that `pairbeat prove` tries. Consecutive seeds cycle through the kinds that apply to a
+ * pair, so changing the order changes the failure that each seed stands for.
+ */
 
 import type { FailureKind } from './failure.ts';
 import { fenceFailures } from './failures/fencing.ts';

@@ -1,4 +1,8 @@
-/** The files of a configuration directory, as each of the two nodes reads them. */
+/**
+ * Loads a configuration directory for `pairbeat prove`, once as each of its two nodes would, and converts it to a
+ * simulated pair. The directory can be a copy on any machine. Only haresources mode with exactly two nodes and at least
+ * one group can be simulated.
+ */
 import { existsSync } from 'node:fs';
 import { type Problem, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
@@ -15,7 +19,7 @@ export interface LoadedFiles {
 
 export type LoadedPair =
   | { readonly ok: true; readonly value: LoadedFiles }
-  /** `findings`: each error with its line, as `pairbeat check` shows it. */
+  /** `findings` has each error with its line, as `pairbeat check` prints it. */
   | { readonly ok: false; readonly problem: Problem; readonly findings: readonly string[] };
 
 /** Problem codes: prove-no-directory, prove-configuration-invalid, prove-crm-mode, prove-no-pair, prove-no-groups. */
@@ -41,7 +45,7 @@ export async function loadPair(directory: string): Promise<LoadedPair> {
   return success({ pair: userPair([first, second]), meaning: loaded.configuration.digestLines, protection });
 }
 
-/** The files say themselves whose they are. */
+/** Loads the files as one of their nodes. A first attempt with a made-up name yields the real names in its error. */
 async function loadAsAnyNode(directory: string): Promise<LoadedConfiguration> {
   const loaded = await loadAsNode(directory, 'nobody');
   const selfMissing = loaded.findings.find(({ code }) => code === 'node-self-missing');
@@ -49,7 +53,10 @@ async function loadAsAnyNode(directory: string): Promise<LoadedConfiguration> {
   return first === undefined || first === '' ? loaded : loadAsNode(directory, first);
 }
 
-/** As on that node: nothing of this machine is compared. Who may read the keys is no matter of failures. */
+/**
+ * Loads the files as `node` would, without checking them against this machine. The keys' permissions do not matter for
+ * a simulation.
+ */
 function loadAsNode(directory: string, node: string): Promise<LoadedConfiguration> {
   return loadConfiguration({ haDir: directory }, { node, isCopy: true });
 }

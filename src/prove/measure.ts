@@ -1,18 +1,22 @@
-/** What clients and data see of one life of a pair: for how long a group served nobody, and for how long something ran twice. */
+/**
+ * Measures the two costs of a simulated failure for `pairbeat prove`: how long each group was unavailable to clients,
+ * and how long any resource ran on both nodes. It observes the simulator's actual state, not what the nodes report.
+ * Time in which no node could have served, such as a power loss on both, does not count as an outage.
+ */
 import type { Checker } from '../simulator/checkers/checker.ts';
 import type { Machine } from '../simulator/world/machine.ts';
 import type { World } from '../simulator/world/world.ts';
 
 export interface DoubleRun {
   readonly us: number;
-  /** As haresources writes them. */
+  /** The resources, as written in haresources. */
   readonly resources: readonly string[];
 }
 
 export interface Outage {
   readonly group: string;
   readonly us: number;
-  /** It ended before the life did. */
+  /** Whether the group was available again at the end of the trial. */
   readonly isOver: boolean;
 }
 
@@ -25,14 +29,14 @@ export class Measure {
   #begun = false;
   #lastUs = 0;
   #anyNodeAvailable = false;
-  /** Since when, in time in which somebody could have served. */
+  /** The length of each group's current outage so far. */
   readonly #downUs = new Map<string, number>();
   readonly #longest = new Map<string, number>();
   #twiceUs = 0;
   #isTwice = false;
   readonly #twice = new Set<string>();
 
-  /** The pair has come up; from here on everything counts. */
+  /** Starts measuring. Call this once the pair has come up. */
   begin(world: World): void {
     this.#begun = true;
     this.#lastUs = world.nowUs;
@@ -61,7 +65,7 @@ export class Measure {
     return this.#twice.size === 0 ? undefined : { us: this.#twiceUs, resources: [...this.#twice] };
   }
 
-  /** A machine that stands still runs nothing meanwhile. */
+  /** A frozen machine executes nothing, so its resources do not count as running twice. */
   #checkDoubleRun({ machines, truth }: World): void {
     const [first, second] = machines;
     this.#isTwice = false;
@@ -94,7 +98,7 @@ export function serves(world: World, machine: Machine, key: string): boolean {
   );
 }
 
-/** It has power, it runs, and clients reach it. */
+/** Returns whether a machine has power, is not frozen, and is reachable by clients. */
 function isAvailable({ network }: World, { powered, frozen, index }: Machine): boolean {
   return powered && !frozen && network.unplugged[index] !== true;
 }

@@ -1,4 +1,7 @@
-/** The simulator calls its machines node1 and node2; the reader has names of his own. */
+/**
+ * Adapts the simulator's log messages and alarms for the output of `pairbeat prove`. The simulator calls its machines
+ * node1 and node2, so those names are replaced by the user's own. Numbers are rounded.
+ */
 import type { Problem } from '../core/base/result.ts';
 import { nodeNames } from '../simulator/world/setup.ts';
 import type { UserPair } from './user-pair.ts';

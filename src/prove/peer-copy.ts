@@ -1,6 +1,7 @@
 /**
- * The other node's copy of the files, where it is not the same: what it runs with, as it has told the daemon here. Its times
- * and its `auto_failback` are tried as they are; whatever else differs is only named.
+ * Applies the peer's copy of the configuration to a simulated pair, when `pairbeat prove` finds that it differs from
+ * the local files. The peer's daemon has sent its active directives to the local daemon. Its timing directives and
+ * `auto_failback` are simulated as they are; other differences are only listed in the report.
  */
 import { readTime } from '../core/config/syntax/values.ts';
 import type { PeerConfiguration } from '../protocol/prove-report.ts';

@@ -1,4 +1,8 @@
-/** From the name of a directory to the answer of `pairbeat prove`. */
+/**
+ * The entry point of `pairbeat prove`, which runs the simulator on a user's own configuration directory. It loads the
+ * files, and applies the peer's copy of them if that differs. Then it either tries many simulated failures and returns
+ * a report, or replays one seed and returns its timeline.
+ */
 import { success } from '../core/base/result.ts';
 import { differenceOf } from '../core/node/membership/configuration-difference.ts';
 import type { ProveAnswer, ProveQuestion } from '../protocol/prove-report.ts';

@@ -1,4 +1,9 @@
-/** `pairbeat prove`: the user's own files, a thousand failures, and what they cost. */
+/**
+ * Runs the trials of `pairbeat prove` and summarizes them. Each trial simulates the user's pair through one failure
+ * (`trial.ts`). The report lists, by kind of failure, where a resource ran on both nodes or stayed down, and the
+ * longest outage. The affected seeds are then run again with candidate configuration changes (`remedies.ts`), and a
+ * change is recommended only if it helps.
+ */
 import type {
   ConfigurationLine,
   LongestOutage,
@@ -20,7 +25,7 @@ export interface ProveOptions {
   readonly seeds: number;
   readonly firstSeed: number;
   readonly signal: AbortSignal;
-  /** How many trials are done, of how many as far as that is known. */
+  /** Reports how many trials are done. The total grows when seeds are run again. */
   readonly onProgress: (done: number, all: number) => void;
 }
 
@@ -70,7 +75,7 @@ class TrialRunner {
     this.#options = options;
   }
 
-  /** The same failures, of the pair as it is or as a remedy makes it. */
+  /** Runs these seeds on the configured pair, or on the pair as `remedy` changes it. */
   run(seeds: readonly number[], remedy?: Remedy): Promise<Trial[]> {
     this.#all += seeds.length;
     const { signal, onProgress } = this.#options;
@@ -130,7 +135,10 @@ class TrialsOfKind {
   }
 }
 
-/** Each remedy is tried on every failure after which something ran twice; it counts for the kinds that it clears altogether. */
+/**
+ * Tries each remedy on all seeds in which a resource ran twice. It counts for a kind of failure only if it fixes all
+ * its seeds.
+ */
 async function tryPreventions(runner: TrialRunner, kinds: readonly TrialsOfKind[]) {
   const preventions: Prevention[] = [];
   const preventedBy = new Map<TrialsOfKind, readonly number[]>();
@@ -154,7 +162,9 @@ interface SeenOutage {
   readonly trial: Trial;
 }
 
-/** Those that ended by themselves: for the others somebody had to come, and took as long as he took. */
+/**
+ * Returns the longest outage that ended by itself. The length of any other depends on when an administrator intervenes.
+ */
 function longestOf(trials: readonly Trial[]): SeenOutage | undefined {
   return trials
     .flatMap((trial) => trial.outages.flatMap(({ us, group, isOver }) => (isOver ? [{ us, group, trial }] : [])))
@@ -180,7 +190,7 @@ async function findLongest(runner: TrialRunner, kinds: readonly TrialsOfKind[]):
   };
 }
 
-/** Worth a line in the configuration: a quarter less. */
+/** A change is recommended only if it shortens the outage by at least a quarter. */
 const worthwhileRatio = 0.75;
 
 async function findShorter(runner: TrialRunner, trials: readonly Trial[], { us }: SeenOutage) {
@@ -198,5 +208,5 @@ async function findShorter(runner: TrialRunner, trials: readonly Trial[], { us }
   return best;
 }
 
-/** To a tenth. */
+/** Converts to seconds, rounded to one decimal. */
 const secondsOf = (us: number): number => Math.round(us / 100_000) / 10;

@@ -1,4 +1,8 @@
-/** Lines that an administrator could add, and the pair that they make. Whether one helps is tried, not assumed. */
+/**
+ * Proposes configuration changes for `pairbeat prove`: a second network or fence devices against split brain, and other
+ * timeouts against long outages. Each remedy has the lines to add and the resulting simulator setup. `prove.ts` tests
+ * whether it helps before recommending it.
+ */
 import { linkId } from '../core/base/types.ts';
 import type { ConfigurationLine } from '../protocol/prove-report.ts';
 import type { Setup } from '../simulator/world/setup.ts';
@@ -10,7 +14,7 @@ export interface Remedy {
   readonly setup: Setup;
 }
 
-/** Against running twice, the cheapest first. */
+/** Returns the remedies against running a resource on both nodes, the cheapest first. */
 export function preventionsFor(pair: UserPair): Remedy[] {
   return [...secondNetwork(pair), ...fenceDevices(pair)];
 }
@@ -28,7 +32,7 @@ function secondNetwork({ networks, setup }: UserPair): Remedy[] {
   ];
 }
 
-/** Longer than ordinary management boards take. */
+/** A fence delay that is longer than a typical BMC takes to act. */
 const safeDelayMs = 5000;
 
 function fenceDevices({ names, setup }: UserPair): Remedy[] {
@@ -36,11 +40,11 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
   const [first, second] = names;
   const line = (user: string, target: string): ConfigurationLine => ({
     file: 'ha.cf',
-    line: `stonith_host ${user} fence_ipmilan ip=BOARD-OF-${target} username=USER password=PASSWORD lanplus=1`,
+    line: `stonith_host ${user} fence_ipmilan ip=BMC-OF-${target} username=USER password=PASSWORD lanplus=1`,
   });
   return [
     {
-      what: 'a fence device for each node: whoever falls silent is switched off before anything of it starts (docs/configure/fencing.md)',
+      what: 'a fence device for each node, so that a node that stops responding is fenced before its resources are taken over (docs/configure/fencing.md)',
       lines: [
         line(first, second),
         line(second, first),
@@ -63,7 +67,7 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
   ];
 }
 
-/** Against long outages. A deadtime below this is a matter of taste, and of the network. */
+/** The shortest deadtime that is recommended. Whether a shorter one is safe depends on the network. */
 const shortDeadtimeMs = 10_000;
 
 export function shorteningsFor({ setup }: UserPair): Remedy[] {

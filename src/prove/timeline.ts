@@ -1,4 +1,7 @@
-/** One failure told in words: what broke, what each node said and did about it, and who served. */
+/**
+ * Prints the timeline of one simulated failure, when `pairbeat prove` replays a single seed. It shows the failure, the
+ * log lines of both nodes, and every change in where a group is available, each with the seconds since the failure.
+ */
 import { describeLine } from '../messages/catalogue.ts';
 import type { Checker } from '../simulator/checkers/checker.ts';
 import type { World } from '../simulator/world/world.ts';
@@ -44,7 +47,7 @@ export class Timeline {
       const nodes = world.machines.flatMap((machine) =>
         serves(world, machine, key) ? [this.#pair.names[machine.index]!] : [],
       );
-      const state = nodes.length === 0 ? 'serves nobody' : `runs on ${nodes.join(' AND ')}`;
+      const state = nodes.length === 0 ? 'is unavailable' : `runs on ${nodes.join(' AND ')}`;
       if (this.#serving.get(key) === state) continue;
       this.#serving.set(key, state);
       this.#printLine('', `${key} ${state}`);

@@ -16,15 +16,15 @@ import type { UserPair } from './user-pair.ts';
 
 export interface Trial {
   readonly seed: number;
-  /** Name of the kind of failure. */
+  /** The name of the kind of failure. */
   readonly kind: string;
-  /** What struck, with names and times. */
+  /** The failure, with names and times. */
   readonly description: string;
   readonly outages: readonly Outage[];
   readonly twice: DoubleRun | undefined;
-  /** Long after everything was mended: groups that wait for an administrator. */
+  /** The groups that were still down long after the fault had ended, and so need an administrator. */
   readonly stillDown: readonly DownGroup[];
-  /** A rule of Pairbeat's own that did not hold, or a program error: to be reported, not configured away. */
+  /** A violated invariant or an exception. This is a bug in Pairbeat, which no configuration change fixes. */
   readonly fault: string | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface DownGroup {
 }
 
 export interface TrialOptions {
-  /** The same failure of a pair that is configured otherwise. */
+  /** A changed setup to try instead of the configured one. */
   readonly setup?: Setup;
   readonly onStory?: (line: string) => void;
 }
@@ -45,7 +45,7 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   const kind = kinds[(seed - 1) % kinds.length]!;
   const draw = new Draw(seed, 'failure');
   const world = new World({ seed, setup, checkers: [] });
-  // By default a script may take an hour: that would tell little, and take long.
+  // By default, a simulated script can hang for an hour, which would slow the trial and show nothing.
   for (const { agents } of world.machines) Object.assign(agents.faults, { hangs: 0, slowest: scriptSlowdownMax });
   if (pair.peerOverrides !== undefined)
     world.machines[pair.peerOverrides.index]!.files = filesOf(pair.peerOverrides.files, pair.setup, setup);
@@ -76,7 +76,7 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   };
 }
 
-/** The other node's own times; a line that is being tried stands in both copies. */
+/** Returns the peer's setup: its own values, except that a change that is being tried applies to both nodes. */
 function filesOf(overrides: Partial<Setup>, configured: Setup, tried: Setup): Setup {
   const kept = Object.entries(overrides).filter(
     ([name]) => tried[name as keyof Setup] === configured[name as keyof Setup],
@@ -84,7 +84,7 @@ function filesOf(overrides: Partial<Setup>, configured: Setup, tried: Setup): Se
   return { ...tried, ...Object.fromEntries(kept) };
 }
 
-/** Both are switched on within a few seconds of each other. */
+/** Powers on both nodes within five seconds, and waits until all groups run. */
 function bootPair(world: World, draw: Draw): void {
   const first = draw.pick(world.machines);
   first.powerOn();
@@ -112,7 +112,7 @@ function injectFailure(world: World, { faults: list }: Failure, measure: Measure
   advance(world, measure, endMs * 1000 + stepOf(world));
 }
 
-/** As long as it may take a pair to be well again, with services that take minutes to stop; most need seconds. */
+/** How long to wait for recovery. Most pairs need seconds, but some services take minutes to stop. */
 const recoveryTimeoutUs = 1_800_000_000;
 
 function recover(world: World, measure: Measure): void {
@@ -139,13 +139,13 @@ function groupsStillDown(world: World, pair: UserPair): DownGroup[] {
   const down = world.files.groups.filter(({ key }) => !world.machines.some((machine) => serves(world, machine, key)));
   return down.map(({ key }) => {
     const problem = problemOf(world, key);
-    if (problem === undefined) return { group: key, why: 'No alarm says why.', advice: '' };
+    if (problem === undefined) return { group: key, why: 'No alarm gives a reason.', advice: '' };
     const { what, advice } = describe(withRealNodeNames(pair, problem));
     return { group: key, why: what, advice };
   });
 }
 
-/** The alarm that speaks of the group, else the oldest one. */
+/** Returns the alarm that names the group, or else the oldest alarm. */
 function problemOf({ machines }: World, group: string): Problem | undefined {
   const alarms = machines.flatMap(({ daemon }) => [...(daemon?.engine.node.alarms.values() ?? [])]);
   const ofGroup = alarms.find(({ problem }) => Object.values(problem.fields).includes(group));

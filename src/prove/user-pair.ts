@@ -1,6 +1,7 @@
 /**
- * The pair that the files of a configuration directory make, as the simulator knows pairs. What no file says (how long a
- * service takes to start, a fence device to act) is as on ordinary machines.
+ * Converts a user's configuration into the simulator's description of a pair, for `pairbeat prove`. Timing, links,
+ * groups, ping nodes and fencing come from the files. Values that no file gives, such as how long a service takes to
+ * start or a fence device to act, are those of typical machines.
  */
 
 import { mapNonEmpty } from '../core/base/non-empty.ts';
@@ -11,26 +12,26 @@ import { isAddressResource } from '../core/network/view.ts';
 import type { FenceSetup } from '../simulator/world/fence-devices.ts';
 import { nodeNames, plainSetup, type Setup } from '../simulator/world/setup.ts';
 
-/** A cable and its switch, with what goes through it. */
+/** One physical network, identified by its device. All its links fail together. */
 export interface Network {
   readonly device: string;
-  /** Places in `setup.links`. */
+  /** Indexes into `setup.links`. */
   readonly links: readonly number[];
-  /** Addresses of the groups are on this device. */
+  /** Whether service addresses are on this device. */
   readonly carriesClients: boolean;
 }
 
 export interface UserPair {
-  /** What the files call `node1` and `node2` of the simulator. In order of their names, which decides some ties. */
+  /** The real names of the simulator's `node1` and `node2`. They are sorted, because name order decides some ties. */
   readonly names: readonly [NodeName, NodeName];
   readonly setup: Setup;
-  /** Those that heartbeats go through. */
+  /** The networks that carry heartbeats. */
   readonly networks: readonly Network[];
-  /** What one of them reads otherwise in its own copy of the files. */
+  /** The settings in which one node's copy of the files differs. */
   readonly peerOverrides?: { readonly index: number; readonly files: Partial<Setup> };
 }
 
-/** `views`: the same files as each of the two nodes reads them. */
+/** @param views - the same files, as each of the two nodes reads them. */
 export function userPair(views: readonly [Configuration, Configuration]): UserPair {
   const [first, second] = views;
   const names = [first.localNode, second.localNode] as const;
@@ -53,7 +54,8 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       guardianMarginMs: tuning.guardianMarginMs || guardianMarginMs(timing.deadtimeMs),
       autoFailback: first.autoFailback !== 'off',
       links: links.map(({ id }) => id),
-      // Where no heartbeat goes, the nodes still find each other when all links are silent (docs/configure/links.md).
+      // If all links fail, the nodes can still reach each other over a client network: the detour
+      // (docs/configure/links.md).
       serviceNetwork: tuning.detour && hasOtherNetwork,
       groups: groups.map((group) => simulatedGroup(group, names)),
       pingNodes: first.pingNodes.map(({ name }) => name),
@@ -74,7 +76,7 @@ const typicalMachines = {
   diskUs: [1000, 10_000],
 } as const;
 
-/** As long as a management board takes, and a server to boot. */
+/** The time that a typical BMC takes to act, and a server to boot. */
 export const typicalFenceDevice = { latencyUs: [1_000_000, 3_000_000], bootUs: [40_000_000, 90_000_000] } as const;
 
 function fencingOf([first, second]: readonly [Configuration, Configuration]): FenceSetup | undefined {
@@ -95,7 +97,10 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
   };
 }
 
-/** The simulator knows addresses by one type. */
+/**
+ * Maps the owner to a simulator node, and every address resource to `IPaddr`, the only address type that the simulator
+ * knows.
+ */
 function simulatedGroup(group: GroupConfiguration, names: readonly NodeName[]): GroupConfiguration {
   return {
     ...group,
@@ -111,7 +116,10 @@ type Resource = GroupConfiguration['resources'][number];
 const isAddress = (resource: Resource): boolean =>
   isAddressResource(resource) || (resource.kind === 'ocf' && /^IP(?:addr2?|v6addr)$/.test(resource.type));
 
-/** `192.168.1.100/24/eth0` names one; an alias or a label of it is the same cable. */
+/**
+ * Returns the devices that a group's addresses name, such as `eth0` in `192.168.1.100/24/eth0`. An alias such as
+ * `eth0:1` counts as `eth0`.
+ */
 function devicesOf({ resources }: GroupConfiguration): string[] {
   return resources.filter(isAddress).flatMap(({ args }) => {
     const parts = args.join('/').split('/').slice(1);

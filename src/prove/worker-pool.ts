@@ -1,4 +1,8 @@
-/** Runs trials on as many threads as there are processors; run from its sources, in place. */
+/**
+ * Runs the trials of `pairbeat prove` in parallel, on up to one worker thread for each CPU. A trial is one simulated
+ * failure, identified by its seed. The trials run in the calling thread if there are only a few, or if the worker
+ * program has not been built, as in the tests.
+ */
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
@@ -9,20 +13,22 @@ import type { UserPair } from './user-pair.ts';
 
 export interface Job {
   readonly seed: number;
-  /** As the files have it, if absent. */
+  /** A changed setup to try instead of the configured one. */
   readonly setup?: Setup;
 }
 
 export interface PoolOptions {
   readonly signal: AbortSignal;
-  /** After each trial. */
+  /** Is called after each trial. */
   readonly onDone: () => void;
 }
 
 const workerProgram = new URL('./prove-worker.js', import.meta.url);
 const workersMax = 8;
 
-/** In the order of the jobs; those that were not begun when the signal came are missing at the end. */
+/**
+ * Returns the trials in the order of the jobs. Jobs that had not begun when `signal` aborted are missing from the end.
+ */
 export async function runAll(pair: UserPair, jobs: readonly Job[], options: PoolOptions): Promise<Trial[]> {
   const trials: Trial[] = [];
   let next = 0;
@@ -43,7 +49,7 @@ type OnTrialDone = (index: number, trial: Trial) => void;
 async function runInThisThread(pair: UserPair, jobs: readonly Job[], take: TakeJob, done: OnTrialDone): Promise<void> {
   for (let index = take(); index !== undefined; index = take()) {
     done(index, runJob(pair, jobs[index]!));
-    // Ctrl-C gets a turn.
+    // Yields to the event loop, so that Ctrl-C is handled.
     await setImmediate();
   }
 }
@@ -66,7 +72,10 @@ function runWorker(pair: UserPair, jobs: readonly Job[], take: TakeJob, done: On
   });
 }
 
-/** A simulation that breaks off is a fault of this program, and one seed less. */
+/**
+ * Runs one trial. An exception is a bug in Pairbeat: it is reported as the trial's fault, and the other trials
+ * continue.
+ */
 export function runJob(pair: UserPair, { seed, setup }: Job): Trial {
   try {
     return runTrial(pair, seed, setup === undefined ? {} : { setup });

@@ -1,6 +1,7 @@
 /**
- * The figures of `/metrics` for Ganglia, which knows no labels: what a series is about becomes part of its name. They are handed
- * to `gmetric`, which knows where the collector is.
+ * Sends a selection of the metrics in `metrics.ts` to Ganglia, by running its `gmetric` program once for each value.
+ * Ganglia has no labels, so label values become part of the name, as in `pairbeat_protection_PROTECTED`. `gmetric`
+ * finds the collector through its own configuration.
  */
 import { execa } from 'execa';
 import { ask } from '../client/connection.ts';
@@ -10,9 +11,9 @@ import { type Family, metricFamilies } from './metrics.ts';
 export interface GangliaOptions {
   readonly runDir: string;
   readonly program: string;
-  /** gmond.conf, where it is not at its usual place. */
+  /** The path of gmond.conf, if it is not the default. */
   readonly conf?: string;
-  /** When the next figures come; those that stop coming disappear after three of these. */
+  /** The interval between updates. Ganglia drops a metric after three intervals without one. */
   readonly everySeconds: number;
 }
 
@@ -22,7 +23,10 @@ export interface GangliaMetric {
   readonly units: string;
 }
 
-/** What of each family is told, and by which labels its series are told apart. */
+/**
+ * The exported families. `labels` go into the name, series that then have the same name are summed, and `only` filters
+ * the series.
+ */
 const families: Readonly<
   Record<string, { readonly labels: readonly string[]; readonly only?: Readonly<Record<string, string>> }>
 > = {
@@ -45,7 +49,7 @@ export function gangliaMetrics(all: readonly Family[]): GangliaMetric[] {
     const { labels, only = {} } = exported;
     const units = name.endsWith('_seconds') ? 's' : '';
     const sums = new Map<string, number>();
-    // No alarm is a figure too: without it the last one would stay for ever.
+    // Zero alarms must be sent too, or Ganglia would keep showing the previous count.
     if (name === 'pairbeat_alarms') sums.set(name, 0);
     for (const [values, value] of rows) {
       if (Object.entries(only).some(([label, wanted]) => values[label] !== wanted)) continue;
@@ -61,7 +65,7 @@ const sanitizeName = (text: string): string => text.replace(/[^A-Za-z0-9.-]+/g, 
 const statusTimeoutMs = 3000;
 const gmetricTimeoutMs = 5000;
 
-/** Answers how many were told. Problem codes: gmetric-missing, gmetric-failed. */
+/** Sends the current values once, and returns their number. Problem codes: gmetric-missing, gmetric-failed. */
 export async function sendToGanglia(options: GangliaOptions): Promise<Result<number>> {
   const { runDir, program, conf, everySeconds } = options;
   const status = await ask(runDir, 'status', {}, { timeoutMs: statusTimeoutMs });

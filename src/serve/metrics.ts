@@ -1,7 +1,8 @@
 /**
- * The status as metrics. Names and labels of ha_cluster_exporter, so that dashboards and alert rules that people have go on
- * working; beside them what only this product knows, as `pairbeat_*`. Made anew for each scrape: a series of something that
- * is gone is gone too.
+ * Converts the daemon's status report into Prometheus metrics, for `/metrics` of `pairbeat serve` and for Ganglia. The
+ * `ha_cluster_*` metrics have the names and labels of ha_cluster_exporter, so that existing dashboards and alert rules
+ * keep working. The `pairbeat_*` metrics are specific to Pairbeat. All are rebuilt for each scrape, so the series of a
+ * removed resource disappear.
  */
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { GroupReport, NodeReport, StatusReport } from '../protocol/status.ts';
@@ -17,7 +18,7 @@ export interface Family {
 export async function metricsText(status: StatusReport | undefined, scrapeSeconds: number): Promise<string> {
   const registry = new Registry();
   const families = metricFamilies(status, scrapeSeconds);
-  // Without a line a family would claim the value 0.
+  // An empty family is skipped, because prom-client would report it with the value 0.
   for (const { name, help, rows } of families.filter((family) => family.rows.length > 0)) {
     const labelNames = [...new Set(rows.flatMap(([labels]) => Object.keys(labels)))];
     const options = { name, help, labelNames, registers: [registry] };
@@ -32,7 +33,7 @@ export async function metricsText(status: StatusReport | undefined, scrapeSecond
   return registry.metrics();
 }
 
-/** Without a status: that there is none. */
+/** Returns all metric families. Without a status, they show only that the daemon is down. */
 export function metricFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
   return [...pairbeatFamilies(status, scrapeSeconds), ...(status === undefined ? [] : clusterFamilies(status))];
 }
@@ -42,13 +43,13 @@ export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
 function pairbeatFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
   const up = status === undefined ? 0 : 1;
   const families: Family[] = [
-    { name: 'pairbeat_up', help: 'The heartbeat daemon of this node answers.', rows: [[{}, up]] },
+    { name: 'pairbeat_up', help: 'Whether the heartbeat daemon on this node responds.', rows: [[{}, up]] },
     {
       name: 'ha_cluster_scrape_duration_seconds',
-      help: 'How long the status took.',
+      help: 'Time taken to read the status.',
       rows: [[collector, scrapeSeconds]],
     },
-    { name: 'ha_cluster_scrape_success', help: 'The status could be read.', rows: [[collector, up]] },
+    { name: 'ha_cluster_scrape_success', help: 'Whether the status could be read.', rows: [[collector, up]] },
   ];
   if (status === undefined) return families;
   const { protection, lastFailover, alarms, counters, node, product } = status;
@@ -56,16 +57,16 @@ function pairbeatFamilies(status: StatusReport | undefined, scrapeSeconds: numbe
   return [
     ...families,
     { name: 'pairbeat_build_info', help: 'Version of the daemon.', rows: [[{ version: product.version, node }, 1]] },
-    { name: 'pairbeat_uptime_seconds', help: 'Since the daemon was started.', rows: [[{}, status.uptimeMs / 1000]] },
+    { name: 'pairbeat_uptime_seconds', help: 'Time since the daemon started.', rows: [[{}, status.uptimeMs / 1000]] },
     {
       name: 'pairbeat_protection',
-      help: 'What a failover would rest on; 1 for the state that holds.',
+      help: 'Whether a failover would be safe; 1 for the current state.',
       rows: states.map((state): Row => [{ state }, protection.state === state ? 1 : 0]),
     },
-    { name: 'pairbeat_alarms', help: 'Troubles that last, by code.', rows: countBy(alarms.map(({ code }) => code)) },
+    { name: 'pairbeat_alarms', help: 'Active alarms, by code.', rows: countBy(alarms.map(({ code }) => code)) },
     {
       name: 'pairbeat_last_heard_seconds',
-      help: 'Age of the last keepalive of the other node, by link.',
+      help: 'Age of the last keepalive from the peer, by link.',
       rows: status.nodes.flatMap(({ self, name, links }) =>
         links.flatMap(({ link, lastHeardMs }): Row[] =>
           self || lastHeardMs === undefined ? [] : [[{ node: name, link }, lastHeardMs / 1000]],
@@ -77,13 +78,13 @@ function pairbeatFamilies(status: StatusReport | undefined, scrapeSeconds: numbe
       : [
           {
             name: 'pairbeat_last_failover_seconds',
-            help: 'How long the last takeover took that this node saw.',
+            help: 'Duration of the last takeover that this node observed.',
             rows: [[{}, lastFailover.totalMs / 1000] as Row],
           },
         ]),
     {
       name: 'pairbeat_events_total',
-      help: 'What the daemon has counted since its start, by name.',
+      help: 'Events counted since the daemon started, by name.',
       rows: Object.entries(counters).map(([name, value]): Row => [{ name }, value]),
     },
   ];
@@ -94,7 +95,10 @@ const collector = { collector: 'pairbeat' };
 const countBy = (codes: readonly string[]): Row[] =>
   [...new Set(codes)].sort().map((code): Row => [{ code }, codes.filter((other) => other === code).length]);
 
-/** As that exporter has it: each status is a series of its own, 0 or 1. */
+/**
+ * Returns the metrics of ha_cluster_exporter. As in that exporter, each possible status is a series with the value 0 or
+ * 1.
+ */
 function clusterFamilies(status: StatusReport): Family[] {
   const { nodes, groups, fencing } = status;
   const members = nodes.filter(isMember).length;
@@ -115,12 +119,12 @@ function clusterFamilies(status: StatusReport): Family[] {
     },
     {
       name: 'ha_cluster_pacemaker_fail_count',
-      help: 'Failures of resources within the window of the monitor.',
+      help: "Failures of each resource within the monitor's failure window.",
       rows: monitored(groups, status.node, ({ failures }) => failures),
     },
     {
       name: 'ha_cluster_pacemaker_migration_threshold',
-      help: 'So many failures move a resource to the other node.',
+      help: 'Number of failures after which a resource moves to the peer.',
       rows: monitored(groups, status.node, ({ failuresMax }) => failuresMax),
     },
     {
@@ -132,17 +136,17 @@ function clusterFamilies(status: StatusReport): Family[] {
     },
     {
       name: 'ha_cluster_pacemaker_stonith_enabled',
-      help: 'A fence device is configured.',
+      help: 'Whether a fence device is configured.',
       rows: [[{}, (fencing?.devices.length ?? 0) > 0 ? 1 : 0]],
     },
     {
       name: 'ha_cluster_corosync_quorate',
-      help: 'This pair decides without a quorum: 1 while this node is a member.',
+      help: '1 while this node is a member; a pair needs no quorum.',
       rows: [[{}, nodes.some((node) => node.self && isMember(node)) ? 1 : 0]],
     },
     {
       name: 'ha_cluster_corosync_quorum_votes',
-      help: 'Votes as a pair has them.',
+      help: 'Votes of the two-node cluster.',
       rows: (
         [
           ['expected_votes', 2],
@@ -154,7 +158,7 @@ function clusterFamilies(status: StatusReport): Family[] {
     },
     {
       name: 'ha_cluster_corosync_rings',
-      help: 'Heartbeat links; 1 means that the other node is heard on it.',
+      help: 'Heartbeat links; 1 means that the link receives packets from the peer.',
       rows: nodes
         .filter(({ self }) => !self)
         .flatMap(({ links }) =>
@@ -168,7 +172,7 @@ function clusterFamilies(status: StatusReport): Family[] {
     },
     {
       name: 'ha_cluster_corosync_ring_errors',
-      help: 'Heartbeat links on which the other node is not heard.',
+      help: 'Number of heartbeat links that receive no packets from the peer.',
       rows: [[{}, nodes.filter(({ self }) => !self).flatMap(({ links }) => links.filter(({ up }) => !up)).length]],
     },
   ];
@@ -186,7 +190,7 @@ function statesOf(node: NodeReport): Record<string, boolean> {
     unclean: node.status === 'dead',
     shutdown: false,
     expected_up: node.status !== 'dead',
-    // Each node decides for itself: a dashboard that asks for the coordinator is to look at the node that it has.
+    // Each node reports itself as the DC, so that a dashboard that filters by DC uses the node that it scrapes.
     dc: node.self,
   };
 }

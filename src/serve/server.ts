@@ -1,6 +1,7 @@
 /**
- * `pairbeat serve`: metrics and health over HTTP. A small process of its own that needs no rights: it reads the public socket
- * like every other tool, so nothing that asks it can slow a keepalive. One status serves everybody who asks within a moment.
+ * The HTTP server of `pairbeat serve`, with `/metrics` for Prometheus, `/health` for monitoring, and `/primary` for
+ * load balancers. It is a separate, unprivileged process that reads the daemon's public status socket like any other
+ * tool, so HTTP clients cannot delay a keepalive. The status is cached briefly, which limits the load on the daemon.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { ask } from '../client/connection.ts';
@@ -21,7 +22,7 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** Everybody who asks within this time gets the same answer. */
+/** Requests within this time share one status. */
 const cacheMs = 200;
 const statusTimeoutMs = 3000;
 const connectionsMax = 64;
@@ -31,7 +32,7 @@ const requestTimeoutMs = 5000;
 export async function serve({ runDir, address, port }: ServeOptions): Promise<Result<RunningServer>> {
   const read = sharedStatus(runDir);
   const server = createServer({ maxHeaderSize: 8192, requestTimeout: requestTimeoutMs }, (request, response) => {
-    // A body is nobody's business here.
+    // Request bodies are discarded.
     request.resume();
     void handleRequest(request, response, read).catch(() => response.destroy());
   });
@@ -68,7 +69,7 @@ async function handleRequest(
 ): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://node');
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
-    return sendJson(response, 405, { error: 'only GET, HEAD and OPTIONS are answered here' });
+    return sendJson(response, 405, { error: 'only GET, HEAD and OPTIONS are supported' });
   const page = pages[url.pathname];
   if (page === undefined) return sendJson(response, 404, { error: 'there is no such page', pages: Object.keys(pages) });
   const { status, seconds } = await read();
@@ -87,14 +88,19 @@ const pages: Readonly<Record<string, Page>> = {
     const text = await metricsText(status, seconds);
     response.writeHead(200, { 'content-type': metricsType }).end(text);
   },
-  /** 200 as long as clients are served; what is merely doubtful is in the text. */
+  /** Returns 200 as long as clients are served. Warnings appear only in the body. */
   '/health': (response, status) => {
     if (status === undefined)
-      return sendJson(response, 503, { state: 'down', reasons: ['heartbeat does not answer here'] });
+      return sendJson(response, 503, {
+        state: 'down',
+        reasons: ['the heartbeat daemon on this node does not respond'],
+      });
     const health = healthOf(status);
     sendJson(response, health.state === 'down' ? 503 : 200, { node: status.node, ...health });
   },
-  /** 200 on the node that runs the group (all groups, without a name): a load balancer finds it without the address. */
+  /**
+   * Returns 200 on the node that runs the group (or all groups, if none is named), so that a load balancer can find it.
+   */
   '/primary': (response, status, { group }) => {
     const wanted = status?.groups.filter(({ key }) => group === null || key === group) ?? [];
     const primary =

@@ -1,6 +1,7 @@
 /**
- * Fence devices that do not answer, or say something else than what they have done. One thing is not tried: a device that says OFF
- * of a machine that runs. No manager can see that, and no line of a configuration prevents it (docs/configure/fencing.md).
+ * The fencing failures that `pairbeat prove` injects: devices that do not respond, or report something other than what
+ * they did. A device that reports OFF for a running node is not tried, because no cluster manager can detect that and
+ * no configuration prevents it (docs/configure/fencing.md).
  */
 import type { FenceBehaviour } from '../../simulator/world/fence-devices.ts';
 import { type FailureKind, seconds } from '../failure.ts';
@@ -10,7 +11,7 @@ const applies = ({ setup }: UserPair): boolean => setup.fencing !== undefined;
 
 const unreachable: FailureKind = {
   name: 'fence-device-unreachable',
-  title: 'a node lost power and its fence device did not answer',
+  title: 'a node lost power and its fence device did not respond',
   applies,
   draw: (draw, context) => {
     const forMs = context.drawDurationMs(draw, 1.5, 4);
@@ -27,15 +28,15 @@ const unreachable: FailureKind = {
 
 const misbehaviours: readonly (readonly [FenceBehaviour, string])[] = [
   ['says no, does nothing', 'refused'],
-  ['says no, but has done it', 'said that they had failed, and had not'],
-  ['says nothing, has done it', 'did what they were told and did not answer'],
-  ['says nothing, does nothing', 'did nothing and did not answer'],
-  ['says nothing, does it later', 'did not answer, and did it much later'],
+  ['says no, but has done it', 'reported failure although they had succeeded'],
+  ['says nothing, has done it', 'succeeded but did not respond'],
+  ['says nothing, does nothing', 'did nothing and did not respond'],
+  ['says nothing, does it later', 'did not respond, and acted much later'],
 ];
 
 const misbehaves: FailureKind = {
   name: 'fence-device-lied',
-  title: 'the nodes lost each other and fence devices did not do what they said',
+  title: 'the nodes lost contact and fence devices misbehaved',
   applies,
   draw: (draw, context) => {
     const [behaviour, description] = draw.pick(misbehaviours);

@@ -1,21 +1,18 @@
-/** Machines that lose power, boot, stand still, and what happens to Pairbeat's own processes, disks and clocks on them. */
+/**
+ * The machine failures that `pairbeat prove` injects: power loss, shutdown, a frozen machine, hung or killed Pairbeat
+ * processes, full or slow disks, and clock jumps. `failure.ts` explains the form of an entry.
+ */
 import type { Draw } from '../../simulator/world/draw.ts';
 import { bothNodes, type Failure, type FailureContext, type FailureKind, seconds } from '../failure.ts';
 
 const powerLost = onOneNode('power-lost', 'a node lost power', 'powerLoss', [0.3, 4], 'lost power for');
-const rebooted = onOneNode(
-  'rebooted',
-  'a node was shut down in good order',
-  'gracefulStop',
-  [0.5, 4],
-  'was shut down for',
-);
+const rebooted = onOneNode('rebooted', 'a node was shut down cleanly', 'gracefulStop', [0.5, 4], 'was shut down for');
 const frozen = onOneNode(
   'stood-still',
-  'a machine stood still and went on',
+  'a machine froze and then resumed',
   'freeze',
   [0.2, 4],
-  'stood still for',
+  'was frozen for',
   (draw) => ({
     order: draw.uint32(),
   }),
@@ -31,7 +28,7 @@ const daemonStopped = onOneNode(
 const daemonKilled = onOneNode('daemon-killed', 'the daemon was killed', 'daemonKill', [0.02, 3], 'had no daemon for');
 const allKilled = onOneNode(
   'processes-killed',
-  'all of Pairbeat was killed on a node',
+  'all Pairbeat processes on a node were killed',
   'bothKill',
   [0.02, 3],
   'had neither daemon nor agent host for',
@@ -56,7 +53,7 @@ const bothLostPower: FailureKind = {
 
 const oneAfterTheOther: FailureKind = {
   name: 'one-after-the-other',
-  title: 'a node lost power soon after the other had come back',
+  title: 'a node lost power soon after its peer had come back',
   draw: (draw, context) => {
     const first = draw.pick(bothNodes);
     const forMs = context.drawDurationMs(draw, 1.2, 3);
@@ -74,13 +71,13 @@ const oneAfterTheOther: FailureKind = {
 
 const diskFull: FailureKind = {
   name: 'disk-full',
-  title: 'a node died while the disk of the other was full',
+  title: "a node died while its peer's disk was full",
   draw: (draw, context) => takeoverWithDiskFault(draw, context, 'failingDisk', { probability: 1 }, 'had a full disk'),
 };
 
 const diskSlow: FailureKind = {
   name: 'disk-slow',
-  title: 'a node died while the disk of the other was slow',
+  title: "a node died while its peer's disk was slow",
   draw: (draw, context) => {
     const factor = Math.round(draw.logUniform(20, 500));
     return takeoverWithDiskFault(draw, context, 'slowDisk', { factor }, `had a disk ${factor} times slower than usual`);
@@ -141,7 +138,7 @@ function onOneNode(
   };
 }
 
-/** The disk of the one that has to take over. */
+/** The active node loses power while the disk of the node that must take over has a fault. */
 function takeoverWithDiskFault(
   draw: Draw,
   context: FailureContext,

@@ -1,4 +1,7 @@
-/** Cables and switches: each network alone, and everything at once. */
+/**
+ * The network failures that `pairbeat prove` injects: one or all heartbeat networks cut, a pulled client cable, one-way
+ * links, packet loss, a flapping link, and unreachable ping nodes. `failure.ts` explains the form of an entry.
+ */
 import type { Draw } from '../../simulator/world/draw.ts';
 import { bothNodes, type FailureContext, type FailureKind, hasDetour, pathsOf, seconds } from '../failure.ts';
 import type { Network, UserPair } from '../user-pair.ts';
@@ -6,7 +9,7 @@ import type { Network, UserPair } from '../user-pair.ts';
 const oneNetworkCut: FailureKind = {
   name: 'one-network-cut',
   title: 'one of the heartbeat networks failed',
-  // Else it is every network.
+  // With a single network, this would be the same as `every-network-cut`.
   applies: (pair) => pair.networks.length > 1 || hasDetour(pair),
   draw: (draw, context) => {
     const network = draw.pick(context.pair.networks);
@@ -25,7 +28,7 @@ const everyNetworkCut: FailureKind = {
     const { pair } = context;
     const forMs = context.drawDurationMs(draw, 0.3, 3);
     return {
-      description: `nothing got through between the nodes for ${seconds(forMs)} (${pair.networks.map(({ device }) => device).join(', ')}), and both went on running`,
+      description: `nothing got through between the nodes for ${seconds(forMs)} (${pair.networks.map(({ device }) => device).join(', ')}), and both kept running`,
       faults: [context.fault('cut', { paths: context.everyPath(), forMs })],
     };
   },
@@ -33,7 +36,7 @@ const everyNetworkCut: FailureKind = {
 
 const cableOut: FailureKind = {
   name: 'cable-out',
-  title: 'the cable that clients come through was pulled at one node',
+  title: 'the cable to the client network was pulled at one node',
   applies: hasClientNetwork,
   draw: (draw, context) => {
     const { pair } = context;
@@ -41,7 +44,7 @@ const cableOut: FailureKind = {
     const forMs = context.drawDurationMs(draw, 0.3, 3);
     const paths = context.clientPaths();
     return {
-      description: `the network cable of ${context.nameOf(node)} that clients come through was out for ${seconds(forMs)}`,
+      description: `the cable from ${context.nameOf(node)} to the client network was unplugged for ${seconds(forMs)}`,
       faults: [
         context.fault('unplugged', { nodes: [node], forMs }),
         ...(paths.length === 0 ? [] : [context.fault('cut', { paths, forMs })]),
@@ -59,7 +62,7 @@ const oneWay: FailureKind = {
     const forMs = context.drawDurationMs(draw, 0.3, 3);
     const paths = context.everyPath([from]);
     return {
-      description: `nothing that ${context.nameOf(from)} sent arrived for ${seconds(forMs)}, while it heard the other node`,
+      description: `no packet from ${context.nameOf(from)} arrived for ${seconds(forMs)}, while it still received its peer's`,
       faults: [context.fault('cut', { paths, forMs })],
     };
   },
@@ -81,13 +84,13 @@ const loss: FailureKind = {
 
 const flapping: FailureKind = {
   name: 'loose-contact',
-  title: 'a heartbeat network came and went',
+  title: 'a heartbeat network was flapping',
   draw: (draw, context) => {
     const network = draw.pick(context.pair.networks);
     const [cutMs, wholeMs] = [context.drawDurationMs(draw, 0.2, 1.5), context.drawDurationMs(draw, 0.2, 1.5)];
     const forMs = context.drawDurationMs(draw, 2, 5);
     return {
-      description: `${network.device} was gone for ${seconds(cutMs)} and back for ${seconds(wholeMs)}, again and again for ${seconds(forMs)}`,
+      description: `${network.device} was repeatedly down for ${seconds(cutMs)} and up for ${seconds(wholeMs)}, for ${seconds(forMs)}`,
       faults: [context.fault('flapping', { paths: pathsOf(network), cutMs, wholeMs, forMs })],
     };
   },
@@ -95,7 +98,7 @@ const flapping: FailureKind = {
 
 const pingNodesLost: FailureKind = {
   name: 'ping-nodes-lost',
-  title: 'a node lost its way to the ping nodes',
+  title: 'a node could not reach the ping nodes',
   applies: ({ setup }) => setup.pingNodes.length > 0,
   draw: (draw, context) => {
     const nodes = drawNodes(draw, context);

@@ -1,13 +1,16 @@
-/** Scripts that fail, or take their time, when something has to move; services that end by themselves. */
+/**
+ * The resource failures that `pairbeat prove` injects: starts and stops that fail or are slow while resources must
+ * move, and services that die by themselves. `failure.ts` explains the form of an entry.
+ */
 import type { Draw } from '../../simulator/world/draw.ts';
 import { bothNodes, type Failure, type FailureContext, type FailureKind, seconds } from '../failure.ts';
 
-/** Beside the usual time. */
+/** The largest factor by which a slow script exceeds its usual time. */
 export const scriptSlowdownMax = 20;
 
 const startFails: FailureKind = {
   name: 'start-failed',
-  title: 'a service could not be started where it was to go',
+  title: 'a service failed to start on the node that was to take it over',
   draw: (draw, context) =>
     duringMove(
       draw,
@@ -87,7 +90,7 @@ export const serviceFailures: readonly FailureKind[] = [
   diedAndCannotRestart,
 ];
 
-/** While somebody hands everything over, or a node that serves dies. */
+/** Injects a script fault while resources must move, because of `hb_standby` or because the active node loses power. */
 function duringMove(
   draw: Draw,
   context: FailureContext,
