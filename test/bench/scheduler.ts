@@ -1,9 +1,8 @@
 /**
- * `npm run bench:scheduler`: how long a decision takes. Two nodes with 100, 1,000 and 5,000 primitives (scheduler-cib.ts), read and
- * decided in a warm process, beside `crm_simulate -R -Q` as a whole process, and one cold `pairbeat simulate`.
- * Figures are processor time, which other work on the machine disturbs less than the clock.
- *
- * It ends after `--minutes`: each size gets an equal share of what is left, and as many decisions and runs as fit into it.
+ * `npm run bench:scheduler` measures how long a decision takes for two nodes with 100, 1,000 and 5,000 primitives
+ * (scheduler-cib.ts). It compares parsing and deciding in a warm process with a whole run of `crm_simulate -R -Q` and
+ * one cold `pairbeat simulate`. Figures are CPU time, which other load disturbs less than wall-clock time. The run ends
+ * after `--minutes`, and each size gets an equal share of the remaining time.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -29,7 +28,7 @@ interface Measured {
   readonly actions: number;
   readonly decisions: number;
   readonly warmMs: number;
-  /** Undefined: not here, or no answer in the time that was left. */
+  /** Undefined if `crm_simulate` is not installed, or did not finish in time. */
   readonly peerMs: number | undefined;
   readonly coldMs: number | undefined;
 }
@@ -54,7 +53,7 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 
-/** The small ones first: when time runs out, what is known says most. */
+/** Measures the small sizes first, so that there are results even if time runs out. */
 function measureAll(): Measured[] {
   const sizes = options.sizes.split(',').map(Number);
   const subjects = sizes.flatMap((size) => [false, true].map((history) => ({ size, history })));
@@ -102,7 +101,7 @@ function measure(primitives: number, history: boolean, shareMs: number): Measure
   };
 }
 
-/** How many actions there are to do: something that a decision about nothing would not have. */
+/** Returns the number of actions, which shows that the decision was not empty. */
 function decideOnce(xml: string): number {
   const parsed = parseCib(xml);
   if (!parsed.ok) throw new Error(`the CIB of the benchmark cannot be read: ${parsed.problem.code}`);
@@ -139,7 +138,7 @@ function ratioOf({ warmMs, peerMs }: Measured): string {
   return peerMs === undefined ? 'unknown' : (warmMs / peerMs).toFixed(2);
 }
 
-/** Whatever else the machine does only adds to a figure. */
+/** Returns the minimum, because other load can only increase a measurement. */
 function least(values: readonly (number | undefined)[]): number | undefined {
   const known = values.filter((each) => each !== undefined);
   return known.length === 0 ? undefined : round(Math.min(...known));

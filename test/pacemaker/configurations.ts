@@ -1,4 +1,4 @@
-/** What both clusters run: stock agents that need nothing, and every kind of relation between resources. */
+/** The configurations that both clusters run: stock agents without dependencies, and every kind of constraint. */
 
 const dummy = (id: string, inner = ''): string =>
   `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy">${inner}<operations><op id="${id}-m" name="monitor" interval="10s"/></operations></primitive>`;

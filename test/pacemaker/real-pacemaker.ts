@@ -6,7 +6,7 @@ import type { LabProcess } from '../lab/processes.ts';
 
 const programs = ['/usr/sbin/corosync', '/usr/sbin/pacemakerd', '/usr/sbin/cibadmin', '/usr/sbin/crm_mon'];
 
-/** What is missing on this machine; empty: all is there. */
+/** Returns the required programs that are not installed. */
 export const missingPrograms = (): string[] => programs.filter((program) => !existsSync(program));
 
 const startMs = 120_000;
@@ -37,7 +37,7 @@ logging {
 }
 `;
 
-/** Nothing of the machine underneath is touched: what both programs write lies on memory file systems of the host. */
+/** Both programs write only to memory file systems of the lab host, so the real machine is not changed. */
 const prepare = `set -e
 for place in /etc/corosync /var/lib/corosync /var/lib/pacemaker /dev/shm; do mount -t tmpfs -o mode=0755 lab "$place"; done
 chmod 1777 /dev/shm
@@ -49,7 +49,7 @@ export class RealPacemaker {
   readonly #tokenMs: number;
   #daemons: LabProcess[] = [];
 
-  /** `tokenMs`: after so long without its token Corosync takes a node for dead. */
+  /** @param tokenMs - the token timeout, after which Corosync considers a node dead. */
   constructor(host: Host, tokenMs = 20_000) {
     this.host = host;
     this.#tokenMs = tokenMs;

@@ -1,6 +1,7 @@
 /**
- * `npm run test:pacemaker`: a running pair of Pairbeat hands its configuration to the real Corosync and Pacemaker, and takes theirs
- * over again. Each time the same things must run in the same places. Needs Debian's packages `pacemaker` and `corosync`.
+ * `npm run test:pacemaker` migrates the configuration of a running Pairbeat pair to the real Corosync and Pacemaker,
+ * and back. Each time, the same resources must run on the same nodes. It needs Debian's packages `pacemaker` and
+ * `corosync`.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ import { Pair } from '../lab/pair.ts';
 import { configurations } from './configurations.ts';
 import { missingPrograms, RealPacemaker } from './real-pacemaker.ts';
 
-/** `web Started node1`, one a line: what somebody who asks either cluster is told of it. */
+/** Returns one line for each resource in a cluster's status, such as `web Started node1`. */
 function placementIn(xml: string): string {
   const found = [...xml.matchAll(/<resource id="([^"]+)"[^>]*? role="([^"]+)"[^>]*?(?:\/>|>([\s\S]*?)<\/resource>)/g)];
   const lines = found.map(([, id = '', role = '', inner = '']) => {

@@ -12,7 +12,7 @@ function alertsOf(alerts: string) {
 const meta = (id: string, name: string, value: string): string =>
   `<meta_attributes id="${id}"><nvpair id="${id}-1" name="${name}" value="${value}"/></meta_attributes>`;
 
-it('calls an agent once for each recipient, whose own words go first', () => {
+it('calls an agent once for each recipient, whose settings take precedence', () => {
   const found = alertsOf(`<alert id="a" path="/opt/tell.sh">${meta('m', 'timeout', '15s')}
     <instance_attributes id="i"><nvpair id="i1" name="from" value="ha@example.com"/></instance_attributes>
     <recipient id="r1" value="alice@example.com"/>
@@ -23,14 +23,14 @@ it('calls an agent once for each recipient, whose own words go first', () => {
   ]);
 });
 
-it('calls one without a recipient too, as long as Pacemaker lets it, and none that is switched off', () => {
+it('calls an agent without a recipient too, with the default timeout, and no disabled agent', () => {
   const found = alertsOf(
     `<alert id="a" path="/opt/a.sh"/><alert id="b" path="/opt/b.sh">${meta('m', 'enabled', 'false')}</alert>`,
   );
   expect(found).toEqual([{ kind: 'agent', file: '/opt/a.sh', parameters: {}, timeoutMs: 30_000, isOfCluster: true }]);
 });
 
-it('tells an agent only what it has selected', () => {
+it('sends an agent only the events that it has selected', () => {
   const select =
     '<select><select_nodes/><select_attributes><attribute id="x" name="pingd"/></select_attributes></select>';
   expect(alertsOf(`<alert id="a" path="/opt/a.sh">${select}</alert>`)).toMatchObject([

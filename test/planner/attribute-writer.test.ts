@@ -1,4 +1,4 @@
-/** Permanent attributes that scripts have handed over: each is committed, in as few commits as will do. */
+/** Tests that every permanent attribute set by an agent is committed, in as few commits as possible. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ let writer: AttributeWriter;
 let settled: number[];
 let problems: Problem[];
 let commits: Candidate[];
-/** Called before each commit; an answer takes its place. */
+/** Is called before each commit. If it returns a problem, the commit fails with that. */
 let meddle: (() => Promise<Problem | undefined>) | undefined;
 
 beforeEach(async () => {
@@ -48,7 +48,7 @@ const status = (id: number, node: string, value: string): PendingAttribute => ({
 const document = (): string => new TextDecoder().decode(manager.store!.state.current!.document);
 const valuesIn = (text: string): string[] => [...text.matchAll(/name="db-status" value="(\w+)"/g)].map(([, v]) => v!);
 
-it('commits what is owed at a time in one, and what is so already in none', async () => {
+it('commits all queued attributes together, and nothing if they are unchanged', async () => {
   writer.setPending([status(1, 'node1', 'LATEST'), status(2, 'node2', 'DISCONNECT')]);
   await writer.whenIdle();
   expect(valuesIn(document())).toEqual(['LATEST', 'DISCONNECT']);
@@ -59,7 +59,7 @@ it('commits what is owed at a time in one, and what is so already in none', asyn
   expect(commits).toHaveLength(1);
 });
 
-it('takes what comes during a commit after it, and only the last of several values', async () => {
+it('commits attributes that arrive during a commit afterwards, and only the last of several values', async () => {
   meddle = async () => {
     meddle = undefined;
     writer.setPending([status(2, 'node1', 'SECOND')]);
@@ -72,7 +72,7 @@ it('takes what comes during a commit after it, and only the last of several valu
   expect(settled).toEqual([1, 3]);
 });
 
-it('does not set again what it has settled, when the daemon has not heard of that yet', async () => {
+it('does not set a settled attribute again while the daemon still lists it', async () => {
   writer.setPending([status(1, 'node1', 'OLD')]);
   await writer.whenIdle();
   const changed = document().replace('value="OLD"', 'value="BYHAND"');
@@ -83,7 +83,7 @@ it('does not set again what it has settled, when the daemon has not heard of tha
   expect(valuesIn(document())).toEqual(['BYHAND', 'NEW']);
 });
 
-it('keeps what somebody else has committed meanwhile', async () => {
+it('keeps the changes of a concurrent commit', async () => {
   meddle = async () => {
     meddle = undefined;
     const parent = manager.store!.state.current!.entry.digest;
@@ -97,7 +97,7 @@ it('keeps what somebody else has committed meanwhile', async () => {
   expect(valuesIn(document())).toEqual(['LATEST']);
 });
 
-it('tries again what could not be written, and says it once', async () => {
+it('retries a failed write, and reports it once', async () => {
   let refusals = 3;
   meddle = async () => (refusals-- > 0 ? failure('disk-failed', { file: 'cib.xml' }).problem : undefined);
   writer.setPending([status(1, 'node1', 'LATEST')]);
@@ -106,7 +106,7 @@ it('tries again what could not be written, and says it once', async () => {
   expect(problems).toMatchObject([{ code: 'disk-failed' }]);
 });
 
-it('gives up what the other node would not believe, on the second try: a script waits for an answer', async () => {
+it('drops attributes on the second attempt if the key is weak, because an agent is waiting', async () => {
   meddle = async () => failure('configuration-weak-key').problem;
   writer.setPending([status(1, 'node1', 'LATEST')]);
   await writer.whenIdle();
@@ -116,7 +116,7 @@ it('gives up what the other node would not believe, on the second try: a script 
   expect(valuesIn(document())).toEqual([]);
 });
 
-it('does not lose the others for one that makes no valid configuration', async () => {
+it('commits the other attributes if one makes the configuration invalid', async () => {
   const invalid = { id: 1, set: 'no id', name: 'db_REPL_INFO', value: 'node1' };
   writer.setPending([invalid, status(2, 'node1', 'LATEST')]);
   await writer.whenIdle();

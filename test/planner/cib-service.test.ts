@@ -1,4 +1,4 @@
-/** Tools at the configuration of the running cluster: what they read, who may change what, and who was quicker. */
+/** Tests reading and committing the CIB of a running cluster: its content, permissions, and concurrent commits. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -64,7 +64,7 @@ async function withDatabase(): Promise<CibRead> {
   return read();
 }
 
-it('tells what the agent has said of a failure', async () => {
+it('includes the exit reason of a failure', async () => {
   expect((await withDatabase()).text).toContain('exit-reason="no socket"');
 });
 
@@ -75,7 +75,7 @@ it('begins with a configuration that names both nodes', async () => {
   expect(text).toContain('<node id="2" uname="node2"/>');
 });
 
-it('gives the whole configuration with what the nodes report, and commits nothing of that', async () => {
+it('returns the configuration with a status section, and does not commit the status', async () => {
   const { text } = await withDatabase();
   expect(text).toMatch(/<node_state in_ccm="true" .* id="1" uname="node1"/);
   expect(text).toContain('name="fail-count-db#monitor_10000" value="2"');
@@ -87,7 +87,7 @@ it('gives the whole configuration with what the nodes report, and commits nothin
   expect(again.version).toBe('0.2.0');
 });
 
-describe('a configuration that is there for now', () => {
+describe('an unconfirmed commit', () => {
   const confirm = (reader = root): Promise<Result<unknown>> => service.answer({ ask: 'confirm', tool: 'crm' }, reader);
   async function changeFor(confirmWithinMs: number): Promise<void> {
     const { text, base } = await withDatabase();
@@ -95,7 +95,7 @@ describe('a configuration that is there for now', () => {
     valueIn(await service.answer({ ask: 'commit', text: changed, base, tool: 'crm', confirmWithinMs }, root));
   }
 
-  it('is told to whoever reads it, and stays once it is confirmed', async () => {
+  it('is shown to readers, and stays once it is confirmed', async () => {
     await changeFor(60_000);
     const { pending } = await read();
     expect(pending).toMatchObject({ version: '0.4.0', before: '0.2.0', who: 'root' });
@@ -107,7 +107,7 @@ describe('a configuration that is there for now', () => {
     expect(await confirm()).toMatchObject({ problem: { code: 'crm-nothing-to-confirm' } });
   });
 
-  it('takes with it what is committed meanwhile, and whoever does that is told', async () => {
+  it('includes later commits in its rollback, and warns their authors', async () => {
     await changeFor(60_000);
     const { text, base } = await read();
     const more = valueIn((await commit(text.replace('value="other"', 'value="third"'), base)) as Result<CibCommit>);
@@ -118,21 +118,21 @@ describe('a configuration that is there for now', () => {
     expect((valueIn(last) as CibCommit).notice?.code).not.toBe('configuration-on-trial');
   });
 
-  it('is taken back also where it was the first', async () => {
+  it('is rolled back even if it was the first version', async () => {
     const { text, base } = await read();
     const first = text.replace('<resources/>', `<resources>${database}</resources>`);
     valueIn(await service.answer({ ask: 'commit', text: first, base, tool: 'crm', confirmWithinMs: 60_000 }, root));
     expect((await read()).pending).toMatchObject({ who: 'root' });
   });
 
-  it('is taken back when nobody has', async () => {
+  it('is rolled back if it is not confirmed', async () => {
     await changeFor(1);
     await vi.waitFor(async () => expect((await read()).text).toContain('value="s3cret"'), 20_000);
     expect((await read()).pending).toBeUndefined();
   });
 });
 
-it('refuses a commit that was made from what is no longer so, with what happened since', async () => {
+it('refuses a commit that is based on an outdated version, and lists the changes since', async () => {
   const { text, base } = await withDatabase();
   valueIn(await commit(text.replace('value="s3cret"', 'value="other"'), base));
   expect(await commit(text.replace('id="db"', 'id="dx"'), base)).toMatchObject({
@@ -140,7 +140,7 @@ it('refuses a commit that was made from what is no longer so, with what happened
   });
 });
 
-it('refuses what could not be run, and says what is wrong with it', async () => {
+it('refuses an invalid configuration, and names the error', async () => {
   const { text, base } = await withDatabase();
   const broken = text.replace(
     '<constraints/>',
@@ -160,7 +160,7 @@ describe('a member of haclient', () => {
     expect(text).toContain('id="db-pass"');
   });
 
-  it('is not told passwords by what has changed meanwhile', async () => {
+  it('does not learn passwords from the list of concurrent changes', async () => {
     await withDatabase();
     const [mine, roots] = [await read(alice), await read()];
     valueIn(await commit(roots.text.replace('value="s3cret"', 'value="an&gt;other"'), roots.base));
@@ -170,7 +170,7 @@ describe('a member of haclient', () => {
     expect(JSON.stringify(refused)).not.toMatch(/s3cret|other/);
   });
 
-  it('moves and stops resources, and the passwords stay what they were', async () => {
+  it('can move and stop resources, and the passwords stay unchanged', async () => {
     await withDatabase();
     const { text, base } = await read(alice);
     const stopped = text.replace(

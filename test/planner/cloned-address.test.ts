@@ -11,7 +11,7 @@ const cloneMeta = (clone: number, clone_max = 2) => ({
   clone_max: String(clone_max),
 });
 
-describe('an address as a clone whose instances differ', () => {
+describe('an address in a globally unique clone', () => {
   it.each([
     ['shares of one address, the first with the director', stock, {}, 0, '2::sourceip-sourceport::share=1+director'],
     ['the others without', stock, {}, 1, '2::sourceip-sourceport::share=2'],

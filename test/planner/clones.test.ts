@@ -34,12 +34,12 @@ it.each<[string, string[]]>([
   ['Started', []],
   ['Stopped', ['db', 'db#promoted']],
   ['slave', ['db#promoted']],
-])('says of target-role %s what is not to run', (role, off) => {
+])('marks the resources that target-role %s keeps stopped', (role, off) => {
   const { resources } = prepared(promotable({ 'target-role': role })).configuration;
   expect(resources.flatMap(({ id, isSwitchedOff }) => (isSwitchedOff === true ? [id] : []))).toEqual(off);
 });
 
-describe('what the daemon runs of a clone', () => {
+describe('the resources that the daemon gets for a clone', () => {
   const sharesOf = (resources: string) => {
     const { configuration, leftOut } = prepared(resources);
     expect(leftOut).toEqual([]);
@@ -71,7 +71,7 @@ describe('what the daemon runs of a clone', () => {
     expect(role?.call).toBe(instance?.call);
   });
 
-  it('names the call alike on both nodes, and tells each agent its number', () => {
+  it('gives the call the same name on both nodes, and each agent its instance number', () => {
     const here = prepared(promotable());
     const there = prepared(promotable(), 'node2');
     expect(Object.keys(here.calls)).toEqual(Object.keys(there.calls));
@@ -96,7 +96,7 @@ describe('a plan', () => {
     expect(answer(clone(dummy('web')), node('node1', running), node('node2', running))).toEqual([]);
   });
 
-  it('promotes where the agent has said so, once it runs', () => {
+  it('promotes where the agent has set a promotion score, once the instance runs', () => {
     const running = { db: 'running', 'db#promoted': 'stopped' } as const;
     expect(answer(promotable(), node('node1', running), node('node2', running))).toEqual([]);
     const nodes = [node('node1', running, score('5')), node('node2', running, score('10'))] as const;
@@ -120,7 +120,7 @@ describe('a plan', () => {
     ]);
   });
 
-  it('begins anew with one that has lost its role, could not take it up, or could not give it up', () => {
+  it('restarts an instance that has lost its role, or whose promotion or demotion failed', () => {
     const failure = { resource: 'db#promoted', intervalMs: 5000, count: 1, ageMs: 0 } as const;
     const there = node('node2', { db: 'running', 'db#promoted': 'stopped' });
     const lost = { failures: [{ ...failure, task: 'monitor', exitCode: 0, isPresent: true }], ...score('5') } as const;

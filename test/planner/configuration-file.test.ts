@@ -12,7 +12,7 @@ const cibWith = (resources: string): string =>
   `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration><crm_config/>` +
   `<nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes><resources>${resources}</resources><constraints/></configuration><status/></cib>`;
 
-it('refuses more resources than two nodes can tell each other of, and takes as many as they can', () => {
+it('accepts as many resources as the reports of the nodes can hold, and refuses more', () => {
   const many = (count: number): string => Array.from({ length: count }, (_, at) => dummy(`d${at}`)).join('');
   expect(readDocument(cibWith(many(512)))).toMatchObject({ ok: true });
   expect(readDocument(cibWith(many(513)))).toMatchObject({
@@ -21,7 +21,7 @@ it('refuses more resources than two nodes can tell each other of, and takes as m
   });
 });
 
-it('refuses what cannot be carried out, in place of ending with it', () => {
+it('refuses a configuration that cannot be prepared, instead of crashing', () => {
   vi.mocked(prepareConfiguration).mockImplementationOnce(() => {
     throw new Error('a fault');
   });

@@ -1,4 +1,6 @@
-/** What becomes of a cib.xml that somebody has put there: nothing is lost, and nothing broken counts as an empty one. */
+/**
+ * Tests importing a cib.xml that an administrator has placed: nothing is lost, and a broken file never counts as empty.
+ */
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -49,7 +51,7 @@ it('makes the same first version of the same file on both nodes', async () => {
   rmSync(other, { recursive: true });
 });
 
-it('takes up a file that was copied over a newer version, at a start and on a reload', async () => {
+it('imports a file that was copied over a newer version, at startup and on a reload', async () => {
   put(document(dummy('web')));
   await opened();
   put(document(dummy('mail'), 2));
@@ -62,7 +64,7 @@ it('takes up a file that was copied over a newer version, at a start and on a re
   expect(problems).toEqual([]);
 });
 
-it('goes on with the last good version when somebody puts a broken file there, says so, and keeps the file', async () => {
+it('keeps the last good version if the file is broken, reports that, and keeps the file', async () => {
   put(document(dummy('web')));
   const manager = await opened();
   put('<cib epoch="9"><configuration><resources><primitive id="x"');
@@ -75,7 +77,7 @@ it('goes on with the last good version when somebody puts a broken file there, s
   expect(readFileSync(join(folder, 'cib.xml'), 'utf8')).toContain('id="web"');
 });
 
-it('does not go by a file of its own that does not verify: a changed byte may be a changed address', async () => {
+it('does not use a stored file with a wrong checksum, because a changed byte may be a changed address', async () => {
   put(document(dummy('web')));
   await opened();
   put(readFileSync(join(folder, 'cib.xml'), 'utf8').replace('id="web"', 'id="wex"'));
@@ -84,7 +86,7 @@ it('does not go by a file of its own that does not verify: a changed byte may be
   expect(problems).toEqual(['configuration-file-changed']);
 });
 
-it('takes up an edit in place when somebody asks for a reload', async () => {
+it('imports an in-place edit on a reload', async () => {
   put(document(dummy('web')));
   const manager = await opened();
   put(readFileSync(join(folder, 'cib.xml'), 'utf8').replace('id="web"', 'id="wex"'));
@@ -92,7 +94,7 @@ it('takes up an edit in place when somebody asks for a reload', async () => {
   expect(active).toEqual(['web', 'wex']);
 });
 
-it('does not go back to an older version that stands in cib.xml, and says how that is done', async () => {
+it('does not roll back to an older version found in cib.xml, and explains how to do that', async () => {
   put(document(dummy('web')));
   const manager = await opened();
   const older = readFileSync(join(folder, 'cib.xml'), 'utf8');
@@ -104,7 +106,7 @@ it('does not go back to an older version that stands in cib.xml, and says how th
   expect(problems).toEqual(['configuration-file-older']);
 });
 
-it('refuses a commit that the other node would not believe, and takes a file that somebody brings to both', async () => {
+it('refuses a commit that the peer would reject for a weak key, but imports a file copied to both nodes', async () => {
   put(document(dummy('web')));
   const manager = await opened();
   const commit = async () => {
@@ -126,7 +128,7 @@ it('refuses a commit that the other node would not believe, and takes a file tha
   expect(problems).toEqual([]);
 });
 
-it('runs by a file that it cannot write down', async () => {
+it('uses a file that it cannot store', async () => {
   put(document(dummy('web')));
   if (process.geteuid?.() === 0) return;
   chmodSync(folder, 0o500);

@@ -1,4 +1,4 @@
-/** What an agent said on one node is told on the other one, to who asks there. */
+/** Tests that the exit reason of an agent on one node is available to tools on its peer. */
 import { expect, it } from 'vitest';
 import type { CrmFailure, CrmNode, CrmQuestion } from '../../src/core/node/crm-plan.ts';
 import { ExitReasonExchange } from '../../src/planner/exit-reasons.ts';
@@ -19,7 +19,7 @@ const seenBy = (failures: readonly CrmFailure[]): CrmQuestion => ({
   nodes: [node('alpha', failures), node('beta', [])],
 });
 
-it('fetches the words of the other node, once for each failure', async () => {
+it('fetches the exit reasons from the peer, once for each failure', async () => {
   let asked = 0;
   const alpha = new ExitReasonExchange({
     node: 'alpha',
@@ -42,7 +42,7 @@ it('fetches the words of the other node, once for each failure', async () => {
   expect(beta.receive(new TextEncoder().encode('something else'))).toBe(false);
 });
 
-it('does without them where the other planner does not answer, and asks no second time', async () => {
+it('omits them if the peer does not reply, and does not ask again', async () => {
   let asked = 0;
   const exchange = new ExitReasonExchange({
     node: 'beta',

@@ -1,4 +1,4 @@
-/** Fence devices are the daemon's, and for people they run like any other resource. */
+/** Tests that the status shows a fence device as running, although the daemon never starts it. */
 import { expect, it } from 'vitest';
 import { simulate } from '../../src/core/scheduler/simulate.ts';
 import { PlanService } from '../../src/planner/plan-service.ts';
@@ -8,7 +8,7 @@ const device = (id: string, more = ''): string =>
   `<primitive id="${id}" class="stonith" type="fence_ipmilan">${more}</primitive>`;
 const stopped = '<meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>';
 
-it('runs where the policy has it, so that nothing is left to do', () => {
+it('runs on the node that the scheduler assigns, so that no action is pending', () => {
   const away = '<rsc_location id="l" rsc="f1" node="node1" score="-INFINITY"/>';
   const cib = cibOf(dummy('web') + device('f1') + device('f2', stopped), { 'stonith-enabled': 'true' }, away);
   const question = ask(node('node1', { web: 'running' }), node('node2', { web: 'stopped' }));

@@ -1,4 +1,4 @@
-/** Fence devices of a CIB as the daemon gets them: who may use which against whom, in which order, how patiently. */
+/** Tests the fence devices that the daemon gets from a CIB: their targets, order, delays and timeouts. */
 import { describe, expect, it } from 'vitest';
 import { CallNames } from '../../src/planner/call-name.ts';
 import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
@@ -33,12 +33,12 @@ const devices =
   device('st2', { ip: '10.0.0.2', password: 'secret', pcmk_host_list: 'node2' });
 
 describe('a fence device of the CIB', () => {
-  it('is used against the node that it lists, by the other one', () => {
+  it('is used by the peer of the node that it lists', () => {
     expect(usedBy('node1', devices)).toEqual(['st2']);
     expect(usedBy('node2', devices)).toEqual(['st1']);
   });
 
-  it('goes to the agent host with its parameters, and is none of the resources', () => {
+  it('goes to the agent host with its parameters, and is not one of the resources', () => {
     const { fencing, configuration, calls } = fencingOf(devices);
     expect(fencing.devices[0]).toMatchObject({
       type: 'fence_ipmilan',
@@ -64,7 +64,7 @@ describe('a fence device of the CIB', () => {
     expect(usedBy('node1', device('st2', { pcmk_host_list: 'node2' }, 'fence_ipmilan', off))).toEqual([]);
   });
 
-  it('that proves nothing is left out, and said to be', () => {
+  it('that cannot confirm a fencing is left out and reported', () => {
     const { fencing, leftOut } = fencingOf(device('x', {}, 'fence_dummy') + devices);
     expect(fencing.devices.map(({ name }) => name)).toEqual(['st2']);
     expect(leftOut).toEqual([{ resource: 'x', why: 'fence-no-proof' }]);
@@ -74,7 +74,7 @@ describe('a fence device of the CIB', () => {
 describe('a fencing topology', () => {
   const two = device('left', { port: '2' }, 'fence_apc') + device('right', { port: '2' }, 'fence_apc') + devices;
 
-  it('says the order, and which devices count only together', () => {
+  it('sets the order, and which devices must succeed together', () => {
     expect(usedBy('node1', two, 'node2=2=left,right node2=1=st2')).toEqual(['st2', 'left+right']);
     expect(fencingOf(two, {}, 'node2=1=left,right').fencing.devices[0]?.parts).toHaveLength(2);
   });
@@ -85,7 +85,7 @@ describe('a fencing topology', () => {
 });
 
 describe('the cluster options', () => {
-  it('say what is done, how long it may take, and how often a device is asked', () => {
+  it('set the action, the timeout and the probe interval', () => {
     const monitored = device(
       'st2',
       { pcmk_host_list: 'node2', pcmk_off_timeout: '90s' },
@@ -97,18 +97,18 @@ describe('the cluster options', () => {
     expect(fencing.devices[0]?.timeoutMs).toBe(90_000);
   });
 
-  it('say nothing where nothing is written', () => {
+  it('set nothing unless they are configured', () => {
     expect(fencingOf(devices).fencing).toEqual({ devices: expect.any(Array), peerCanFence: true });
   });
 
-  it('have the node wait whose device says so, and not the other one', () => {
+  it('delay the node whose device has a delay, and not its peer', () => {
     const delayed =
       device('st1', { pcmk_host_list: 'node1', pcmk_delay_base: '7s' }) + device('st2', { pcmk_host_list: 'node2' });
     expect(fencingOf(delayed, {}, '', 'node2').fencing).toMatchObject({ fixedDelayMs: 7000 });
     expect(fencingOf(delayed, {}, '', 'node1').fencing).toMatchObject({ fixedDelayMs: 0 });
   });
 
-  it('leave it to what each node has to lose where both would wait alike', () => {
+  it('set no fixed delay if both nodes have the same', () => {
     const both = device('pdu', { pcmk_host_map: 'node1:1;node2:2', pcmk_delay_base: '5s' }, 'fence_apc');
     expect(fencingOf(both).fencing.fixedDelayMs).toBeUndefined();
     expect(fencingOf(both).fencing).toMatchObject({ delayMs: 5000 });

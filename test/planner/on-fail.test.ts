@@ -1,10 +1,10 @@
-/** What is done about a failure is what the configuration says, while it is new and once it was dealt with. */
+/** Tests that plans follow `on-fail`, both for a new failure and for one that has been recovered. */
 import { describe, expect, it } from 'vitest';
 import type { CrmFailure, CrmPresence } from '../../src/core/node/crm-plan.ts';
 import { PlanService } from '../../src/planner/plan-service.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
-/** `web` at home on node1, which has had this failure. */
+/** Returns the plan for `web`, which prefers node1 and has had this failure there. */
 function planFor(onFail: string, presence: CrmPresence, failure: Partial<CrmFailure>, options = {}) {
   const operation = failure.task ?? 'monitor';
   const interval = operation === 'monitor' ? '10s' : '0';
@@ -44,7 +44,7 @@ describe('a monitor that fails, with on-fail', () => {
 });
 
 it.each(['fence', 'standby', 'stop', 'restart'])(
-  'a fail count that somebody has set does nothing by itself, with on-fail=%s',
+  'a manually set fail count has no effect by itself, with on-fail=%s',
   (word) => {
     expect(planFor(word, 'running', { exitCode: 0, count: 1 }, { 'stonith-enabled': 'true' })).toEqual([]);
   },
@@ -62,12 +62,12 @@ describe('a start that failed', () => {
     expect(planFor('restart', 'start-failed', { task: 'start', exitCode })).toEqual(wanted);
   });
 
-  it('with on-fail=standby has its node left alone until somebody has cleaned up', () => {
+  it('with on-fail=standby keeps its node in standby until a cleanup', () => {
     expect(planFor('standby', 'start-failed', { task: 'start' })).toEqual(['start node2']);
   });
 });
 
-it('a stop that was given up inside a container neither restarts that again and again nor holds it', () => {
+it('an abandoned stop inside a container neither restarts the container repeatedly nor blocks it', () => {
   const inside = '<meta_attributes id="m"><nvpair id="c" name="container" value="box"/></meta_attributes>';
   const planService = new PlanService(cibOf(dummy('box') + dummy('web', inside)), environment);
   const tasksWith = (attributes: Record<string, string>): string[] => {

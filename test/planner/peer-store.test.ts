@@ -20,8 +20,8 @@ function besideSilentPeer() {
   return { peer, sees, greetsAgain, greetings };
 }
 
-describe('the store of the other node', () => {
-  it('is greeted until it answers, and no more often for having started again meanwhile', () => {
+describe('the store of the peer', () => {
+  it('gets a hello until it replies, and no extra ones after a restart', () => {
     const { peer, sees, greetsAgain, greetings } = besideSilentPeer();
     for (const life of ['1', '2', '3']) sees(life);
     expect([greetsAgain(), greetsAgain()]).toEqual([1, 1]);
@@ -32,7 +32,7 @@ describe('the store of the other node', () => {
   it.each([
     ['has gone', '', true],
     ['has a weak key', '1', false],
-  ])('is not greeted any more when its node %s', (_, life, isStrong) => {
+  ])('gets no more hellos when its node %s', (_, life, isStrong) => {
     const { sees, greetsAgain } = besideSilentPeer();
     sees('1');
     sees(life, isStrong);

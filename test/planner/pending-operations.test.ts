@@ -1,4 +1,4 @@
-/** What is being started or stopped is shown as that, and the policy goes on by what it was. */
+/** Tests that the status shows pending operations, while the scheduler uses the previous state. */
 import { expect, it } from 'vitest';
 import { type PrimitiveView, primitivesIn, statusView } from '../../src/admin/status-view.ts';
 import type { CrmNode, CrmPresence } from '../../src/core/node/crm-plan.ts';
@@ -35,7 +35,7 @@ it('is being promoted while its instance runs', () => {
   expect(shown(stateful, states, { 'db#promoted': 'stop' })).toEqual([['db', 'Promoted', 'demote', 'node1']]);
 });
 
-it('is not said to run while its agent is asked for the first time', () => {
+it('is not shown as running during its first probe', () => {
   const views = viewsOf(dummy('web'), { web: 'changing' }, { web: 'look' });
   expect(views).toMatchObject([{ name: 'web', active: false, role: 'Stopped', pending: 'monitor' }]);
 });

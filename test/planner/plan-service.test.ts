@@ -26,7 +26,7 @@ describe('a plan', () => {
     expect(plan).toMatchObject({ tasks: [], idle: [] });
   });
 
-  it('stops what the configuration does not name any more, but not while somebody works on it by hand', () => {
+  it('stops an orphan, but not while it is unmanaged', () => {
     const planFor = (more = {}): string[] => {
       const nodes = [
         node('node1', { vip: 'running', old: 'running' }, more),
@@ -46,7 +46,7 @@ describe('a plan', () => {
     expect(planService.answer(ask(running, node('node2', stopped)), nowS).tasks).toEqual([]);
   });
 
-  it('keeps a resource from a node whose agent has said that it is not installed there', () => {
+  it('keeps a resource off a node where its agent is not installed', () => {
     const missing = { resource: 'web', task: 'monitor', intervalMs: 0, exitCode: 5, count: 0, ageMs: 0 } as const;
     const without = (name: string) => node(name, { web: 'stopped' }, { failures: [missing] });
     const planService = new PlanService(cibOf(dummy('web')), environment);
@@ -83,14 +83,14 @@ describe('a plan', () => {
     expect(summaryOf(plan)).toEqual(['start vip node2 fenced', 'start www node2 after 0 fenced']);
   });
 
-  it('starts nothing without a fence device that the configuration requires, and says so', () => {
+  it('starts nothing without a required fence device, and gives the reason', () => {
     const planService = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
     const plan = planService.answer(ask(node('node1', stopped), node('node2', stopped)), nowS);
     expect(plan.tasks).toEqual([]);
     expect(plan.idle[0]?.why).toContain('no fence device');
   });
 
-  it('starts anew what its monitor has found dead, and what stands behind it', () => {
+  it('restarts a resource whose monitor has failed, and its dependents', () => {
     const failure = { resource: 'vip', task: 'monitor', intervalMs: 10_000, exitCode: 7, count: 1, ageMs: 0 } as const;
     const here = node('node1', { vip: 'running', www: 'running' }, { failures: [{ ...failure, isPresent: true }] });
     const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
@@ -98,7 +98,7 @@ describe('a plan', () => {
     expect(summaryOf(plan)).toContainEqual(expect.stringMatching(/^start vip node1/));
   });
 
-  it('goes to the other node when a start has failed', () => {
+  it('moves a resource to the peer after a failed start', () => {
     const failure = { resource: 'vip', task: 'start', intervalMs: 0, exitCode: 1, count: 1_000_000, ageMs: 0 } as const;
     const here = node('node1', { vip: 'start-failed', www: 'stopped' }, { failures: [failure] });
     const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);

@@ -12,7 +12,7 @@ const cib = (resources: string): string =>
     <resources>${resources}</resources><constraints/></configuration></cib>`;
 const dummy = (id: string): string => `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"/>`;
 
-it('leaves what it has told for a daemon that cannot wait for another planner, and for nobody else to read', async () => {
+it('saves the configuration for a restarted daemon, readable only by its owner', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   writeFileSync(join(folder, 'cib.xml'), cib(dummy('web')));
   const told: FromPlanner[] = [];
@@ -29,7 +29,7 @@ it('leaves what it has told for a daemon that cannot wait for another planner, a
   rmSync(folder, { recursive: true });
 });
 
-it('leaves no earlier one where the present one cannot be written', () => {
+it('removes the saved configuration if the current one cannot be written', () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   saveLastConfigured(folder, { calls: {} } as never);
   expect(lastConfigured(folder)).toEqual({ calls: {} });
@@ -39,7 +39,7 @@ it('leaves no earlier one where the present one cannot be written', () => {
   rmSync(folder, { recursive: true });
 });
 
-it('gives the configuration before it says what is not run: the daemon begins with the first answer', async () => {
+it('sends the configuration before any problem, because the daemon starts with the first message', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   writeFileSync(join(folder, 'cib.xml'), cib(`${dummy('web')}<bundle id="all"><docker image="httpd"/></bundle>`));
   const told: FromPlanner[] = [];

@@ -1,4 +1,4 @@
-/** What has to stop first where nobody has a plan: what groups and mandatory orders say. */
+/** Tests the stop order that groups and mandatory orders give, for stopping without a plan. */
 import { expect, it } from 'vitest';
 import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { cibOf, dummy, environment } from './cluster.ts';
@@ -25,14 +25,14 @@ it('members of a group stop from the end', () => {
   });
 });
 
-it('what is ordered behind a group stops before all of it', () => {
+it('a resource ordered after a group stops before all its members', () => {
   expect(soonerOf(`<group id="g">${dummy('vip')}${dummy('disk')}</group>${dummy('web')}`, order('g', 'web'))).toEqual({
     vip: ['disk', 'web'],
     disk: ['web'],
   });
 });
 
-it.each(['kind="Optional"', 'symmetrical="false"'])('an order with %s says nothing of stops', (more) => {
+it.each(['kind="Optional"', 'symmetrical="false"'])('an order with %s does not affect stops', (more) => {
   expect(soonerOf(dummy('one') + dummy('two'), order('one', 'two', more))).toEqual({});
 });
 
@@ -53,7 +53,7 @@ const groundsOf = (resources: string, constraints: string): Record<string, reado
   );
 };
 
-it('rests on what has to run before it on the same node, and on nothing else', () => {
+it('depends only on resources that must run before it on the same node', () => {
   const together = '<rsc_colocation id="c" rsc="web" with-rsc="g" score="INFINITY"/>';
   const resources = `<group id="g">${dummy('vip')}${dummy('disk')}</group>${dummy('web')}`;
   expect(groundsOf(resources, order('g', 'web') + together)).toEqual({ disk: ['vip'], web: ['vip', 'disk'] });

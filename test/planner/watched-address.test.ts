@@ -36,7 +36,7 @@ it.each([
   expect(cablesOf(type, parameters)).toEqual(['vip eth0 lost']);
 });
 
-it('says nothing about an address in another network namespace, or about another agent with an ip', () => {
+it('ignores an address in another network namespace, and another agent with an ip parameter', () => {
   expect(cablesOf('IPaddr2', { ip: '192.0.2.9', nic: 'eth0', network_namespace: 'blue' })).toEqual([]);
   expect(cablesOf('portblock', { ip: '192.0.2.9' })).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** The product's simulator on files as users have them: what it must find, and what it must not. */
+/** Tests `pairbeat prove` on typical configuration files: which risks it must report, and which it must not. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -34,7 +34,7 @@ function files(texts: Readonly<Record<string, string>> = {}): string {
     authkeys: 'auth 1\n1 sha1 a-secret-of-the-test\n',
     ...texts,
   };
-  // Readable for everybody: a copy to try out need not be kept like the real one.
+  // The files are world-readable, because a copy for simulation need not be protected like the real one.
   for (const [name, text] of Object.entries(all)) writeFileSync(join(directory, name), text, { mode: 0o644 });
   return directory;
 }
@@ -46,7 +46,7 @@ async function ask(directory: string, question: Partial<ProveQuestion>): Promise
   return (said as unknown as { readonly value: ProveReport & ProveStory }).value;
 }
 
-/** The files above, asked once. */
+/** The report for the files above, computed once. */
 let plain: ProveReport;
 beforeAll(async () => {
   plain = await ask(files(), {});
@@ -79,7 +79,7 @@ describe('without a fence device', () => {
     expect(longestOutage!.shorterWith!.seconds).toBeLessThan(longestOutage!.seconds);
   });
 
-  it('names services that wait for an administrator, and what he has to do', () => {
+  it('names the services that need an administrator, with advice', () => {
     const { stayedDown } = plain;
     expect(stayedDown.find(({ kind }) => kind === 'stop-failed')?.advice).toContain('pairbeat cleanup');
   });
@@ -92,7 +92,7 @@ describe('without a fence device', () => {
 });
 
 describe('with a fence device for each node', () => {
-  it('finds nothing that ran twice, whatever the devices say', async () => {
+  it('finds nothing that ran twice, whatever the devices report', async () => {
     const report = await ask(files({ 'ha.cf': haCf + fenceLines, 'pairbeat.conf': 'fence_delay 5\n' }), { seeds: 100 });
     expect(report.kinds.map(({ kind }) => kind)).toContain('fence-device-lied');
     expect(report.ranTwice).toEqual([]);
@@ -109,7 +109,7 @@ describe('a heartbeat network of its own', () => {
 });
 
 describe('one seed', () => {
-  it('is told in words, with the names of the files, and every time alike', async () => {
+  it('gives the same timeline every time, with the configured names', async () => {
     const directory = files();
     const { seed, longestSeconds, failure } = plain.ranTwice.find(({ kind }) => kind === 'every-network-cut')!;
     const told = await ask(directory, { story: seed });
@@ -121,8 +121,8 @@ describe('one seed', () => {
   });
 });
 
-describe('the other node has other files', () => {
-  it('says in what, and tries its times as they are there', async () => {
+describe('the peer has different files', () => {
+  it('lists the differences, and simulates the timing of the peer', async () => {
     const directory = files();
     const meaning = ['keepalive 1', 'deadtime 25', 'warntime 5', 'initdead 60', 'auto_failback on'];
     const report = await ask(directory, { seeds: 30, peer: { node: 'alpha', meaning } });
@@ -131,7 +131,7 @@ describe('the other node has other files', () => {
     expect(report.kinds).not.toEqual(same.kinds);
   });
 
-  it('tries a line that it recommends on both', async () => {
+  it('tries a recommended line on both nodes', async () => {
     const meaning = ['keepalive 1', 'deadtime 10', 'warntime 4', 'initdead 60', 'auto_failback on'];
     const { longestOutage } = await ask(files(), { peer: { node: 'alpha', meaning } });
     expect(longestOutage?.shorterWith?.line).toBe(plain.longestOutage?.shorterWith?.line);
@@ -146,7 +146,7 @@ describe('files that cannot be tried', () => {
     ['crm mode', () => files({ 'ha.cf': `${haCf}crm respawn\n` }), 'prove-crm-mode', 0],
     ['one node', () => files({ 'ha.cf': haCf.replace('node beta\n', '') }), 'prove-no-pair', 0],
     ['nothing to run', () => files({ haresources: '# nothing yet\n' }), 'prove-no-groups', 0],
-  ])('%s is answered at once', async (_what, make, code, findings) => {
+  ])('%s is refused at once', async (_what, make, code, findings) => {
     const { signal } = new AbortController();
     const said = await proveDirectory(make(), { seeds: 1_000_000, signal, onProgress: () => expect.unreachable() });
     expect(said).toMatchObject({ ok: false, problem: { code } });

@@ -1,4 +1,6 @@
-/** The development cases of `scheduler-cases`, where that folder is there. */
+/**
+ * Loads the development cases from the optional folder `scheduler-cases`: CIBs with the results that Pacemaker expects.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SimulationReport } from './report-types.ts';
@@ -8,12 +10,12 @@ export interface SchedulerCase {
   name: string;
   title: string;
   xml: string;
-  /** As `crm_simulate -t` takes it; undefined: the case does not depend on it. */
+  /** The time in the form of `crm_simulate -t`, or undefined if the case does not depend on it. */
   now: string | undefined;
   expected: SimulationReport;
 }
 
-/** `PAIRBEAT_SCHEDULER_CASES`, or the folder beside the checkout; undefined where there is none. */
+/** Returns `PAIRBEAT_SCHEDULER_CASES` or the folder next to the checkout, or undefined if neither exists. */
 export function casesFolder(): string | undefined {
   const candidates = [
     process.env['PAIRBEAT_SCHEDULER_CASES'],
@@ -36,7 +38,7 @@ export function loadCases(folder: string): SchedulerCase[] {
   });
 }
 
-/** Later than every date of the cases: those that do not say when they are play long after their histories. */
+/** The time for cases that give none. It is later than every date in their histories. */
 const longAfterS = Date.UTC(2026, 0, 1) / 1000;
 
 /** "Now" of a case in epoch seconds: its option (`2005-020T12:30`: year and day of the year), or else the CIB's own. */
@@ -72,7 +74,7 @@ export function inOlderVocabulary(xml: string): string {
   return writeXml(root);
 }
 
-/** Since 2.1.7 a node says since when (epoch seconds, 0: not) it is a member and its controller is there. */
+/** Since Pacemaker 2.1.7, membership and controller state are timestamps (0 for false) instead of booleans. */
 function rewriteTimes(state: Record<string, string>): void {
   const { in_ccm: member, crmd: controller } = state;
   if (member !== undefined && /^\d+$/.test(member)) state['in_ccm'] = member === '0' ? 'false' : 'true';

@@ -1,4 +1,7 @@
-/** A name for a disagreement that many seeds share: which kinds of things differ, without the names of nodes and resources. */
+/**
+ * Classifies a disagreement between the schedulers by the kinds of lines that differ, so that similar seeds can be
+ * grouped.
+ */
 import type { Comparison } from './compare.ts';
 
 export function classOf({ differences, transitionDifferences }: Comparison): string {
@@ -6,7 +9,10 @@ export function classOf({ differences, transitionDifferences }: Comparison): str
   return [...new Set(lines.map(kindOf))].sort().slice(0, 6).join(', ');
 }
 
-/** `- action start rsc1 ...` is of kind `-start`, `+ node ha1: ...` of kind `+node`; placements follow from actions and say nothing more. */
+/**
+ * Returns `-start` for `- action start rsc1 ...`, and `+node` for `+ node ha1: ...`. Placements follow from actions,
+ * and are ignored.
+ */
 function kindOf(line: string): string {
   const [sign, what, word = ''] = line.split(' ');
   if (what === 'action') return `${sign}${word}${line.includes(' blocked') ? ' blocked' : ''}`;

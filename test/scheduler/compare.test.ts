@@ -33,7 +33,7 @@ test('order, reasons, instance numbers and flags do not count', () => {
   });
 });
 
-test('a role, a blocked action, a node that is elsewhere: each is one difference with its two sides', () => {
+test('a different role, blocked flag or node is one difference with two sides', () => {
   const other: SimulationReport = {
     ...answer,
     nodes: { one: 'online' },
@@ -55,7 +55,7 @@ test('a role, a blocked action, a node that is elsewhere: each is one difference
   ]);
 });
 
-test('the strict measure asks for the operations of the transition, as often as they are there', () => {
+test('the strict measure compares the operations of the transition, including their number', () => {
   const twice = { ...answer, transition: [...answer.transition, ...answer.transition] };
   const found = compare(answer, twice);
   expect([found.agrees, found.agreesStrictly]).toEqual([true, false]);

@@ -1,14 +1,14 @@
 /**
- * When two answers agree: the same multiset of actions (their reasons and the numbers of anonymous instances do not
- * count), every resource in the same roles on the same nodes afterwards, the same states of the nodes. The strict measure
- * asks for the same multiset of operations of the transition as well.
+ * Compares two simulation reports. They agree if they have the same multiset of actions (ignoring reasons and the
+ * numbers of anonymous instances), the same resulting roles and nodes, and the same node states. The strict measure
+ * also requires the same multiset of operations in the transition.
  */
 import type { ActionEntry, SimulationReport, TransitionEntry } from './report-types.ts';
 
 export interface Comparison {
   agrees: boolean;
   agreesStrictly: boolean;
-  /** One line each, `-` what was expected and is missing, `+` what is there instead. */
+  /** One line for each difference: `-` for an expected line that is missing, `+` for an unexpected one. */
   differences: string[];
   transitionDifferences: string[];
 }
@@ -28,7 +28,7 @@ export function compare(expected: SimulationReport, actual: SimulationReport): C
   return { agrees, agreesStrictly: agrees && transitionDifferences.length === 0, differences, transitionDifferences };
 }
 
-/** An action in words that leave out what does not count. */
+/** Returns an action as text, without the fields that are ignored. */
 export function actionKey(entry: ActionEntry): string {
   if (entry.action === 'fence') return `fence (${entry.op ?? '?'}) ${entry.node ?? '?'}`;
   const roles = [entry.fromRole, entry.toRole].filter((role) => role !== undefined).join('->');

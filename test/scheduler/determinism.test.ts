@@ -28,7 +28,7 @@ it('gives the same bytes whatever the order of ids, attributes, pairs, records a
   }
 });
 
-it('asks about CIBs in which something is to be decided', () => {
+it('uses CIBs that need actions', () => {
   const answers = seeds.map((seed) => answered(generate(seed).xml));
   expect(answers.filter((answer) => answer.startsWith('{')).length).toBe(seeds.length);
   expect(answers.filter((answer) => !answer.includes('"actions":[]')).length).toBeGreaterThan(seeds.length / 2);

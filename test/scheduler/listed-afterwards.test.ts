@@ -18,7 +18,7 @@ test('a monitor cancelled after the stop explains why a resource is listed as ru
   expect(differOnlyInListing(answer('stop clear_failcount cancel', listed), ours)).toBe(true);
 });
 
-test('nothing else hides behind it', () => {
+test('it hides no other difference', () => {
   const others = [
     answer('stop', listed),
     answer('cancel stop', listed),

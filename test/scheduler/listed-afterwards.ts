@@ -1,12 +1,12 @@
 /**
- * The one difference in which Pairbeat tells the truth: when a resource is stopped and a monitor of it cancelled after that
- * in one transition, `crm_simulate` 2.1 takes the end of the monitor for a sign of life and lists the resource as running there.
+ * Recognizes one difference in which Pairbeat is right. If a transition stops a resource and then cancels its monitor,
+ * `crm_simulate` 2.1 takes the cancelled monitor as a success, and lists the resource as running on that node.
  */
 
 import { compare } from './compare.ts';
 import type { SimulationReport } from './report-types.ts';
 
-/** Whether the answers would agree without the places that are listed for that reason and no other. */
+/** Returns whether the reports would agree without the locations that are listed only for that reason. */
 export function differOnlyInListing(expected: SimulationReport, actual: SimulationReport): boolean {
   const resources = Object.entries(expected.revised.resources).map(([id, places]) => {
     const real = Object.entries(places).filter(([node, role]) => {
@@ -19,7 +19,7 @@ export function differOnlyInListing(expected: SimulationReport, actual: Simulati
   return !compare(expected, actual).agrees && compare(corrected, actual).agrees;
 }
 
-/** It was stopped there, and after that nothing but a monitor came to its end. */
+/** Returns whether the resource was stopped on the node, and only a monitor was cancelled afterwards. */
 function endsInCancel({ transition }: SimulationReport, resource: string, node: string): boolean {
   const done = transition.flatMap((entry) =>
     'op' in entry && entry.resource === resource && entry.node === node ? [entry.op] : [],

@@ -1,7 +1,8 @@
 /**
- * `tsx test/scheduler/make-sample.ts [COUNT]`: chooses small random CIBs that together contain every feature several times, and
- * everyday situations, and writes them, with what `crm_simulate` answers, to test/scheduler/sample: the unit test of the policy
- * against Pacemaker, for machines without it. Disagreements are kept out: `npm run test:scheduler-random` counts those.
+ * `tsx test/scheduler/make-sample.ts [COUNT]` writes test/scheduler/sample, which tests the scheduler against Pacemaker
+ * on machines without it. The sample has small random CIBs that cover every feature several times, and everyday
+ * situations, each with the result of `crm_simulate`. Disagreements are left out; `npm run test:scheduler-random`
+ * counts those.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,7 +20,7 @@ import { writeXml } from './xml-tree.ts';
 const wanted = Number(process.argv[2] ?? '40');
 const folder = fileURLToPath(new URL('sample', import.meta.url));
 
-/** What the oracle says, where Pairbeat says the same and there is something to do. */
+/** Returns the result of `crm_simulate`, if Pairbeat agrees with it and it has actions. */
 async function agreed(xml: string, agrees: (found: Comparison) => boolean): Promise<SimulationReport | undefined> {
   if (xml.length > 11_000) return undefined;
   const expected = await askOracle(xml, oracleTime(nowS));
@@ -37,7 +38,7 @@ for (let seed = 1; seed <= 500; seed++) {
 const chosen: typeof candidates = [];
 const times = new Map<Feature, number>(featureNames.map((feature) => [feature, 0]));
 while (chosen.length < wanted && candidates.length > 0) {
-  // What is rare so far counts most.
+  // Features that are still rare in the sample count most.
   const worth = ({ cib }: (typeof candidates)[number]): number =>
     [...cib.features].reduce((sum, feature) => sum + 1 / (1 + (times.get(feature) ?? 0)) ** 2, 0);
   candidates.sort((one, other) => worth(other) - worth(one) || one.cib.seed - other.cib.seed);

@@ -1,6 +1,7 @@
 /**
- * Development cases changed as a person or the life of a cluster would change them: the same kind of CIB, but one that
- * nobody has looked at. What is made is compared on the spot and never kept: the cases are the data of others.
+ * Changes the development cases as an administrator or a running cluster would, to get realistic CIBs that the
+ * scheduler was not developed against. The results are compared at once and never stored, because the cases belong to
+ * another project.
  */
 
 import { caseNowS, inOlderVocabulary, type SchedulerCase } from './cases.ts';
@@ -13,7 +14,7 @@ import { type Element, parseXml, writeXml } from './xml-tree.ts';
 
 export interface MutatedCase {
   seed: number;
-  /** Which case it was, and what has changed. */
+  /** The name of the case, and the changes. */
   title: string;
   cib: Element;
   nowS: number;
@@ -44,7 +45,7 @@ const changes: readonly (readonly [Change, number])[] = [
 
 const urn = changes.flatMap(([change, weight]) => Array<Change>(weight).fill(change));
 
-/** In these the two versions of Pacemaker differ, so that the older one cannot be asked about their likes. */
+/** Cases in which Pacemaker 2.1 and 3.0 differ, so that the older version cannot judge their variants. */
 const differsBetweenVersions = new Set([
   'coloc-cloned-group-promoted-dependent1',
   'failed-sticky-anticolocated-group',
@@ -60,7 +61,7 @@ export function mutate(cases: readonly SchedulerCase[], seed: number): MutatedCa
   const draw = new Draw(seed);
   const original = draw.pick(cases.filter(({ name }) => !differsBetweenVersions.has(name)));
   const cib = parseXml(inOlderVocabulary(original.xml));
-  // What is put in may be younger than the case; since 3.0 schemas have only grown.
+  // An added element may be newer than the case. Since 3.0, schemas have only grown.
   if (cib.attributes['validate-with']?.startsWith('pacemaker-3') === true)
     cib.attributes['validate-with'] = 'pacemaker-3.9';
   const wanted = draw.between(1, 4);
@@ -69,7 +70,7 @@ export function mutate(cases: readonly SchedulerCase[], seed: number): MutatedCa
     const descriptions = draw.pick(urn)(draw, cib);
     if (descriptions !== undefined) made.push(descriptions);
   }
-  // Written and read again: elements that were put in twice are no longer the same.
+  // The CIB is written and parsed again, so that an element inserted twice becomes two objects.
   return {
     seed,
     title: `${original.name}: ${made.join('; ')}`,

@@ -35,7 +35,7 @@ ${status('revised_cluster_status', 'Promoted', 'two')}</pacemaker-result>`;
 
 const answer = readReport(report);
 
-test('nodes: online or not, and what else is true of them', () => {
+test('nodes: online or offline, with their flags', () => {
   expect(answer.nodes).toEqual({ one: 'online+standby+health-yellow', two: 'offline+unclean' });
 });
 
@@ -65,7 +65,7 @@ test('actions: both ends, roles, and the instances of anonymous clones folded', 
   ]);
 });
 
-test('resources: active ones with node and role, stopped ones empty, flags beside them', () => {
+test('resources: active ones with node and role, stopped ones empty, and their flags', () => {
   expect(answer.current).toEqual({
     resources: { db: { one: 'Unpromoted' }, ip: { one: 'Started' }, 'w:0': {} },
     flags: { ip: ['blocked', 'failed'] },

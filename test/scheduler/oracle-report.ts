@@ -1,4 +1,4 @@
-/** From the XML report of `crm_simulate -S` (Pacemaker 2.1) to the form of report-types.ts. */
+/** Converts the XML report of `crm_simulate -S` (Pacemaker 2.1) to a `SimulationReport`. */
 import type { ActionEntry, ResourceTable, SimulationReport, TransitionEntry } from './report-types.ts';
 import { childNamed, childrenNamed, type Element, everyElement, parseXml } from './xml-tree.ts';
 
@@ -46,9 +46,9 @@ function nodeStates(status: Element | undefined): Record<string, string> {
 }
 
 /**
- * The tables as the development cases have them, which were read from Pacemaker's text: there a failed resource shows no role
- * below Promoted, a blocked one is not called unmanaged besides, and of an instance of a cloned group that is wholly well
- * only its highest role is shown.
+ * Builds the tables as the development cases have them, which were read from Pacemaker's text output. There, a failed
+ * resource shows no role below Promoted, a blocked one is not also unmanaged, and a healthy instance of a cloned group
+ * shows only its highest role.
  */
 function resourceTable(status: Element | undefined, anonymous: ReadonlySet<string>): ResourceTable {
   const resources: Record<string, Record<string, string>> = {};
@@ -85,7 +85,7 @@ function flagsOf(element: Element): string[] {
 
 function shownRole(element: Element): string {
   const { pending, role = '?', failed } = element.attributes;
-  // A pending monitor is a remark behind the role, any other pending operation stands in its place.
+  // A pending monitor is shown after the role. Any other pending operation replaces the role.
   if (pending !== undefined && pending !== 'Monitoring') return pending;
   return failed === 'true' && role === 'Unpromoted' ? 'Started' : role;
 }
@@ -137,7 +137,7 @@ function actionEntry(element: Element, anonymous: ReadonlySet<string>): ActionEn
   return [entry];
 }
 
-/** Where an action begins and ends. A start has no beginning, a stop no end, what stays on its node has both. */
+/** Returns the source and destination of an action. A start has no source, and a stop has no destination. */
 function ends(action: string, attributes: Record<string, string>): { from: string | null; to: string | null } {
   const source = attributes['source'];
   const node = attributes['node'];

@@ -1,6 +1,6 @@
 /**
- * Pacemaker's own `crm_simulate` as the oracle: what it answers about a CIB, in the form of report-types.ts. Its answers depend
- * on nothing but the CIB, "now" and its version, so they are kept under a folder outside the repository.
+ * Runs Pacemaker's `crm_simulate` as the test oracle, and returns its result as a `SimulationReport`. The result
+ * depends only on the CIB, the time and the version, so it is cached in a folder outside the repository.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -18,7 +18,7 @@ export type OracleAnswer =
 /** `PAIRBEAT_CRM_SIMULATE` names another version: 2.1.5 and 3.0 differ here and there. */
 const program = process.env['PAIRBEAT_CRM_SIMULATE'] ?? '/usr/sbin/crm_simulate';
 const timeoutMs = 20_000;
-/** To be raised when what is kept of an answer changes. */
+/** Increase this when the format of a cached result changes. */
 const cacheGeneration = 3;
 
 export function oracleVersion(): string | undefined {
@@ -26,7 +26,7 @@ export function oracleVersion(): string | undefined {
   return found.status === 0 ? found.stdout.split('\n')[0] : undefined;
 }
 
-/** What an answer that is kept depends on beside the question. */
+/** The part of the cache key that identifies the program. */
 const asked = program === '/usr/sbin/crm_simulate' ? cacheGeneration : `${cacheGeneration} ${oracleVersion() ?? ''}`;
 
 /** Epoch seconds as `crm_simulate -t` takes them. */

@@ -1,4 +1,4 @@
-/** What Pairbeat answers about a CIB, in the form of report-types.ts. */
+/** Runs Pairbeat's scheduler on a CIB, for comparison with the oracle. */
 import { createHash } from 'node:crypto';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import { simulate } from '../../src/core/scheduler/simulate.ts';
@@ -6,7 +6,7 @@ import type { SimulationReport } from './report-types.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 
-/** Words where it has no answer: why the CIB cannot be read, or which exception there was. */
+/** Returns the report, or a text that says why the CIB cannot be read or which exception occurred. */
 export function askProduct(xml: string, nowS: number): SimulationReport | string {
   try {
     const parsed = parseCib(xml);

@@ -1,4 +1,4 @@
-/** What a scheduler says about a CIB, in the one form in which all of them are compared: that of `pairbeat simulate --json`. */
+/** The form in which the results of both schedulers are compared: that of `pairbeat simulate --json`. */
 export type {
   ActionEntry,
   ResourceTable,

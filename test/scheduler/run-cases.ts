@@ -1,9 +1,10 @@
 /**
- * `npm run test:scheduler-cases -- [--oracle] [--strict] [--show] [--class WORDS] [NAME...]`: the development cases
- * answered by Pairbeat (or by `crm_simulate`): the names of those that disagree, gathered by what differs, and the totals in
- * both measures. `--show` has every difference of each, `--class start` only those in whose class these words occur.
- * `--mutated N [--first S] [--jobs J] [--list]`: N of them changed from seeds, compared with `crm_simulate`;
- * `--seed S --show` prints one of those with both answers, `--seed S --shrink` a small CIB that disagrees in the same way.
+ * `npm run test:scheduler-cases -- [--oracle] [--strict] [--show] [--class TEXT] [NAME...]` runs the development cases
+ * through Pairbeat (or `crm_simulate`). It prints the disagreeing cases, grouped by class, and the totals for both
+ * measures. `--show` prints every difference, and `--class start` selects the classes that contain that text.
+ *
+ * `--mutated N [--first S] [--jobs J] [--list]` compares N mutated cases with `crm_simulate`. `--seed S --show` prints
+ * one of them with both results, and `--seed S --shrink` a small CIB with the same disagreement.
  */
 import { parseArgs } from 'node:util';
 import { caseNowS, casesFolder, inOlderVocabulary, loadCases, type SchedulerCase } from './cases.ts';

@@ -1,10 +1,11 @@
 /**
- * `npm run test:scheduler-random -- [--seeds N] [--first S] [--jobs J] [--features] [--strict]`: random CIBs answered by
- * Pairbeat and by `crm_simulate`, with totals, classes of disagreement and, if asked, the table of features.
- * `--list` names the seeds that disagree, `--details` has every difference of theirs.
- * `--everyday`: ordinary clusters in which one ordinary thing happens, instead of random ones.
- * `--live`: running pairs to which 25 such things happen, one after the other: what they do, and what runs afterwards.
- * `--seed S --show` prints one of them with both answers, `--seed S --shrink` a small CIB that disagrees in the same way.
+ * `npm run test:scheduler-random -- [--seeds N] [--first S] [--jobs J] [--features] [--strict]` runs random CIBs
+ * through Pairbeat and `crm_simulate`. It prints the totals, the classes of disagreement and, on request, the table of
+ * features. `--list` names the disagreeing seeds, and `--details` prints their differences.
+ *
+ * `--everyday` uses typical clusters with one ordinary event instead. `--live` uses running pairs with 25 such events
+ * in a row, and compares their operations and the resulting placement. `--seed S --show` prints one case with both
+ * results, and `--seed S --shrink` a small CIB with the same disagreement.
  */
 import { parseArgs } from 'node:util';
 import { everyday } from './everyday/generate.ts';

@@ -1,4 +1,6 @@
-/** A sample of what `crm_simulate` answers (make-sample.ts), for machines without it. */
+/**
+ * Compares the scheduler with stored results of `crm_simulate` (make-sample.ts), which needs no Pacemaker installation.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,6 +23,6 @@ it.each(names)('%s is decided as Pacemaker decides it', (name) => {
   if (typeof actual === 'string') throw new Error(actual);
   const { differences, transitionDifferences } = compare(expected, actual);
   expect(differences).toEqual([]);
-  // Everyday situations have to be the same step by step.
+  // Everyday situations must also agree in every operation.
   if (name.startsWith('everyday')) expect(transitionDifferences).toEqual([]);
 });

@@ -1,4 +1,4 @@
-/** Many CIBs made from seeds, each answered by Pairbeat and by `crm_simulate`, and what came out of it. */
+/** Runs many generated CIBs through Pairbeat and `crm_simulate`, and reports the results. */
 import { classOf } from './classify.ts';
 import { compare } from './compare.ts';
 import { differOnlyInListing } from './listed-afterwards.ts';
@@ -12,7 +12,7 @@ export interface Subject {
   seed: number;
   cib: Element;
   nowS: number;
-  /** What it is, in words for a reader. */
+  /** A description for the report. */
   title: string;
   features: readonly Feature[];
 }

@@ -1,4 +1,4 @@
-/** One CIB with both answers, as it is or shrunken to what the disagreement needs. */
+/** Prints one CIB with the results of both schedulers, optionally shrunk to the part that causes their disagreement. */
 
 import { classOf } from './classify.ts';
 import { compare } from './compare.ts';

@@ -6,7 +6,7 @@ import { type Element, everyElement, parseXml, writeXml } from './xml-tree.ts';
 const has = (cib: Element, name: string, key: string, value: string): boolean =>
   [...everyElement(cib)].some((element) => element.name === name && element.attributes[key] === value);
 
-test('what a property does not need goes: a resource with all that names it, and every other element', async () => {
+test('removes every element that the property does not need, and a resource together with its references', async () => {
   const { cib } = generate(11);
   const [resource] = [...everyElement(cib)].filter(({ name }) => name === 'primitive');
   const id = resource?.attributes['id'] as string;
@@ -16,7 +16,7 @@ test('what a property does not need goes: a resource with all that names it, and
   expect(small.children.map(({ name }) => name)).toEqual(['configuration', 'status']);
 });
 
-test('nothing goes that the property needs', async () => {
+test('keeps everything that the property needs', async () => {
   const cib = parseXml('<cib><configuration><resources><primitive id="a"/></resources></configuration></cib>');
   const all = writeXml(cib);
   expect(writeXml(await shrink(cib, async (candidate) => writeXml(candidate) === all))).toBe(all);

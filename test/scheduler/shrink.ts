@@ -15,7 +15,7 @@ export async function shrink(cib: Element, keeps: (candidate: Element) => Promis
   return best;
 }
 
-/** A resource with everything that names it: on its own its element cannot go, references to it would be left over. */
+/** Removes resources together with their references, which would otherwise make the CIB invalid. */
 async function dropResources(cib: Element, keeps: (candidate: Element) => Promise<boolean>): Promise<Element> {
   const kinds = new Set(['primitive', 'group', 'clone', 'template', 'tag']);
   const ids = [...everyElement(cib)]
@@ -38,7 +38,7 @@ function withoutMentions(root: Element, id: string): Element {
       (attributes['value'] === id ||
         new RegExp(`^(fail-count|last-failure|master)-${id}\\b`).test(attributes['name'] ?? '')));
   const children = root.children.filter((child) => !mentions(child)).map((child) => withoutMentions(child, id));
-  // A set or a tag of nothing is not allowed.
+  // An empty set or tag is invalid.
   const emptied = new Set(['resource_set', 'tag', 'group', 'clone']);
   return { ...root, children: children.filter((child) => !emptied.has(child.name) || child.children.length > 0) };
 }

@@ -1,4 +1,6 @@
-/** What configurations from real life showed: what is decided about them, and that somebody is told why. */
+/**
+ * Tests situations taken from real configurations: the scheduler's decision, and the explanation that the user gets.
+ */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { parseCib } from '../../src/core/cib/xml.ts';
@@ -48,7 +50,7 @@ const actions = (written: Written): string => decided(written).report.actions.ma
 const remarks = (written: Written): string[] => clusterWarnings(decided(written).decision).map(({ code }) => code);
 const why = (name: string, written: Written): string => explain(decided(written).decision, name)?.sentence ?? 'unknown';
 
-describe('options of old schemas hold as they did', () => {
+describe('options of old schemas keep their effect', () => {
   const old = { schema: 'pacemaker-1.2', constraints: stay, runs: ['', started('vip')] } as const;
 
   it.each(['default-resource-stickiness', 'default_resource_stickiness'])('%s', (name) => {
@@ -77,7 +79,7 @@ describe('options of old schemas hold as they did', () => {
   });
 });
 
-describe('what is not run here is left alone and named', () => {
+describe('unsupported resources are not touched, and are reported', () => {
   const remote = `<node_state id="rem" uname="rem" remote_node="true" in_ccm="true"><lrm id="rem"><lrm_resources>${started('vip')}</lrm_resources></lrm></node_state>`;
   const bundle =
     '<bundle id="box"><podman image="i"/><primitive id="inside" class="ocf" provider="heartbeat" type="Dummy"/></bundle>';
@@ -97,13 +99,13 @@ describe('what is not run here is left alone and named', () => {
   });
 });
 
-describe('somebody is told', () => {
-  it('of a file without a status section', () => {
+describe('the user gets a warning', () => {
+  it('about a file without a status section', () => {
     expect(remarks({ status: '' })).toContain('no-status-section');
     expect(remarks({})).not.toContain('no-status-section');
   });
 
-  it('of a file of Heartbeat 2, wherever its <attributes> stand', () => {
+  it('about a file of Heartbeat 2, wherever its <attributes> are', () => {
     const attributes = `<attributes>${pair('ip', '192.0.2.1')}</attributes>`;
     expect(remarks({ resources: vip(`<instance_attributes id="i">${attributes}</instance_attributes>`) })).toContain(
       'cib-of-heartbeat-2',
@@ -119,7 +121,7 @@ describe('somebody is told', () => {
   });
 });
 
-describe('the cause of what does not run, in words', () => {
+describe('the explanation of why a resource does not run', () => {
   it.each<[string, Written, RegExp]>([
     [
       'unmanaged',
@@ -144,7 +146,7 @@ describe('the cause of what does not run, in words', () => {
     expect(why('vip', written)).toMatch(words);
   });
 
-  it('of a group and a clone too, down to the first cause', () => {
+  it('covers groups and clones too, down to the root cause', () => {
     const written = {
       resources: `<group id="shop">${primitive('ip')}${primitive('web')}</group><clone id="all">${primitive('each')}</clone>${vip(meta(pair('target-role', 'Stopped')))}`,
       constraints: '<rsc_order id="vip-first" first="vip" then="shop"/>',

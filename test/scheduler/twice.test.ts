@@ -21,7 +21,7 @@ function decisionOn(seed: number): Decision {
 /** `PAIRBEAT_TWICE_SEEDS=20000` asks for a longer search. */
 const count = Number(process.env['PAIRBEAT_TWICE_SEEDS'] ?? 500);
 const fresh = Array.from({ length: count }, (_, index) => 3_200_001 + index);
-/** A stop or demotion is held back in these: by an order, or on a node that has left, is lost or is joining. */
+/** Seeds in which a stop or demotion is blocked: by an order, or on a node that has left, is lost or is pending. */
 const heldBack = [3205258, 3206327, 3207066, 3208363, 3211372, 3212607, 3212983, 3216964, 3218258];
 
 it('starts nothing that may still run elsewhere, and no clone beyond clone-max or promoted-max', () => {
@@ -31,7 +31,7 @@ it('starts nothing that may still run elsewhere, and no clone beyond clone-max o
   expect(found).toEqual([]);
 });
 
-it('notices a start or a promotion that waits for nothing', () => {
+it('detects a start or a promotion that waits for nothing', () => {
   const found = fresh.slice(0, 200).flatMap((seed) => excessesOf({ ...decisionOn(seed), after: new Map() }));
   expect(found.some((line) => /_start_0 .*: also on/.test(line))).toBe(true);
   expect(found.some((line) => /_promote_0 .*: beside/.test(line))).toBe(true);

@@ -1,8 +1,13 @@
-/** The first promise, held against a decision: its steps are taken one by one, and after each it is counted who runs where. */
+/**
+ * Checks a decision against the promise never to run a resource twice, by counting the active instances at each action.
+ */
 import type { Action, Decision, Node, Primitive, Resource } from '../../src/core/scheduler/model.ts';
 import { enclosingClone, needsFencing, primitivesOf } from '../../src/core/scheduler/resource-queries.ts';
 
-/** A line for each step that makes something run, or be promoted, once too often; in any order that the transition allows. */
+/**
+ * Returns a line for each action that could run or promote a resource too often, in any order that the transition
+ * allows.
+ */
 export function excessesOf(decision: Decision): string[] {
   return decision.transition.flatMap((step) => {
     const { task, resource, node, implied, key } = step;
@@ -17,7 +22,7 @@ export function excessesOf(decision: Decision): string[] {
     if (clone === undefined) return [];
     const isUp = (instance: Resource): boolean => primitivesOf(instance).some((each) => places(each).length > 0);
     const own = clone.instances.find((each) => primitivesOf(each).includes(resource)) as Resource;
-    // An instance that begins anew or moves adds nothing to the number of those that run.
+    // An instance that restarts or moves does not add to the number of running instances.
     if (task === 'start' && primitivesOf(own).some(({ active }) => active.length > 0)) return [];
     const rises = (instance: Resource): boolean =>
       decision.transition.some(
@@ -29,14 +34,17 @@ export function excessesOf(decision: Decision): string[] {
   });
 }
 
-/** All that is sure to be over when the step begins. */
+/** Returns all actions that are certain to be complete when this one begins. */
 function stepsBefore({ after }: Decision, step: Action): Action[] {
   const over = new Set(after.get(step));
   for (const each of over) for (const earlier of after.get(each) ?? []) over.add(earlier);
   return [...over];
 }
 
-/** Where it still is on that rung or higher. What requires no fencing is said to be safe beside a node that is fenced. */
+/**
+ * Returns the nodes where the primitive still has this role or a higher one. A fenced node does not count for a
+ * resource that requires no fencing.
+ */
 function placesOf(primitive: Primitive, role: number, over: readonly Action[], { cluster }: Decision): Node[] {
   const ends = role === 1 ? ['stop'] : ['stop', 'demote'];
   return primitive.active

@@ -1,4 +1,4 @@
-/** What Ganglia is told: the figures of /metrics, by a gmetric that writes down how it was called. */
+/** Tests the metrics sent to Ganglia, with a fake gmetric that records its arguments. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const calls = () => readFileSync(join(directory, 'calls'), 'utf8').trimEnd().split('\n');
 
-it('is told each figure under a name of its own', async () => {
+it('gets each metric under a name of its own', async () => {
   const daemon = await startFakeDaemon({ status: success(healthy) });
   const told = await sendToGanglia({ runDir: daemon.runDir, program, everySeconds: 60 });
   await daemon.end();
@@ -34,12 +34,12 @@ it('is told each figure under a name of its own', async () => {
   expect(calls().join('\n')).toMatch(/--name=pairbeat_alarms --value=0 /);
 });
 
-it('is told when the daemon does not answer', async () => {
+it('gets a metric when the daemon does not respond', async () => {
   await sendToGanglia({ runDir: directory, program, everySeconds: 60 });
   expect(calls().join('\n')).toContain('--name=pairbeat_up --value=0');
 });
 
-it('says that there is no gmetric, or what it said', async () => {
+it('reports a missing gmetric, or its error message', async () => {
   const missing = await sendToGanglia({ runDir: directory, program: join(directory, 'nowhere'), everySeconds: 60 });
   expect(missing).toMatchObject({ ok: false, problem: { code: 'gmetric-missing' } });
   writeFileSync(program, '#!/bin/sh\necho no such host >&2; exit 1\n', { mode: 0o755 });

@@ -1,4 +1,4 @@
-/** The alert rules and the dashboard that come with the product ask for what it serves. */
+/** Tests that the shipped alert rules and dashboard use only metrics that the server provides. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,7 @@ describe.each(['alerts.yml', 'grafana-dashboard.json'])('%s', (file) => {
   const text = readFileSync(join(folder, file), 'utf8').replaceAll('\\"', '"');
   const asked = [...text.matchAll(/\b((?:pairbeat|ha_cluster)_[a-z_]+)(?:\{([^}]*)\})?/g)];
 
-  it('names only metrics that there are, with labels and values that they have', () => {
+  it('names only existing metrics, labels and values', () => {
     expect(asked.length).toBeGreaterThan(5);
     for (const [, name, selectors = ''] of asked) {
       const rows = families.filter((family) => family.name === name).flatMap((family) => family.rows);

@@ -1,4 +1,4 @@
-/** What monitoring and load balancers read, from a daemon that answers, and from one that does not. */
+/** Tests the pages for monitoring and load balancers, with and without a responding daemon. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { success } from '../../src/core/base/result.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
@@ -50,14 +50,14 @@ describe('metrics', () => {
     expect(text).toMatch(/ha_cluster_pacemaker_resources\{.*node="node1".*role="started",status="active"\} 1/);
   });
 
-  it('keep the text of users text', async () => {
+  it('escape text that comes from the user', async () => {
     const name = 'a"b\\c\nha_cluster_corosync_quorate 0';
     const { text } = await get('/metrics', { ...healthy, groups: [{ ...group!, key: name }] });
     expect(text).toContain('group="a\\"b\\\\c\\nha_cluster_corosync_quorate 0"');
     expect(text.split('\n')).toContain('ha_cluster_corosync_quorate 1');
   });
 
-  it('say that the daemon does not answer, instead of being missing', async () => {
+  it('show that the daemon does not respond, instead of being missing', async () => {
     const { code, text } = await get('/metrics', undefined);
     expect([code, text.split('\n').includes('pairbeat_up 0')]).toEqual([200, true]);
   });
@@ -76,7 +76,7 @@ describe('health', () => {
     expect((await get(path, status)).code).toBe(code);
   });
 
-  it('takes no orders', async () => {
+  it('accepts no requests that change anything', async () => {
     expect((await get('/health', healthy, 'POST')).code).toBe(405);
   });
 });

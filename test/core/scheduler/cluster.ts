@@ -1,4 +1,7 @@
-/** A two-node cluster as XML in a few words, for tests of facts and wishes. */
+/**
+ * Builds the CIB of a two-node cluster from a short description, and runs the scheduler on it, for the scheduler's
+ * tests.
+ */
 import { createHash } from 'node:crypto';
 import { parseCib } from '../../../src/core/cib/xml.ts';
 import { readClusterState } from '../../../src/core/scheduler/cluster-state/read-cluster-state.ts';
@@ -11,13 +14,13 @@ import { buildTransition } from '../../../src/core/scheduler/transition/build-tr
 
 export const nowS = 1_700_000_000;
 export const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
-/** Of an operation without parameters. */
+/** The digest of an operation without parameters. */
 export const noParameters = md5(' <parameters/>\n');
 
 export interface Cluster {
   resources: string;
   constraints?: string;
-  /** Cluster properties; fencing is off unless it is said otherwise. */
+  /** Cluster properties. Fencing is off by default. */
   options?: Record<string, string>;
   defaults?: string;
   /** By node: `{ web: 'start=0 monitor/10000=7' }`, and transient attributes. */
@@ -31,7 +34,7 @@ export interface Cluster {
 export interface State {
   did?: Record<string, string>;
   attributes?: Record<string, string>;
-  /** Attributes of `<node_state>`; a member without a word. */
+  /** The attributes of `<node_state>`. By default, the node is a member. */
   is?: string;
 }
 
@@ -58,7 +61,7 @@ export function assignmentsIn(facts: ClusterState, { assignments }: Placement): 
   );
 }
 
-/** What is to become of whom, without reasons: `restart a one, start b one blocked`. */
+/** Returns the transition summary without reasons: `restart a one, start b one blocked`. */
 export function actionsOf(cluster: Cluster): string {
   const facts = clusterStateOf(cluster);
   return actionEntries(buildTransition(facts, assignResources(facts)))
@@ -122,8 +125,9 @@ function stateOf(name: string, { did = {}, attributes = {}, is = member }: State
 }
 
 /**
- * Migrations go from one to two. `start=0`, `monitor/10000=7`, `stop=1@1699999000` (when), `start=-1` (under way), `start=0~`
- * (the agent can take in other parameters), `start=1!` (not kept as the last failure), `monitor/17000=7?` (as expected).
+ * Parses a short form of a recorded operation: `start=0`, `monitor/10000=7`, `stop=1@1699999000` (with a time),
+ * `start=-1` (pending), `start=0~` (reloadable), `start=1!` (not kept as the last failure), `monitor/17000=7?`
+ * (expected). Migrations go from one to two.
  */
 const operationOf =
   (resource: string) =>

@@ -1,4 +1,4 @@
-/** Situations in a few words, for tests of steps and needs: who runs where, who is wanted where, what is ordered. */
+/** Builds a cluster state and a placement directly, without XML, for tests of actions and dependencies. */
 import type {
   Assignment,
   Clone,
@@ -18,12 +18,12 @@ export interface Wanted {
   id: string;
   /** `one`, `one*` where it failed, `one+` promoted; several separated by spaces. */
   runs?: string;
-  /** `one` or `one+` for promoted; nothing: to be stopped. */
+  /** The assignment: `one`, or `one+` for promoted. Without it, the resource is to be stopped. */
   seat?: string;
   options?: Partial<ResourceOptions>;
   /** Seconds between monitors. */
   monitor?: number;
-  /** Nodes that have never been asked. */
+  /** The nodes that have no history of the resource. */
   unknownOn?: string;
 }
 
@@ -100,7 +100,7 @@ export class Scene {
     return clone;
   }
 
-  /** A symmetrical mandatory order is two rows, as facts has them. */
+  /** A symmetrical mandatory order becomes two orders, as in the cluster state. */
   order(
     id: string,
     first: Resource | Resource[],

@@ -1,4 +1,6 @@
-/** The planner as a process that dies: with a small program in its place. */
+/**
+ * Tests how the daemon handles a planner process that dies or is slow, with a small program in place of the planner.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +8,7 @@ import { expect, it } from 'vitest';
 import { createPlanner } from '../../../src/io/planner/planner.ts';
 import { signal } from '../../../src/io/process/process-identity.ts';
 
-/** Dies over its first question. Whoever comes after it answers. */
+/** A planner that exits at its first question. Its successor replies. */
 const dying = `
 import { existsSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
@@ -22,7 +24,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 }
 `;
 
-it('gives what it is asked while no planner is there to the next one', async () => {
+it('sends a question asked while no planner runs to the next planner', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   const entry = join(directory, 'dying.mjs');
   writeFileSync(entry, dying);
@@ -40,7 +42,7 @@ it('gives what it is asked while no planner is there to the next one', async () 
       attributesSettled: () => undefined,
       toPeer: () => undefined,
       problem: () => undefined,
-      // As the core does at once.
+      // The core asks again at once.
       lost: () => planner.requestPlan({ id: 2, ...question }),
     });
     planner.requestPlan({ id: 1, ...question });

@@ -1,4 +1,4 @@
-/** What happens to a cluster on an ordinary day, each as a change to a settled one. */
+/** Ordinary events, such as a failure or a standby, each as a change to the CIB of a stable cluster. */
 import { historiesOf, idOf, section, setPair, setTransient } from '../mutations/elements.ts';
 import type { Draw } from '../random-cib/draw.ts';
 import { childrenNamed, type Element, el, everyElement } from '../xml-tree.ts';
@@ -7,7 +7,7 @@ import { result } from './status.ts';
 export interface Situation {
   readonly cib: Element;
   readonly nowS: number;
-  /** Where the single services run. */
+  /** The node that runs the uncloned services. */
   readonly home: Element;
   readonly peer: Element;
 }
@@ -24,7 +24,7 @@ const gone = { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'down' 
 const attributesOf = (state: Element, attributes: Record<string, string>): void =>
   void Object.assign(state.attributes, attributes);
 
-/** What the other node is doing meanwhile. */
+/** The states that the peer can have during the event. */
 export const peers: readonly (readonly [string, Happening | undefined])[] = [
   ['the peer is there', undefined],
   ['the peer is there', undefined],
@@ -73,7 +73,7 @@ const running = (state: Element): Element[] =>
       attributes['class'] !== 'stonith' && children.some((each) => each.attributes['operation'] !== 'monitor'),
   );
 
-/** A result that nobody wanted, with the count that belongs to it. */
+/** Records a failed operation, with its fail count. */
 function fails(task: string, intervalMs: number, rc: number, count = '1'): Happening {
   return ({ home, nowS }, draw) => {
     const candidates = running(home);

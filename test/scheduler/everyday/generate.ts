@@ -1,4 +1,4 @@
-/** `everyday(seed)`: an ordinary cluster of two nodes in which one ordinary thing happens. */
+/** Generates, from a seed, the CIB of a typical two-node cluster in which one ordinary event has happened. */
 import { Draw } from '../random-cib/draw.ts';
 import { nowS } from '../random-cib/world.ts';
 import type { Subject } from '../seeds.ts';

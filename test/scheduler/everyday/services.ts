@@ -1,4 +1,4 @@
-/** What people run on two nodes: a few services with the constraints that belong to them. Any of them go together. */
+/** Typical services of a two-node cluster, with their constraints. They can be combined freely. */
 
 export interface Service {
   readonly title: string;
@@ -10,7 +10,7 @@ export interface Service {
   readonly constraints?: string;
 }
 
-/** As an administrator writes it: with an address in front, say, and a monitor. */
+/** Returns a primitive as an administrator would write it, with a monitor. */
 export function primitive(id: string, type: string, more = ''): string {
   const operations = `<operations><op id="${id}-monitor-10s" name="monitor" interval="10s" timeout="20s"/></operations>`;
   return `<primitive id="${id}" class="ocf" provider="heartbeat" type="${type}">${more}${operations}</primitive>`;

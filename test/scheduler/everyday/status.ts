@@ -1,4 +1,4 @@
-/** The status section of a cluster in which everything runs as it should. */
+/** Builds the status section of a healthy cluster. */
 import { createHash } from 'node:crypto';
 import { type Element, el } from '../xml-tree.ts';
 
@@ -42,7 +42,7 @@ export function result(
   });
 }
 
-/** What a node remembers of a primitive that has that role there. */
+/** Returns the history of a primitive that has this role on a node. */
 export function history(id: string, agent: Readonly<Record<string, string>>, role: Role, atS: number): Element {
   const one = (task: string, rc: number, expected: number): Element =>
     result(id, `${id}_last_0`, { task, intervalMs: 0, rc, expected }, 10, atS);

@@ -1,11 +1,11 @@
-/** Whether a pair at work does what a scheduler says about the same configuration and status. */
+/** Checks whether a running pair does what a scheduler decides for the same configuration and status. */
 import type { SimulationReport } from '../report-types.ts';
 import type { Episode } from './running-pair.ts';
 import type { WalkStep } from './walk.ts';
 
 const operations = ['start', 'stop', 'promote', 'demote', 'notify', 'migrate_to', 'migrate_from'];
 
-/** `undefined`: it has no answer. */
+/** Returns undefined if the scheduler gives no result. */
 export type Scheduler = (xml: string) => Promise<SimulationReport | undefined>;
 
 export interface StepVerdict {
@@ -24,14 +24,15 @@ export async function judgeStep({ episodes, running }: WalkStep, scheduler: Sche
     const { surplus, missing } = held(episode, last);
     lines.push(...without(surplus, outstanding).map((each) => `+ ${each}`));
     if (!episode.isCutShort) lines.push(...missing.map((each) => `- ${each}`));
-    // What was cut short must be a part of it, and is told to the instances before anything else happens to them.
+    // An interrupted episode must be a subset of the transition, and its instances are notified before any other
+    // action.
     outstanding = episode.isCutShort ? missing.filter((each) => each.startsWith('notify ')) : [];
   }
   if (last !== undefined) lines.push(...placementDifferences(running, last));
   return { agrees: lines.length === 0, isKnown: true, lines };
 }
 
-/** What was done beyond the transition, and what of the transition was not done. */
+/** Returns the operations that were not in the transition, and those of the transition that were not executed. */
 function held(
   { done }: Episode,
   { transition }: SimulationReport,
@@ -45,7 +46,7 @@ function held(
   return { surplus: without(is, wanted), missing: without(wanted, is) };
 }
 
-/** Each as often as it is there more often. */
+/** Returns the multiset difference. */
 function without(list: readonly string[], others: readonly string[]): string[] {
   const left = [...others];
   return list.filter((each) => {
@@ -55,7 +56,7 @@ function without(list: readonly string[], others: readonly string[]): string[] {
   });
 }
 
-/** At rest: what runs is what it would leave running. */
+/** Compares the resources that run in the idle pair with those that the scheduler would leave running. */
 function placementDifferences(running: readonly string[], { revised }: SimulationReport): string[] {
   const wanted = Object.entries(revised.resources).flatMap(([id, places]) =>
     Object.entries(places).flatMap(([node, role]) => {

@@ -10,7 +10,7 @@ const policy: Scheduler = async (xml) => {
   return answer;
 };
 
-it.each([1, 2, 3, 4, 5, 6])('a pair at work does what the policy says about its status, walk %i', async (seed) => {
+it.each([1, 2, 3, 4, 5, 6])('a running pair does what the scheduler decides for its status, walk %i', async (seed) => {
   for (const step of walk(seed, 12)) {
     const { lines } = await judgeStep(step, policy);
     expect({ step: step.title, lines }).toEqual({ step: step.title, lines: [] });

@@ -1,4 +1,4 @@
-/** Many walks, each step held against `crm_simulate`. */
+/** Runs many walks, and compares each step with `crm_simulate`. */
 import { nowS } from '../../planner/cluster.ts';
 import { askOracle, oracleTime } from '../oracle.ts';
 import { judgeStep, type Scheduler } from './judge.ts';

@@ -1,6 +1,6 @@
 /**
- * Two nodes of crm mode with the real planner and services that are only remembered: what was started runs until it is stopped or
- * dies. Every question to the planner is kept with what the nodes did next.
+ * Two nodes in crm mode with the real planner and fake resources, which run until they are stopped or die. Every
+ * request to the planner is recorded together with the operations that followed.
  */
 
 import type { Cib } from '../../../src/core/cib/model.ts';
@@ -15,13 +15,13 @@ import { type Name, Pair } from '../../core/node/crm/pair.ts';
 import type { Answer } from '../../core/node/lone-node.ts';
 import { environment, nowS } from '../../planner/cluster.ts';
 
-/** The planner was asked; until the next question the nodes did this. */
+/** One request to the planner, and the operations until the next. */
 export interface Episode {
   /** The configuration with the status section as tools read it. */
   readonly xml: string;
   /** `promote db on node1`, in their order; the last episode of a settled pair has none. */
   readonly done: readonly string[];
-  /** Something else has changed before the next question: a failure, an attribute, the configuration. */
+  /** A failure, an attribute or the configuration changed before the next request. */
   readonly isCutShort: boolean;
 }
 
@@ -32,7 +32,10 @@ interface Asked {
 
 const names = ['node1', 'node2'] as const;
 const roundsMax = 3000;
-/** So many rounds without an event, and with something dead: longer than any monitor of these configurations waits. */
+/**
+ * The rounds without an event after which the pair counts as idle. With a dead resource, this exceeds every monitor
+ * interval.
+ */
 const quietRounds = { usually: 30, withDead: 220 };
 const planning = { ...environment, nameCall: (description: string) => description };
 
@@ -47,9 +50,9 @@ export class RunningPair {
   readonly #alive: Readonly<Record<Name, Set<string>>> = { node1: new Set(), node2: new Set() };
   #asked: Asked[] = [];
   #cib: Cib;
-  /** The next start of this there fails. */
+  /** The resource and node whose next start fails. */
   #toFail = '';
-  /** What a failed start has left is stopped at once, without a plan. */
+  /** The resource that is stopped at once after a failed start, without a plan. */
   #toTidy = '';
 
   constructor(text: string) {
@@ -68,7 +71,7 @@ export class RunningPair {
     }
   }
 
-  /** What runs, roles included, as `[node, key]`. */
+  /** The running resources and roles, as `[node, key]`. */
   get running(): readonly (readonly [Name, string])[] {
     return names.flatMap((name) => [...this.#alive[name]].map((key) => [name, key] as const));
   }
@@ -96,7 +99,7 @@ export class RunningPair {
     for (const name of names) this.#pair.reload(name, this.#cib);
   }
 
-  /** Until nothing happens any more. */
+  /** Runs the pair until it is idle. */
   settle(): Episode[] {
     let quiet = 0;
     for (let round = 0; quiet < (this.#isAnyDead() ? quietRounds.withDead : quietRounds.usually); round++) {
@@ -129,7 +132,7 @@ export class RunningPair {
   #carryOut(name: Name, { action, group }: Operation): Answer {
     const alive = this.#alive[name];
     if (action === 'status') return alive.has(group) ? 'running' : 'not-running';
-    // The agents of these walks know no parameter that they could take in while they run: a restart follows.
+    // These agents have no reloadable parameters, so a restart follows.
     if (action === 'reload-agent') return 'failed';
     const resource = group.replace(promotedSuffix, '');
     const isRole = resource !== group;

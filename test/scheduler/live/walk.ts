@@ -1,24 +1,24 @@
-/** `walk(seed)`: an ordinary cluster of two nodes to which one ordinary thing after the other happens while it runs. */
+/** Generates a walk from a seed: a series of ordinary events that happen to a typical running pair. */
 import { services } from '../everyday/services.ts';
 import { Draw } from '../random-cib/draw.ts';
 import { type Episode, RunningPair } from './running-pair.ts';
 
 const names = ['node1', 'node2'] as const;
 
-/** What commits change. */
+/** The settings that commits change. */
 interface Requests {
-  /** By resource: its target-role, whether it is managed, how often it has other parameters. */
+  /** By resource: its target-role, whether it is managed, and how often its parameters have changed. */
   readonly roles: Record<string, string>;
   readonly unmanaged: Set<string>;
   readonly versions: Record<string, number>;
-  /** By resource: where it is wanted, and with which score. */
+  /** By resource: its preferred node and the score. */
   readonly moves: Record<string, readonly [node: string, score: string]>;
 }
 
 export interface WalkStep {
   readonly title: string;
   readonly episodes: readonly Episode[];
-  /** What runs afterwards, as `node key`. */
+  /** The resources that run afterwards, as `node key`. */
   readonly running: readonly string[];
 }
 
@@ -115,7 +115,7 @@ export function* walk(seed: number, steps: number): Generator<WalkStep> {
   }
 }
 
-/** What is in no other resource. */
+/** Returns the top-level resources. */
 const topsOf = (resources: string): string[] =>
   [...resources.matchAll(/<(primitive|group|clone) id="([^"]+)".*?<\/\1>/gs)].map(([, , id]) => id!);
 

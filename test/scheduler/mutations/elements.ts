@@ -1,8 +1,8 @@
-/** The places of a CIB at which a change is made, whatever the CIB looks like: what is missing is put there. */
+/** Finds the elements of any CIB that mutations change, and creates those that are missing. */
 import type { Draw } from '../random-cib/draw.ts';
 import { childNamed, childrenNamed, type Element, el, everyElement } from '../xml-tree.ts';
 
-/** A change makes the CIB another and says how in a few words; undefined where there is nothing to change. */
+/** Changes the CIB and returns a short description, or undefined if there is nothing to change. */
 export type Change = (draw: Draw, cib: Element) => string | undefined;
 
 const resourceKinds = new Set(['primitive', 'group', 'clone', 'master']);
@@ -33,7 +33,7 @@ export function remove(parent: Element, child: Element): void {
   parent.children.splice(parent.children.indexOf(child), 1);
 }
 
-/** Sets a value in the first set of that kind; one that has several is left with the others. */
+/** Sets a value in the first set of that kind, and leaves any other sets unchanged. */
 export function setPair(owner: Element, kind: string, name: string, value: string): void {
   const sets = childrenNamed(owner, kind);
   const existing = sets.flatMap(({ children }) => children).find(({ attributes }) => attributes['name'] === name);
@@ -50,7 +50,7 @@ export function setPair(owner: Element, kind: string, name: string, value: strin
   set.children.push(el('nvpair', { id: `${id}-${name.replace(/[^\w.-]/g, '-')}`, name, value }));
 }
 
-/** The attributes a node has until it leaves the cluster. */
+/** Sets a transient attribute of a node. */
 export function setTransient(state: Element, name: string, value: string): void {
   const id = idOf(state);
   let attributes = childNamed(state, 'transient_attributes');
@@ -65,7 +65,7 @@ export function nodeStates(cib: Element): Element[] {
   return childrenNamed(section(cib, 'status'), 'node_state');
 }
 
-/** What a node remembers of each resource. */
+/** Returns the resource histories of a node. */
 export function historiesOf(state: Element): Element[] {
   return childrenNamed(childNamed(childNamed(state, 'lrm'), 'lrm_resources'), 'lrm_resource');
 }

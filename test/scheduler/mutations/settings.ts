@@ -71,12 +71,12 @@ export const changeMeta: Change = (draw, cib) => {
   const [name, values] = draw.pick(clone && draw.chance(0.7) ? metaOfClones : metaOfAll);
   const value = draw.pick(values);
   setPair(resource, 'meta_attributes', name, value);
-  // Where nothing is said of it, the two versions take instances for different things as soon as a node may have several.
+  // The two Pacemaker versions have different defaults for globally-unique if a node may have several instances.
   if (name === 'clone-node-max') setPair(resource, 'meta_attributes', 'globally-unique', String(value !== '1'));
   return `${idOf(resource)}: ${name}=${value}`;
 };
 
-/** Sets that a resource takes from another place, and parameters: a changed one is noticed by its digest. */
+/** Changes a parameter, which the scheduler detects by its digest. */
 export const changeParameter: Change = (draw, cib) => {
   const pairs = resourcesOf(cib).flatMap(({ resource }) =>
     childrenNamed(resource, 'instance_attributes').flatMap((set) => childrenNamed(set, 'nvpair')),
@@ -142,7 +142,7 @@ export const changeConstraint: Change = (draw, cib) => {
   if (constraint === undefined) return undefined;
   const [name, values] = draw.pick(valuesOf[constraint.name] ?? []) ?? [];
   if (name === undefined || values === undefined) return undefined;
-  // A constraint made of sets says such things of each set.
+  // A constraint with resource sets has these attributes on each set.
   if (/-action$|role$/.test(name) && constraint.children.some((child) => child.name === 'resource_set'))
     return undefined;
   const ruled = [...everyElement(constraint)].find((element) => element.name === 'rule');

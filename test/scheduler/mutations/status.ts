@@ -1,4 +1,4 @@
-/** Changes that the life of a cluster makes: results of operations, fail counts, nodes that come and go, quorum. */
+/** Mutations of the status section: operation results, fail counts, node states and quorum. */
 import type { Draw } from '../random-cib/draw.ts';
 import { childNamed, childrenNamed, type Element, el } from '../xml-tree.ts';
 import { type Change, historiesOf, idOf, nodeStates, oneOf, remove, section, setTransient } from './elements.ts';
@@ -40,7 +40,7 @@ export const changeResult: Change = (draw, cib) => {
   return `${idOf(record)}: ${code} (${status})`;
 };
 
-/** A fail count, usually beside a history that knows of no failure: somebody has cleaned it up in part. */
+/** Sets a fail count, usually with a history that has no failure, as after a partial cleanup. */
 export const changeFailCount: Change = (draw, cib) => {
   const state = oneOf(draw, nodeStates(cib));
   const history = state === undefined ? undefined : oneOf(draw, historiesOf(state));
@@ -82,7 +82,7 @@ export const changeQuorum: Change = (draw, cib) => {
   return `have-quorum=${quorum}`;
 };
 
-/** A resource is found where it did not run: somebody has started or stopped it by hand. */
+/** Changes where a resource runs, as if it had been started or stopped manually. */
 export const changeCurrentNode: Change = (draw, cib) => {
   const states = nodeStates(cib);
   const state = oneOf(draw, states);

@@ -1,4 +1,4 @@
-/** Changes to what there is: constraints and resources that go, change places or are put into a group or a clone. */
+/** Mutations of the structure: constraints and resources are removed, reordered, or put into a group or clone. */
 import { type Element, el, everyElement } from '../xml-tree.ts';
 import { type Change, idOf, nodeStates, oneOf, remove, resourcesOf, section } from './elements.ts';
 
@@ -10,7 +10,7 @@ export const dropConstraint: Change = (draw, cib) => {
   return `without ${idOf(gone)}`;
 };
 
-/** With everything that names it; the history stays in half of the cases and makes it an orphan. */
+/** Removes a resource and all references to it. In half of the cases its history stays, which makes it an orphan. */
 export const dropResource: Change = (draw, cib) => {
   const all = resourcesOf(cib);
   const chosen = all.length < 2 ? undefined : oneOf(draw, all);
@@ -26,7 +26,7 @@ export const dropResource: Change = (draw, cib) => {
   return `without ${idOf(chosen.resource)}${orphan ? ', which the histories know' : ''}`;
 };
 
-/** A group or clone of nothing is not allowed, nor is a tag. */
+/** An empty group, clone or tag is invalid. */
 function dropEmptied(cib: Element, ids: Set<string>): void {
   for (const { resource, parent } of resourcesOf(cib).reverse()) {
     if (resource.name === 'primitive') continue;

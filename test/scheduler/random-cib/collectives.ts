@@ -111,7 +111,7 @@ function collectiveMeta(world: World): Map<string, string> {
   return meta;
 }
 
-/** One primitive says of another that it is the container it lives in. */
+/** Makes one primitive the container of another. */
 function makeContainer(world: World): void {
   const candidates = world.tops.filter(
     ({ kind, members }) => kind === 'primitive' && members[0]?.agent.class === 'ocf',

@@ -1,4 +1,4 @@
-/** Draws of one seed. The same seed draws the same, everywhere. */
+/** Random choices from a seed. The same seed gives the same choices on every machine. */
 import { createRandom, nextUint32, type RandomState, randomBetween } from '../../../src/core/base/random.ts';
 
 export class Draw {

@@ -1,4 +1,6 @@
-/** What went wrong in the past of a random CIB: failed and pending operations, fail counts, migrations that broke off. */
+/**
+ * Adds faults to the history of a random CIB: failed and pending operations, fail counts, and interrupted migrations.
+ */
 import { monitorsOf, type Past } from './history.ts';
 import type { Recorded } from './operations.ts';
 import { nowS, type World } from './world.ts';
@@ -93,7 +95,7 @@ function count(world: World, { node, record }: Past, failed: Recorded): void {
   node.transient.set(`last-failure-${suffix}`, String(nowS - failed.ageS));
 }
 
-/** An operation that was under way: its result is not known. */
+/** Adds a pending operation. */
 function addPending(world: World, past: Past): void {
   if (!world.may('pending operations', 0.2)) return;
   const { draw } = world;

@@ -1,6 +1,6 @@
 /**
- * The status section's past: where everything was before something happened. A plausible past comes first (one home for a
- * group, instances of a clone on several nodes, a promoted one among them), faults are laid over it (faults.ts).
+ * Generates a plausible history for a random CIB: each group on one node, clone instances on several, and one of them
+ * promoted. `faults.ts` then adds faults to it.
  */
 import type { HistoryRecord, Recorded } from './operations.ts';
 import type { NodePlan, Primitive, Top, World } from './world.ts';
@@ -74,7 +74,7 @@ function placesOfClone(world: World, top: Top): Map<string, Role> {
   return places;
 }
 
-/** What brought a resource there, and the monitors that run since. */
+/** Returns the operations that brought a resource into its role, and the monitors since. */
 export function operationsOf(world: World, primitive: Primitive, role: Role, node: NodePlan): Recorded[] {
   const { draw } = world;
   const ageS = draw.pick([120, 1000, 90_000]);

@@ -1,4 +1,4 @@
-/** Nodes: how many, what their state says, their attributes, health and capacity. */
+/** Generates the nodes of a random CIB, with their states, attributes, health and capacity. */
 import { type NodePlan, nowS, type World } from './world.ts';
 
 export function makeNodes(world: World): void {
@@ -22,7 +22,7 @@ export function makeNodes(world: World): void {
     setHealth(world, node);
     if (world.on.has('utilization')) setCapacity(world, node);
   }
-  // A CIB in which nobody is there shows little: somebody has to be online.
+  // At least one node must be online, or the CIB tests little.
   if (world.nodes.every(({ state }) => state !== 'online')) (world.nodes[0] as NodePlan).state = 'online';
 }
 

@@ -120,7 +120,7 @@ function operationAttributes(world: World, { id }: Primitive, name: string, inte
   return attributes;
 }
 
-/** A number without unit means seconds. What no operation says is Pacemaker's default of 20 s. */
+/** A number without a unit means seconds. The default is Pacemaker's 20 s. */
 function timeoutMs(text: string | undefined): number {
   return text === undefined ? 20_000 : Number.parseInt(text, 10) * 1000;
 }

@@ -1,4 +1,7 @@
-/** What is known about a random CIB while it is being made: every area reads here what the areas before it decided. */
+/**
+ * The shared state while a random CIB is generated. Each part of the generator reads what the earlier parts have
+ * decided.
+ */
 import { type Element, el } from '../xml-tree.ts';
 import { Draw } from './draw.ts';
 import { type Feature, featureNames, features } from './features.ts';
@@ -10,7 +13,7 @@ export const featureSet = '3.16.1';
 export interface NodePlan {
   id: string;
   name: string;
-  /** What its `node_state` says; `unseen`: there is none. */
+  /** The state in its `node_state`, or `unseen` if it has none. */
   state: 'online' | 'offline' | 'unclean' | 'pending' | 'unseen';
   permanent: Map<string, string>;
   transient: Map<string, string>;
@@ -79,7 +82,7 @@ export class World {
     for (const feature of featureNames) if (this.draw.chance(features[feature])) this.on.add(feature);
   }
 
-  /** Whether the feature is on and the coin falls for it this time; then it counts as used. */
+  /** Returns whether the feature is enabled and is drawn this time. It then counts as used. */
   may(feature: Feature, probability = 1): boolean {
     if (!this.on.has(feature) || !this.draw.chance(probability)) return false;
     this.used.add(feature);
@@ -109,14 +112,14 @@ export class World {
     return [el(name, { id: this.newId(`${owner}-set`), ...more }, children)];
   }
 
-  /** What constraints may name: top-level resources, and now and then a member of a group. */
+  /** Returns the IDs that constraints may name: top-level resources, and occasionally a group member. */
   constrainable(): string[] {
     const members = this.tops.filter((top) => top.kind === 'group').flatMap((top) => top.members.map(({ id }) => id));
     const tops = this.tops.filter((top) => top.members[0]?.agent.class !== 'stonith').map(({ id }) => id);
     return [...tops, ...tops, ...members];
   }
 
-  /** Two different things for a constraint; clones more often than chance, for most of what is special is about them. */
+  /** Picks two resources for a constraint. Clones are preferred, because most special cases concern them. */
   pickPair(): [string, string] | [] {
     const all = [...new Set(this.constrainable())];
     const clones = this.tops.filter(({ kind }) => kind === 'clone').map(({ id }) => id);

@@ -17,7 +17,7 @@ const alone = (resources: string, did: Record<string, string>): Cluster => ({
   one: { did },
 });
 
-test('what is blocked is freed by the loss of its node, but waits for a fencing that another failure asks for later', () => {
+test('a blocked resource is freed by the loss of its node, but waits for a fencing that another failure requests later', () => {
   const resources = dummy('a', onFail('stop', 'block')) + dummy('b') + device;
   const did = { a: 'start=0 stop=1', b: 'start=0 stop=1' };
   expect(actionsOf({ resources, options: fencing, one: { did, is: lost } })).toContain('move a one two');
@@ -25,7 +25,7 @@ test('what is blocked is freed by the loss of its node, but waits for a fencing 
 });
 
 test.each(['restart', 'ignore'])(
-  'without fencing a stop that finds nothing installed blocks despite on-fail=%s',
+  'without fencing, a stop that returns "not installed" blocks despite on-fail=%s',
   (onFailValue) => {
     const resources = dummy('a', onFail('stop', onFailValue));
     expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
@@ -33,20 +33,20 @@ test.each(['restart', 'ignore'])(
   },
 );
 
-test('a demotion mends only a failure that has asked for no more', () => {
+test('a demotion resolves only a failure with on-fail=demote', () => {
   const after = (onFailValue: string): string =>
     actionsOf(alone(clone('c', dummy('a', onFail('promote', onFailValue)), promotable), { a: 'promote=1 demote=0' }));
   expect(after('restart')).toBe('recover a:0 one');
   expect(after('demote')).toBe('');
 });
 
-test('a monitor that is content again has mended the failure that asked for a restart', () => {
+test('a monitor that succeeds again cancels the restart for its failure', () => {
   const did = { a: 'start=0 monitor/10000=1 monitor/10000=0' };
   expect(actionsOf(alone(dummy('a'), did))).toBe('');
   expect(actionsOf(alone(dummy('a', onFail('monitor', 'stop', '10s')), did))).toBe('stop a one');
 });
 
-test('a monitor goes on after it has failed, and is looked after without a fence device too', () => {
+test('a monitor keeps running after it has failed, and is managed even without a fence device', () => {
   const { transition } = answerOf({ ...alone(dummy('a'), { a: 'start=0 monitor/10000=1' }), options: fencing });
   expect(transition).toEqual([{ op: 'cancel', resource: 'a', node: 'one', interval: 10_000 }]);
 });
@@ -57,7 +57,7 @@ test('a node that is lost is not put in standby for a failure', () => {
   expect(nodesBefore['one']).toBe('online+unclean');
 });
 
-test('only what takes a resource up tells of its parameters, also when it has failed or is under way', () => {
+test('only an operation that applies parameters shows the current ones, even if it failed or is pending', () => {
   const resources = clone('c', dummy('a', changed), promotable);
   expect(actionsOf(alone(resources, { a: 'demote=0' }))).toBe('');
   expect(actionsOf(alone(resources, { a: 'promote=-1' }))).toBe('restart a:0 one');
@@ -65,7 +65,7 @@ test('only what takes a resource up tells of its parameters, also when it has fa
   expect(actionsOf({ ...alone(dummy('a', changed), { a: 'start=1' }), ...frozen })).toBe('stop a one');
 });
 
-test('what needs no fencing and runs elsewhere has nothing to stop on a lost node', () => {
+test('a resource that requires no fencing and runs elsewhere needs no stop on a lost node', () => {
   const resources = dummy('a', meta('a', { requires: 'quorum', 'resource-stickiness': '1' })) + device;
   const did = { a: 'start=0' };
   expect(actionsOf({ resources, options: fencing, one: { did }, two: { did, is: lost } })).not.toContain(' a ');
@@ -77,7 +77,7 @@ test('nothing waits for a node that is fenced while it shuts down', () => {
   expect(actionsOf({ resources: dummy('a') + dummy('b') + device, options, one })).toContain('move a one two');
 });
 
-test('a node that has left does not count for multiple-active=block, and is unclean only for what would restart', () => {
+test('a node that has left does not count for multiple-active=block, and is unclean only if a resource must restart there', () => {
   const options = { 'shutdown-lock': 'true' };
   const resources = dummy('a', meta('a', { 'multiple-active': 'block', 'target-role': 'Stopped' }));
   const did = { a: 'start=0' };
@@ -98,7 +98,7 @@ test('a unique instance beyond clone-max has neither the options nor the roles o
 
 const pair = `<group id="g">${dummy('a')}${dummy('b')}</group>`;
 
-test('the copy of a group is listed as a whole: with its highest role, or not at all where it is unmanaged and lost', () => {
+test('an instance of a cloned group is listed with its highest role, and not at all if it is unmanaged on a lost node', () => {
   const resources = clone('c', pair, promotable);
   const partly = answerOf({ ...alone(resources, { a: 'promote=0', b: 'start=0' }), options: fencing });
   expect(partly.current.resources['b']).toEqual({ one: 'Promoted' });
@@ -114,7 +114,7 @@ test('a standby for a failure ends when a monitor has found the resource stopped
   expect(stateAfter('start=1 stop=0 monitor/17000=7?')).toBe('online');
 });
 
-test('a node that is to be terminated is not joining any more', () => {
+test('a node that is to be terminated is not pending', () => {
   const one = { is: 'in_ccm="true" crmd="offline" join="down" expected="down"', attributes: { terminate: 'true' } };
   expect(answerOf({ resources: '', options: fencing, one }).nodesBefore['one']).toBe('online+unclean');
 });
@@ -130,7 +130,7 @@ test('a probe that found the resource running but took too long does not expire'
   expect(simulate(timedOut, { nowS, md5 }).report.actions).toMatchObject([{ action: 'recover' }]);
 });
 
-test('what says that it requires only fencing has no node unfenced', () => {
+test('a resource with requires=fencing causes no unfencing', () => {
   const resources =
     dummy('a', meta('a', { requires: 'unfencing' })) + dummy('b', meta('b', { requires: 'fencing' })) + device;
   const constraints = location('a', 'one', 5) + location('f', 'one', 5) + location('b', 'two', 5);
@@ -139,7 +139,7 @@ test('what says that it requires only fencing has no node unfenced', () => {
   expect(actions.filter(({ action }) => action === 'fence')).toMatchObject([{ op: 'on', node: 'one' }]);
 });
 
-test('a member that was only started has no role beside one that is found promoted, but has beside one that did not stop', () => {
+test('a member that was only started has no role if another is found promoted, but has one if another failed to stop', () => {
   const resources = clone('c', pair, { ...promotable, 'target-role': 'Stopped' });
   const roleOnPeer = (a: string) =>
     answerOf(alone(resources, { a, b: 'start=0' })).actions.find(({ resource }) => resource === 'b')?.fromRole;
@@ -147,13 +147,13 @@ test('a member that was only started has no role beside one that is found promot
   expect(roleOnPeer('start=0 stop=1')).toBe('Unpromoted');
 });
 
-test('what is frozen without quorum begins anew although a lost node cannot be fenced', () => {
+test('a resource that is frozen without quorum restarts although a lost node cannot be fenced', () => {
   const options = { ...fencing, 'no-quorum-policy': 'freeze' };
   const states = { one: { did: { a: 'start=0 monitor/10000=1' } }, two: { is: lost } };
   expect(actionsOf({ resources: dummy('a') + device, options, quorum: false, ...states })).toContain('recover a one');
 });
 
-test('the one stop that is told of what runs twice is blocked when it cannot be stopped where it has failed', () => {
+test('the single listed stop of a multiply active resource is blocked if it cannot stop where it failed', () => {
   const cluster: Cluster = {
     resources: dummy('a'),
     options: { 'shutdown-lock': 'true' },
@@ -163,7 +163,7 @@ test('the one stop that is told of what runs twice is blocked when it cannot be 
   expect(actionsOf(cluster)).toBe('stop a one blocked');
 });
 
-test('what failed to stop on a node that has left is said to move', () => {
+test('a resource that failed to stop on a node that has left is listed as moving', () => {
   const two = { is: left, did: { a: 'start=0 stop=1' } };
   const cluster: Cluster = { resources: dummy('a') + device, options: fencing, two };
   expect(actionsOf(cluster)).toBe('fence two, move a two one, start f one');

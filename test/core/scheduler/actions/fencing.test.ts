@@ -14,7 +14,7 @@ test('a lost ticket has the node fenced although the resource is in maintenance,
   expect(actions({}, { 'maintenance-mode': 'true' })).toBe('');
 });
 
-test('a node is let at the shared devices before anybody looks what it does with them', () => {
+test('a node is unfenced before resources are probed on it', () => {
   const fencer = '<primitive id="f" class="stonith" type="fence_dummy"/>';
   const actions = (b: Record<string, string>, did: Record<string, string>, attributes = {}): string =>
     actionsOf({
@@ -36,7 +36,7 @@ test('a failed stop has the node fenced although it is in maintenance', () => {
   expect(actionsOf({ resources, options: { 'stonith-enabled': 'true' }, one })).toBe('fence one, start f two');
 });
 
-test('what a node is let at the shared devices for does not migrate from there, what only needs fencing does', () => {
+test('a resource that requires unfencing does not migrate from a node being unfenced, but one that requires fencing does', () => {
   const actions = (requires: Record<string, string>): string =>
     actionsOf({
       resources: `<primitive id="f" class="stonith" type="fence_dummy"/>${dummy('a', meta('a', { requires: 'unfencing' }))}${dummy('b', meta('b', { 'allow-migrate': 'true', ...requires }))}`,
@@ -49,7 +49,7 @@ test('what a node is let at the shared devices for does not migrate from there, 
   expect(actions({ requires: 'fencing' })).toBe('fence one, fence two, start f one, start a two, migrate b one two');
 });
 
-test('without a fence device an anonymous instance too many stops, and a unique one is left alone', () => {
+test('without a fence device, a surplus anonymous instance stops, and a surplus unique one is not touched', () => {
   const options = { 'stonith-enabled': 'true' };
   const runs = (id: string) => ({ did: { [id]: 'start=0' } });
   const anonymous = clone('c', dummy('a'), { 'clone-max': '1' });

@@ -3,14 +3,14 @@ import { actionsOf, clone, dummy, meta, order } from '../cluster.ts';
 
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 
-test('what a node did before it left does not disturb what runs elsewhere, but keeps it from a new start', () => {
+test('the history of a node that has left does not disturb a resource running elsewhere, but prevents a new start', () => {
   const cluster = { resources: dummy('a'), options: { 'shutdown-lock': 'true' } };
   const two = { is: left, did: { a: 'start=0' } };
   expect(actionsOf({ ...cluster, two, one: { did: { a: 'start=0' } } })).toBe('');
   expect(actionsOf({ ...cluster, two, one: { did: { a: 'start=0 monitor/10000=7' } } })).toBe('stop a one');
 });
 
-test('what has failed on a node that is fenced is recovered; of a lost node nobody knows that', () => {
+test('a resource that failed on a fenced node is recovered, but failures on a lost node are disregarded', () => {
   const fencing = {
     resources: `${dummy('a')}${dummy('b')}<primitive id="f" class="stonith" type="fence_dummy"/>`,
     options: { 'stonith-enabled': 'true' },
@@ -22,14 +22,14 @@ test('what has failed on a node that is fenced is recovered; of a lost node nobo
   expect(actionsOf({ ...fencing, one: { did, is: lost } })).toContain('move a one two');
 });
 
-test('nothing comes after the promotion of what has no such role', () => {
+test('nothing starts after the promotion of a resource that has no promoted role', () => {
   const cluster = { resources: dummy('a') + dummy('b'), one: { did: { a: 'start=0', b: 'start=0' } } };
   const constraints = (action: string) => order('a', 'b', `first-action="${action}" then-action="start"`);
   expect(actionsOf({ ...cluster, constraints: constraints('promote') })).toContain('stop b one');
   expect(actionsOf({ ...cluster, constraints: constraints('start') })).not.toContain('stop b');
 });
 
-test('a fence device has nothing to stop on a lost node while it runs elsewhere, and stops everywhere when it is to stop', () => {
+test('a fence device needs no stop on a lost node while it runs elsewhere, and stops everywhere if it must stop', () => {
   const device = (inside = '') => `<primitive id="f" class="stonith" type="fence_dummy">${inside}</primitive>`;
   const options = { 'stonith-enabled': 'true' };
   const running = { did: { f: 'start=0' } };

@@ -1,4 +1,6 @@
-/** Who is asked whether something runs there, and what waits for the answer. Each line was asked of crm_simulate. */
+/**
+ * Tests which nodes are probed, and which actions wait for a probe. Each expectation was checked against crm_simulate.
+ */
 import { expect, test } from 'vitest';
 import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
@@ -11,20 +13,20 @@ const probesOf = (cluster: Cluster): string[] => {
   );
 };
 
-test('in maintenance nodes are asked what they run, so that it is known when they begin anew', () => {
+test('nodes are probed in maintenance too, so that the state is known when maintenance ends', () => {
   const both = ['a_monitor_0 one', 'a_monitor_0 two'];
   expect(probesOf({ resources: dummy('a'), options: { 'maintenance-mode': 'true' } })).toEqual(both);
   expect(probesOf({ resources: dummy('a'), one: { attributes: { maintenance: 'true' } } })).toEqual(both);
 });
 
-test('a joining node holds back what may run there, in maintenance too', () => {
+test('a pending node blocks resources that might run there, also in maintenance', () => {
   const options = { 'stonith-enabled': 'true' };
   const resources = `<primitive id="f" class="stonith" type="fence_dummy"/>${dummy('a')}`;
   const two = { is: 'in_ccm="true" crmd="online" join="down" expected="member"', attributes: { maintenance: 'true' } };
   expect(actionsOf({ resources, options, two })).toBe('start f one blocked, start a one blocked');
 });
 
-test('what runs on a joining node is nothing to stand on yet', () => {
+test('a resource on a pending node cannot be depended on yet', () => {
   const actions = (join: string): string =>
     actionsOf({
       resources: `<primitive id="f" class="stonith" type="fence_dummy"/>${dummy('a')}${dummy('b')}`,

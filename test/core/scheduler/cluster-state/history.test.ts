@@ -4,20 +4,20 @@ import { actionsOf, assignmentsOf, clone, clusterStateOf, dummy, location, meta,
 const operations = (...written: string[]): string =>
   `<operations>${written.map((more, index) => `<op id="op-${index}" ${more}/>`).join('')}</operations>`;
 
-test('what is not installed keeps off its node, even where failures are ignored', () => {
+test('a resource that is not installed is banned from the node, even if failures are ignored', () => {
   const resources = dummy('a', operations('name="monitor" interval="0" on-fail="ignore"'));
   expect(assignmentsOf({ resources, one: { did: { a: 'monitor=5' } } })).toEqual({ a: 'two' });
   expect(assignmentsOf({ resources, one: { did: { a: 'monitor=4' } } })).toEqual({ a: 'one' });
 });
 
-test('what is still starting with old parameters starts again, for no agent takes in new ones meanwhile', () => {
+test('a resource that is still starting with old parameters restarts, because it cannot reload yet', () => {
   const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
   const cluster = clusterStateOf({ resources: dummy('a', parameters), one: { did: { a: 'start=-1' } } });
   const [record] = primitiveOf(cluster, 'a').records.values();
   expect(record?.definition).toBe('restart');
 });
 
-test('a failed demote is dealt with as the monitor of the promoted role says', () => {
+test('a failed demote uses the on-fail of the monitor of the promoted role', () => {
   const watch = (onFail: string) =>
     actionsOf({
       resources: clone('c', dummy('a', operations(`name="monitor" interval="9" role="Promoted" ${onFail}`)), {
@@ -31,14 +31,14 @@ test('a failed demote is dealt with as the monitor of the promoted role says', (
   expect(watch('on-fail="block"')).toBe('');
 });
 
-test('what has failed with on-fail=stop stays stopped everywhere until somebody cleans up', () => {
+test('a failure with on-fail=stop keeps the resource stopped everywhere until a cleanup', () => {
   const resources = dummy('a', operations('name="monitor" interval="10s" on-fail="stop"'));
   const two = { did: { a: 'monitor=7' } };
   expect(assignmentsOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } }, two })).toEqual({ a: '-' });
   expect(assignmentsOf({ resources, one: { did: { a: 'start=0 stop=0' } }, two })).toEqual({ a: 'one' });
 });
 
-test('failures with other parameters than today do not count', () => {
+test('failures with parameters that have since changed do not count', () => {
   const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
   const limit = '<meta_attributes id="m"><nvpair id="m-t" name="migration-threshold" value="1"/></meta_attributes>';
   const one = { did: { a: 'start=1' }, attributes: { 'fail-count-a#start_0': '1' } };
@@ -48,7 +48,7 @@ test('failures with other parameters than today do not count', () => {
   expect(assignmentsOf({ resources: dummy('a', limit + parameters), one: unkept })).toEqual({ a: 'two' });
 });
 
-test('a resource with a failure that was ignored is kept from no node by the number of its failures', () => {
+test('once a failure has been ignored, the fail count bans the resource from no node', () => {
   const limit = '<meta_attributes id="m"><nvpair id="m-t" name="migration-threshold" value="1"/></meta_attributes>';
   const resources = dummy('a', limit + operations('name="start" interval="0" on-fail="ignore"'));
   const having = (did: string) =>
@@ -57,20 +57,20 @@ test('a resource with a failure that was ignored is kept from no node by the num
   expect(having('start=0')).toEqual({ a: 'two' });
 });
 
-test('a probe whose failure is ignored has found nothing', () => {
+test('a probe whose failure is ignored means "not running"', () => {
   const ignored = operations('name="monitor" interval="0" on-fail="ignore"');
   const one = { did: { a: 'monitor=1' } };
   expect(actionsOf({ resources: dummy('a', ignored), one, two: { did: { a: 'monitor=7' } } })).toBe('start a one');
 });
 
-test('what nobody manages is stopped when its monitor says so, even where failures are ignored', () => {
+test('an unmanaged resource is stopped if its monitor reports that, even if failures are ignored', () => {
   const watched = operations('name="monitor" interval="10s" on-fail="ignore"');
   const one = { did: { a: 'start=0 monitor/10000=7' } };
   const cluster = clusterStateOf({ resources: dummy('a', watched), one, options: { 'maintenance-mode': 'true' } });
   expect(primitiveOf(cluster, 'a').active).toEqual([]);
 });
 
-test('with other parameters a monitor that found nothing does not count either, but an anonymous clone stays away', () => {
+test('a "not running" monitor with changed parameters does not count either, but an anonymous clone stays banned', () => {
   const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
   const one = { did: { a: 'start=0 monitor/10000=7' }, attributes: { 'fail-count-a#monitor_10000': 'INFINITY' } };
   const single = dummy('a', parameters);
@@ -78,7 +78,7 @@ test('with other parameters a monitor that found nothing does not count either, 
   expect(assignmentsOf({ resources: clone('c', single, { 'clone-max': '1' }), one })).toEqual({ 'a:0': 'two' });
 });
 
-test('what is blocked by a failed demote is still promoted', () => {
+test('an instance that is blocked by a failed demote is still promoted', () => {
   const inside = dummy('a', operations('name="demote" interval="0" on-fail="block"'));
   const cluster = clusterStateOf({
     resources: clone('c', inside, { promotable: 'true' }),
@@ -94,12 +94,12 @@ test('with stop-orphan-resources=false a unique instance beyond clone-max is lef
   expect(actionsOf({ ...cluster, options: { 'stop-orphan-resources': 'false' } })).toBe('');
 });
 
-test('a constraint means the clone, not the primitive of its name that a node remembers', () => {
+test('a constraint refers to the clone, not to an orphan with the same name', () => {
   const cluster = { resources: clone('c', dummy('a')), constraints: location('c', 'two', '-INFINITY') };
   expect(actionsOf({ ...cluster, one: { did: { c: 'stop=0' } } })).toBe('start a:0 one');
 });
 
-test('defaults of operations that say nothing of on-fail leave a failed demote to the monitor', () => {
+test('operation defaults without on-fail leave a failed demote to the on-fail of the monitor', () => {
   const inside = dummy('a', operations('name="monitor" interval="9" role="Promoted" on-fail="block"'));
   const defaults = `<op_defaults>${meta('ops', { timeout: '30s' })}</op_defaults>`;
   const resources = clone('c', inside, { promotable: 'true' });
@@ -108,13 +108,13 @@ test('defaults of operations that say nothing of on-fail leave a failed demote t
   ).toBeDefined();
 });
 
-test('a stop that finds nothing installed blocks where it asks for fencing and there is none', () => {
+test('a stop that returns "not installed" blocks if it calls for fencing and fencing is off', () => {
   const resources = dummy('a', operations('name="stop" interval="0" on-fail="fence"'));
   expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).toBe('stop a one');
   expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
 });
 
-test('what is not managed and was found stopped on the target of a migration does not run there', () => {
+test('an unmanaged resource that was found stopped on a migration target does not run there', () => {
   const resources = dummy('a', meta('a', { 'is-managed': 'false' }));
   const cluster = clusterStateOf({
     resources,
@@ -124,14 +124,14 @@ test('what is not managed and was found stopped on the target of a migration doe
   expect(primitiveOf(cluster, 'a').active.map(({ node }) => node.name)).toEqual(['one']);
 });
 
-test('defaults for what has no provider hold for a group or clone, and so inside it', () => {
+test('defaults for agents without a provider apply to a group or clone, and so to its members', () => {
   const defaults = `<rsc_defaults><meta_attributes id="d"><rule id="r" score="0"><rsc_expression id="e"/></rule>
     <nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults>`;
   const resources = dummy('a') + clone('c', dummy('b'));
   expect(actionsOf({ resources, defaults, nodes: ['one'] })).toBe('start a one');
 });
 
-test('without a fence device the instance on an unhealthy node is the one too many', () => {
+test('without a fence device, the instance on an unhealthy node is surplus', () => {
   const options = { 'stonith-enabled': 'true', 'node-health-strategy': 'migrate-on-red' };
   const one = { did: { a: 'start=0' }, attributes: { '#health-disk': 'red' } };
   const resources = clone('c', dummy('a'), { 'clone-max': '1' });

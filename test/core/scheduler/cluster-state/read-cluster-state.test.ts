@@ -6,7 +6,7 @@ import { type Cluster, clusterStateOf, dummy, md5, meta, nowS, primitiveOf } fro
 const web = (did: string, inside = '', more: Partial<Cluster> = {}) =>
   primitiveOf(clusterStateOf({ resources: dummy('web', inside), one: { did: { web: did } }, ...more }), 'web');
 
-describe('what a recorded answer means', () => {
+describe('the meaning of a recorded result', () => {
   it.each([
     ['start=0', 'one 1'],
     ['monitor=0', 'one 1'],
@@ -35,7 +35,7 @@ describe('what a recorded answer means', () => {
     expect([...records.values()][0]?.refused?.where).toBe('here');
   });
 
-  it('forgets failures after failure-timeout, except counted ones that on-fail=block of the operation holds', () => {
+  it('expires failures after failure-timeout, except counted ones of an operation with on-fail=block', () => {
     const old = `start=0 monitor/10000=1@${nowS - 100}`;
     const timeout = meta('web', { 'failure-timeout': '60s' });
     const operations = (onFail: string) =>
@@ -50,7 +50,7 @@ describe('what a recorded answer means', () => {
     expect(web(old, timeout, { one, defaults }).blocked).toBeUndefined();
   });
 
-  it('believes what a forgotten failure has told of a promoted role', () => {
+  it('keeps the promoted role that an expired failure shows', () => {
     const timeout = meta('web', { 'failure-timeout': '60s' });
     const { active } = web(`start=0 monitor/10000=9@${nowS - 100}`, timeout);
     expect(active.map(({ role, failure }) => [role, failure])).toEqual([[2, undefined]]);
@@ -63,7 +63,7 @@ describe('what a recorded answer means', () => {
     expect(definition(changed)).toBe('restart');
   });
 
-  it('expects on the target what has left the source', () => {
+  it('expects a resource that has left its source on the migration target', () => {
     const active = (one: string, two: string) => {
       const resources = dummy('vm', meta('vm', { 'allow-migrate': 'true' }));
       const cluster = clusterStateOf({ resources, one: { did: { vm: one } }, two: { did: { vm: two } } });
@@ -79,7 +79,7 @@ describe('what a recorded answer means', () => {
   });
 });
 
-describe('what a node is', () => {
+describe('the state of a node', () => {
   const node = (is: string, fencing: string) => {
     const options = { 'stonith-enabled': fencing };
     const [, two] = clusterStateOf({ resources: '', options, two: { is } }).nodes;
@@ -96,7 +96,7 @@ describe('what a node is', () => {
   });
 });
 
-it('keeps a node in standby for a failure that asked for it, also when the resource has stopped', () => {
+it('keeps a node in standby after on-fail=standby, even when the resource has stopped', () => {
   const resources = dummy('a', '<operations><op id="m" name="monitor" interval="10s" on-fail="standby"/></operations>');
   const [one] = clusterStateOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } } }).nodes;
   expect(one?.standbyOnFail).toBe(true);
@@ -113,20 +113,20 @@ it('does not fence a node that is to be terminated once it has left', () => {
   expect([fence(), fence(down)]).toEqual(['terminate', undefined]);
 });
 
-it('takes a lost ticket that asks for fencing as one that asks for a stop where fencing is off', () => {
+it('treats loss-policy=fence as stop if fencing is off', () => {
   const constraints = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="fence"/>';
   const onLossWith = (fencing: string) =>
     clusterStateOf({ resources: dummy('a'), constraints, options: { 'stonith-enabled': fencing } }).tickets[0]?.onLoss;
   expect([onLossWith('false'), onLossWith('true')]).toEqual(['stop', 'fence']);
 });
 
-it('leaves alone what runs without its ticket and is frozen', () => {
+it('does not touch a running resource that is frozen without its ticket', () => {
   const constraints = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="freeze"/>';
   const cluster = clusterStateOf({ resources: dummy('a'), constraints, one: { did: { a: 'start=0' } } });
   expect(primitiveOf(cluster, 'a').options.unmanaged).toEqual({ rule: 'ticket', by: 'T' });
 });
 
-it('reads options of old schemas where they stand there', () => {
+it('reads the options of old schemas', () => {
   const old = parseCib(`<cib validate-with="pacemaker-1.2"><configuration><crm_config><cluster_property_set id="s">
     <nvpair id="a" name="stonith_enabled" value="false"/><nvpair id="b" name="default-resource-stickiness" value="7"/>
     </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration><status/></cib>`);
@@ -136,7 +136,7 @@ it('reads options of old schemas where they stand there', () => {
   expect(resourceDefaults[0]?.pairs).toEqual([{ name: 'resource-stickiness', value: '7' }]);
 });
 
-it('bounds the instances of a clone, and says so', () => {
+it('limits the instances of a clone, with a warning', () => {
   const cluster = clusterStateOf({
     resources: `<clone id="c">${meta('c', { 'clone-max': '100000000' })}${dummy('web')}</clone>`,
   });

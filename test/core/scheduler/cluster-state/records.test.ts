@@ -30,7 +30,7 @@ const standbyOnFail = 'name="monitor" interval="10s" on-fail="standby"';
 const grouped = (...members: string[]): string =>
   clone('c', `<group id="g">${members.join('')}</group>`, { promotable: 'true' });
 
-test('a migration that is wanted back on its source begins anew there', () => {
+test('a partly migrated resource that is assigned back to its source restarts there', () => {
   const cluster: Cluster = {
     resources: movable,
     constraints: location('a', 'one', 50),
@@ -40,7 +40,7 @@ test('a migration that is wanted back on its source begins anew there', () => {
   expect(transitionOf(cluster)).toBe('stop a one, stop a two, start a one');
 });
 
-test('a migration whose source is fenced begins anew on the target', () => {
+test('a partly migrated resource whose source is fenced restarts on the target', () => {
   const cluster: Cluster = {
     resources: movable + device,
     options: fencing,
@@ -50,7 +50,7 @@ test('a migration whose source is fenced begins anew on the target', () => {
   expect(transitionOf(cluster)).toBe('stop a two, monitor f two, fence one, start f two, start a two');
 });
 
-test('what has failed while half moved is recovered from the target', () => {
+test('a resource that failed while partly migrated is recovered from the target', () => {
   const cluster: Cluster = {
     resources: movable,
     constraints: location('a', 'two', 50),
@@ -60,7 +60,7 @@ test('what has failed while half moved is recovered from the target', () => {
   expect(actionsOf(cluster)).toBe('recover a two');
 });
 
-test('what has arrived has left its source, also after a start on the target', () => {
+test('a migrated resource has left its source, even after a start on the target', () => {
   const cluster: Cluster = {
     resources: movable,
     constraints: location('a', 'one', 50),
@@ -70,7 +70,7 @@ test('what has arrived has left its source, also after a start on the target', (
   expect(actionsOf(cluster)).toBe('recover a two one');
 });
 
-test('what has arrived has left its source, also when the target is gone', () => {
+test('a migrated resource has left its source, even if the target is gone', () => {
   const cluster: Cluster = {
     resources: movable,
     one: { did: { a: 'migrate_to=0' } },
@@ -79,7 +79,7 @@ test('what has arrived has left its source, also when the target is gone', () =>
   expect(actionsOf(cluster)).toBe('restart a one');
 });
 
-test('a failed arrival on a lost node is a failure of the source', () => {
+test('a failed migrate_from on a lost node is a failure on the source', () => {
   const cluster: Cluster = {
     resources: movable + device,
     options: fencing,
@@ -89,7 +89,7 @@ test('a failed arrival on a lost node is a failure of the source', () => {
   expect(actionsOf(cluster)).toBe('fence two, recover a one, start f one');
 });
 
-test('a target with nothing but an expired failure may have taken it in', () => {
+test('a target with only an expired failure may have received the resource', () => {
   const cluster: Cluster = {
     resources: dummy('a', forgetful),
     options: { 'stop-all-resources': 'true' },
@@ -99,7 +99,7 @@ test('a target with nothing but an expired failure may have taken it in', () => 
   expect(actionsOf(cluster)).toBe('stop a two, stop a one');
 });
 
-test('a migration goes on when its failure is ignored', () => {
+test('a migration continues if its failure is ignored', () => {
   const cluster: Cluster = {
     resources: dummy(
       'a',
@@ -112,7 +112,7 @@ test('a migration goes on when its failure is ignored', () => {
   expect(actionsOf(cluster)).toBe('migrate a one two');
 });
 
-test('maintenance of the source does not hold what has arrived', () => {
+test('maintenance of the source does not hold a resource that has migrated', () => {
   const cluster: Cluster = {
     resources: dummy('a', meta('a', stopped)),
     one: { attributes: resting, did: { a: 'migrate_to=0' } },
@@ -121,12 +121,12 @@ test('maintenance of the source does not hold what has arrived', () => {
   expect(actionsOf(cluster)).toBe('stop a two');
 });
 
-test('an expired stop that found nothing installed blocks, and says nothing of where it runs', () => {
+test('an expired "not installed" stop blocks the resource, and does not show where it runs', () => {
   const cluster: Cluster = { resources: dummy('a', forgetful), one: { did: { a: `stop=5${old}` } } };
   expect(reportOf(cluster).revised.resources).toEqual({ a: {} });
 });
 
-test('a clone forgets a failure with on-fail=block in time', () => {
+test('a failure with on-fail=block expires in a clone', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a', forgetful + operations('name="start" interval="0" on-fail="block"'))),
     one: {
@@ -141,17 +141,17 @@ test('a clone forgets a failure with on-fail=block in time', () => {
 test.each([
   ['is blocked', { did: { a: 'start=0 stop=1' } }],
   ['runs in maintenance', { ...running, attributes: resting }],
-])('found stopped is a failure also of what %s on the other node', (_, one) => {
+])('being found stopped is a failure also for a resource that %s on the peer', (_, one) => {
   const cluster: Cluster = { resources: dummy('a'), one, two: { did: { a: 'start=7' } } };
   expect(reportOf(cluster).current.resources).toEqual({ a: { one: 'Started', two: 'Started' } });
 });
 
-test('a stop that is under way does not save the probe', () => {
+test('a pending stop does not replace the probe', () => {
   const cluster: Cluster = { resources: dummy('a'), one: { did: { a: 'stop=-1' } }, two: running };
   expect(transitionOf(cluster)).toBe('monitor a one');
 });
 
-test('a promotion that is under way leaves the other members of a group merely started', () => {
+test('a pending promotion leaves the other members of a group only started', () => {
   const cluster: Cluster = {
     resources: grouped(dummy('a'), dummy('b')),
     options: { 'stop-all-resources': 'true' },
@@ -188,7 +188,7 @@ test('without fencing a node that has left stays in standby for its failure', ()
   expect(reportOf(cluster).nodes).toEqual({ one: 'online', two: 'offline+standby+standby_onfail' });
 });
 
-test('a lost node does not block what needs no fencing', () => {
+test('a lost node does not block a resource that requires no fencing', () => {
   const cluster: Cluster = {
     resources: dummy('a', meta('a', { requires: 'quorum', 'multiple-active': 'block', ...stopped })) + device,
     options: fencing,
@@ -198,7 +198,7 @@ test('a lost node does not block what needs no fencing', () => {
   expect(actionsOf(cluster)).toBe('fence two, stop a one, stop a two, start f one');
 });
 
-test('what needs no fencing is recovered from the node that is not fenced', () => {
+test('a resource that requires no fencing is recovered from the node that is not fenced', () => {
   const cluster: Cluster = {
     resources: device + dummy('a'),
     options: fencing,
@@ -226,7 +226,7 @@ test('no new monitor hides the failure that keeps a node in standby', () => {
   expect(transitionOf(cluster)).toBe('');
 });
 
-test('an anonymous clone is not watched where it is stopped', () => {
+test('an anonymous clone is not monitored where it is stopped', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a', operations('name="monitor" interval="17s" role="Stopped"')), stopped),
     one: running,
@@ -258,7 +258,7 @@ test('a reload is not called blocked when only the promotion is', () => {
   expect(actionsOf(cluster)).toBe('reload a:0 one');
 });
 
-test('without a fence device the instance on a leaving node is too many', () => {
+test('without a fence device, the instance on a leaving node is surplus', () => {
   const cluster: Cluster = {
     resources: single,
     options: fencing,
@@ -268,7 +268,7 @@ test('without a fence device the instance on a leaving node is too many', () => 
   expect(actionsOf(cluster)).toBe('stop a:1 two');
 });
 
-test('without a fence device the instance without a location in an opt-in cluster is too many', () => {
+test('without a fence device, the instance without a location in an opt-in cluster is surplus', () => {
   const cluster: Cluster = {
     resources: single,
     options: { ...fencing, 'symmetric-cluster': 'false' },
@@ -279,7 +279,7 @@ test('without a fence device the instance without a location in an opt-in cluste
   expect(actionsOf(cluster)).toBe('stop a:0 one');
 });
 
-test('without a fence device the instance that has failed too often is too many', () => {
+test('without a fence device, the instance that has failed too often is surplus', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), { 'clone-max': '1', 'migration-threshold': '1' }),
     options: fencing,
@@ -289,7 +289,7 @@ test('without a fence device the instance that has failed too often is too many'
   expect(actionsOf(cluster)).toBe('stop a:0 one');
 });
 
-test('without a fence device the instance that is less fit for promotion is too many', () => {
+test('without a fence device, the instance with the lower promotion score is surplus', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), { ...promotable, 'clone-max': '1' }),
     options: fencing,
@@ -299,12 +299,12 @@ test('without a fence device the instance that is less fit for promotion is too 
   expect(actionsOf(cluster)).toBe('stop a:0 one');
 });
 
-test('an instance whose stop is under way keeps its number', () => {
+test('an instance with a pending stop keeps its number', () => {
   const cluster: Cluster = { resources: single, one: { did: { a: 'stop=-1' } }, two: running };
   expect(actionsOf(cluster)).toBe('start a:0 one, stop a:1 two');
 });
 
-test('a stop that found nothing installed blocks no other instance of its clone', () => {
+test('a "not installed" stop blocks no other instance of its clone', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a', operations('name="stop" interval="0" on-fail="ignore"'))),
     one: { did: { a: 'start=0 stop=5' } },
@@ -323,7 +323,7 @@ test('a failed migration without a date is over when both ends have stopped', ()
   expect(reportOf(cluster).revised.resources).toEqual({ a: {} });
 });
 
-test('what a migration has left is stopped without a word when it cannot begin anew', () => {
+test('the stop on a migration source is not listed if the resource cannot restart there', () => {
   const cluster: Cluster = {
     resources: movable,
     quorum: false,

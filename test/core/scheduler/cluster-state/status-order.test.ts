@@ -6,11 +6,11 @@ const states = histories.flatMap((a): State[] => [{ did: { a } }, { did: { a }, 
 const pairs = states.flatMap((one) => states.map((two) => ({ one, two })));
 const turned = (cluster: Cluster): Cluster => ({ ...cluster, nodes: ['two', 'one'] });
 
-// The order of the states of the nodes may break a tie between seats, but has no say in what is so.
+// The order of the node states may decide between equal assignments, but must not change the cluster state.
 test.each([
   ['a primitive', dummy('a')],
   ['a clone', clone('c', dummy('a'))],
-])('what is so of %s does not depend on the order of nodes in the status', (_, resources) => {
+])('the state of %s does not depend on the order of nodes in the status', (_, resources) => {
   const whatIs = (cluster: Cluster) => {
     const { current, nodesBefore } = reportOf(cluster);
     return { current, nodesBefore };

@@ -12,7 +12,7 @@ function codes(resources: string): string[] {
 const failing = (operation: string, value: string): string =>
   dummy('a', `<operations><op id="o" name="${operation}" interval="0" on-fail="${value}"/></operations>`);
 
-test('an on-fail that the operation cannot have is remarked on, once for a clone', () => {
+test('warns about an on-fail that the operation cannot have, once for a clone', () => {
   for (const [operation, value] of [
     ['start', 'demote'],
     ['stop', 'standby'],
@@ -25,7 +25,7 @@ test('an on-fail that the operation cannot have is remarked on, once for a clone
   expect(codes(failing('start', 'nonsense'))).toEqual(['on-fail-not-understood']);
 });
 
-test('limits of a clone that have no effect are remarked on', () => {
+test('warns about clone limits that have no effect', () => {
   const script = '<primitive id="s" class="lsb" type="tool"/>';
   expect(codes(clone('c', script, { 'globally-unique': 'true' }))).toEqual(['clone-cannot-be-unique']);
   expect(codes(clone('c', script, { 'clone-node-max': '2' }))).toEqual(['clone-node-max-ignored']);

@@ -20,7 +20,7 @@ const runsOnOne = { one: { did: { a: 'start=0' } } };
 const running = { a: 'start=0', b: 'start=0' };
 const promotable = { promotable: 'true' };
 
-describe('where a resource is seated', () => {
+describe('the assignment of a resource', () => {
   const table: [string, Cluster, Record<string, string>][] = [
     ['the load is spread', { resources: both }, { a: 'one', b: 'two' }],
     ['a location decides', { resources: both, constraints: location('a', 'two', 5) }, { a: 'two', b: 'one' }],
@@ -82,7 +82,7 @@ describe('where a resource is seated', () => {
   });
 });
 
-describe('who is seated together', () => {
+describe('colocated resources', () => {
   const table: [string, Cluster, Record<string, string>][] = [
     [
       'the dependent has its say in where both go',
@@ -283,7 +283,7 @@ describe('who is seated together', () => {
   });
 });
 
-it('moves nobody for the sake of a follower without influence', () => {
+it('moves no resource for a dependent with influence=false', () => {
   const cluster = {
     resources: both,
     constraints: colocation('a', 'b', 'INFINITY', 'influence="false"') + location('a', 'two', 5),
@@ -292,13 +292,13 @@ it('moves nobody for the sake of a follower without influence', () => {
   expect(assignmentsOf({ ...cluster, one: { did: { b: 'start=0' } } })).toEqual({ a: 'one', b: 'one' });
 });
 
-it('starts what has not stopped in a container where it was: the container restarts', () => {
+it('starts a resource that failed to stop in a container on the same node, because the container restarts', () => {
   const one = { did: { a: 'start=0', b: 'start=0 stop=1' } };
   const resources = dummy('a') + dummy('b', meta('b', { container: 'a' }));
   expect(assignmentsOf({ resources, one })).toEqual({ a: 'one', b: 'one' });
 });
 
-it('has no place for what is to be stopped when it runs twice, except on the way from one node to the other', () => {
+it('assigns no node to a multiply active resource with stop_only, unless it is migrating', () => {
   const resources = dummy('a', meta('a', { 'multiple-active': 'stop_only', 'allow-migrate': 'true' }));
   const two = { did: { a: 'migrate_from=0' } };
   expect(assignmentsOf({ resources, one: { did: { a: 'start=0' } }, two: { did: { a: 'start=0' } } })).toEqual({
@@ -307,13 +307,13 @@ it('has no place for what is to be stopped when it runs twice, except on the way
   expect(assignmentsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two })).toEqual({ a: 'two' });
 });
 
-it('starts nothing again where it could not be stopped', () => {
+it('does not start a resource again where it failed to stop', () => {
   const stop = '<operations><op id="s" name="stop" interval="0" on-fail="restart"/></operations>';
   const one = { did: { a: 'start=0 stop=1' } };
   expect(assignmentsOf({ resources: dummy('a', stop), one })).toEqual({ a: 'two' });
 });
 
-it('packs everything together where the strategy is minimal', () => {
+it('puts everything on one node with placement-strategy=minimal', () => {
   const options = { 'placement-strategy': 'minimal' };
   expect(assignmentsOf({ resources: both, options, two: { did: running } })).toEqual({ a: 'one', b: 'one' });
 });
@@ -328,12 +328,12 @@ it('counts the health of a node once for all of a group', () => {
 });
 
 describe('clones', () => {
-  it('have no instance where an agent has refused, whichever instance it was', () => {
+  it('have no instance on a node with a hard error, whichever instance had it', () => {
     const cluster = { resources: clone('c', dummy('a')), one: { did: { a: 'monitor=5' } } };
     expect(Object.values(assignmentsOf(cluster)).sort()).toEqual(['-', 'two']);
   });
 
-  it('an instance goes to a node that is better and free, but not for the sake of others', () => {
+  it('an instance moves to a better free node, but not for the sake of other resources', () => {
     const cluster = { resources: clone('c', dummy('a')) + dummy('b'), ...runsOnOne };
     expect(assignmentsOf({ ...cluster, constraints: location('c', 'two', 50) })['a:0']).toBe('two');
     expect(assignmentsOf({ ...cluster, constraints: location('b', 'two', 50) + colocation('b', 'c') })['a:0']).toBe(
@@ -341,19 +341,19 @@ describe('clones', () => {
     );
   });
 
-  it('stop the last of too many instances, and the least fit where nothing can be fenced', () => {
+  it('stop the last surplus instances, or without a fence device those with the lowest promotion score', () => {
     const resources = clone('c', dummy('a'), { 'clone-max': '1' });
     const cluster = { resources, one: { did: { a: 'start=0 monitor/10000=1' } }, two: { did: { a: 'start=0' } } };
     expect(actionsOf(cluster)).toBe('recover a:0 one, stop a:1 two');
     expect(actionsOf({ ...cluster, options: { 'stonith-enabled': 'true' } })).toBe('stop a:0 one');
   });
 
-  it('have an instance on each node, and one that runs keeps its place', () => {
+  it('have an instance on each node, and a running one keeps its node', () => {
     const cluster = { resources: clone('c', dummy('a')), two: { did: { a: 'start=0' } } };
     expect(assignmentsOf(cluster)).toEqual({ 'a:0': 'two', 'a:1': 'one' });
   });
 
-  it('promote where the agent finds it fittest, and nowhere without a word from it', () => {
+  it('promote where the promotion score is highest, and nowhere without a score', () => {
     const promotable = (one: string, two: string) =>
       assignmentsOf({
         resources: clone('c', dummy('a'), { promotable: 'true' }),
@@ -366,13 +366,13 @@ describe('clones', () => {
 
   const everywhere = { one: { did: running }, two: { did: running } };
 
-  it('keep an instance where it would rather not be, if there is no other place', () => {
+  it('keep an instance on a less preferred node if there is no other', () => {
     const cluster = { resources: clone('c', dummy('a')) + dummy('b'), ...everywhere };
     const constraints = colocation('c', 'b', -20) + location('b', 'one', 100);
     expect(assignmentsOf({ ...cluster, constraints })).toEqual({ 'a:0': 'one', 'a:1': 'two', b: 'one' });
   });
 
-  it('spread unique instances that are as well off elsewhere', () => {
+  it('spread unique instances that have equal scores elsewhere', () => {
     const options = { 'globally-unique': 'true', 'clone-node-max': '2', 'resource-stickiness': '0' };
     const one = { did: { 'a:0': 'start=0', 'a:1': 'start=0' } };
     expect(assignmentsOf({ resources: clone('c', dummy('a'), options), one })).toEqual({ 'a:0': 'one', 'a:1': 'two' });
@@ -380,7 +380,7 @@ describe('clones', () => {
     expect(assignmentsOf({ resources: clone('c', dummy('a'), options), one, constraints })['a:1']).toBe('one');
   });
 
-  it('stop as a whole when a failure asks for that', () => {
+  it('stop as a whole after a failure with on-fail=stop', () => {
     const monitor = '<operations><op id="m" name="monitor" interval="10s" on-fail="stop"/></operations>';
     const cluster = { one: { did: { a: 'start=0 monitor/10000=1' } }, two: { did: { a: 'start=0' } } };
     expect(assignmentsOf({ ...cluster, resources: clone('c', dummy('a', monitor)) })).toEqual({
@@ -392,7 +392,7 @@ describe('clones', () => {
     expect(assignmentsOf({ resources: unique, ...did })).toEqual({ 'a:0': '-', 'a:1': 'two' });
   });
 
-  it('are nowhere where the clone is not wanted, however they stick there', () => {
+  it('do not run where the clone is ineligible, whatever their stickiness', () => {
     const resources = clone('c', dummy('a'), { 'resource-stickiness': '10' });
     expect(assignmentsOf({ resources, constraints: location('c', 'one', -5), ...runsOnOne })).toEqual({
       'a:0': 'two',
@@ -400,7 +400,7 @@ describe('clones', () => {
     });
   });
 
-  it('move an instance that others drive away, and stop one that may not be there itself', () => {
+  it('move an instance that other resources drive away, and stop one whose own scores exclude its node', () => {
     const resources = dummy('b') + clone('c', dummy('a'));
     const apart = colocation('c', 'b', '-INFINITY') + location('b', 'one', 1);
     expect(assignmentsOf({ resources, constraints: apart, ...runsOnOne })).toEqual({
@@ -412,7 +412,7 @@ describe('clones', () => {
     expect(assignmentsOf({ resources, constraints: banned, ...runsOnOne })).toMatchObject({ 'a:0': '-', 'a:1': 'two' });
   });
 
-  it('leave alone who is promoted when the ticket for that is lost and frozen', () => {
+  it('do not touch a promoted instance that is frozen without its ticket', () => {
     const resources = clone('c', dummy('a'), promotable);
     const ticket = '<rsc_ticket id="t" rsc="c" ticket="T" rsc-role="Promoted" loss-policy="freeze"/>';
     const states = { one: { did: { a: 'start=0 promote=0' } }, two: { did: { a: 'start=0' } } };
@@ -424,12 +424,12 @@ describe('clones', () => {
     expect(assignments).toEqual({ 'a:0': 'one+', 'a:1': 'two' });
   });
 
-  it('count no instance that is one too many, also where nobody may stop it', () => {
+  it('do not count a surplus instance, even if it cannot be stopped', () => {
     const left = clone('c', dummy('a'), { 'clone-max': '0', 'is-managed': 'false' });
     expect(assignmentsOf({ resources: left + dummy('b'), ...runsOnOne })['b']).toBe('one');
   });
 
-  it('have room beside an instance that could not be stopped', () => {
+  it('can share a node with an instance that failed to stop', () => {
     const cluster = { resources: clone('c', dummy('a'), { 'clone-max': '2' }), nodes: ['one'] as const };
     const having = (did: string) => assignmentsOf({ ...cluster, one: { did: { a: did } } });
     expect(having('start=0')).toEqual({ 'a:0': 'one', 'a:1': '-' });
@@ -448,14 +448,14 @@ describe('clones', () => {
     expect(having('start=0 promote=1')).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
   });
 
-  it('promote even where those that want to come along cannot', () => {
+  it('promote even on a node where the dependents cannot run', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const one = { did: { a: 'start=0' }, attributes: { 'master-a': '5' } };
     const constraints = colocation('b', 'c', 20, 'with-rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
     expect(assignmentsOf({ resources, constraints, one })['a:0']).toBe('one+');
   });
 
-  it('with names of their own have failures of their own', () => {
+  it('have separate failures for unique instances', () => {
     const options = { 'migration-threshold': '2', 'clone-max': '1' };
     const one = { attributes: { 'fail-count-a:1#monitor_10000': '2' } };
     const assignment = (more: Record<string, string>) =>
@@ -463,7 +463,7 @@ describe('clones', () => {
     expect([assignment({}), assignment({ 'globally-unique': 'true' })]).toEqual(['two', 'one']);
   });
 
-  it('of groups go by what agents say only when one is promoted', () => {
+  it('of groups use the promotion scores only for promotion', () => {
     const attributes = { 'master-a': '1000000', 'master-b': '-INFINITY' };
     const cluster = { resources: clone('c', group, { ...promotable, 'clone-max': '1' }), two: { attributes } };
     expect(assignmentsOf(cluster)).toEqual({ 'a:0': 'one', 'b:0': 'one' });
@@ -472,7 +472,7 @@ describe('clones', () => {
     expect(assignmentsOf(there)).toEqual({ 'a:0': 'two+', 'b:0': 'two+' });
   });
 
-  it('promote by what is said of a role, and not only for the sake of others', () => {
+  it('promote according to constraints on a role, and not only for the sake of other resources', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const at = location('b', 'one', 1000);
     const promotedAt = (constraints: string, promotionScore: string | undefined) => {
@@ -490,14 +490,14 @@ describe('clones', () => {
     expect(promotedAt(colocation('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"'), undefined)).toBeUndefined();
   });
 
-  it('promote where another one wants to be that is to be with the promoted one', () => {
+  it('promote on the node that a dependent of the promoted role prefers', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const constraints = colocation('c', 'b', 20, 'rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
     const states = { one: { attributes: { 'master-a': '10' } }, two: { attributes: { 'master-a': '5' } } };
     expect(assignmentsOf({ resources, constraints, ...states })).toEqual({ 'a:0': 'one', 'a:1': 'two+', b: 'two' });
   });
 
-  it('promote beside the promoted one of another where both must be together', () => {
+  it('promote on the node where a colocated clone is promoted', () => {
     const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'), promotable);
     const constraints = colocation('d', 'c', 'INFINITY', 'rsc-role="Promoted" with-rsc-role="Promoted"');
     const one = { attributes: { 'master-b': '10' } };
@@ -506,7 +506,7 @@ describe('clones', () => {
     expect(assignments.sort()).toEqual(['one', 'one', 'two+', 'two+']);
   });
 
-  it('let only the promoted instance have company where the constraint asks for that', () => {
+  it('colocate dependents only with the promoted instance if the constraint names that role', () => {
     const resources = clone('c', dummy('a'), { promotable: 'true' }) + dummy('b');
     const constraints = colocation('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
     expect(assignmentsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } })['b']).toBe('two');
@@ -516,7 +516,7 @@ describe('clones', () => {
 describe('the order of instances', () => {
   const standby = { standby: 'on' };
 
-  it('one that runs goes first, also when it has failed, but not where its clone may not be', () => {
+  it('a running instance comes first, even if it has failed, but not where its clone is ineligible', () => {
     const resources = clone('c', dummy('a'));
     const failed = { did: { a: 'start=0 monitor/1000=1' }, attributes: standby };
     expect(assignmentsOf({ resources, one: failed })).toEqual({ 'a:0': 'two', 'a:1': '-' });
@@ -527,7 +527,7 @@ describe('the order of instances', () => {
     });
   });
 
-  it('the fittest for promotion on an open node goes before one that runs', () => {
+  it('the best promotion score on an eligible node comes before a running instance', () => {
     const one = { ...runsOnOne.one, attributes: { ...standby, 'master-a': '100' } };
     const two = { attributes: { 'master-a': '5' } };
     expect(assignmentsOf({ resources: clone('c', dummy('a'), promotable), one, two })).toEqual({
@@ -541,7 +541,7 @@ describe('the order of instances', () => {
     expect(assignments).toMatchObject({ 'a:0': 'one', 'a:1': 'two', 'b:1': 'two' });
   });
 
-  it('one that has failed keeps its node only if anything speaks for that', () => {
+  it('a failed instance keeps its node only if the score there is positive', () => {
     const resources = dummy('b') + clone('c', dummy('a'), { 'clone-max': '1', 'resource-stickiness': '0' });
     const having = (did: string) => assignmentsOf({ resources, one: { did: { a: did } } })['a:0'];
     expect([having('start=0'), having('start=0 monitor/1000=1')]).toEqual(['one', 'two']);
@@ -554,42 +554,42 @@ describe('the order of instances', () => {
     expect(assignmentsOf(cluster)).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
   });
 
-  it('who would avoid them all avoids the best to be promoted', () => {
+  it('a resource that avoids all instances avoids the one with the best promotion score', () => {
     const resources = clone('c', dummy('a'), promotable) + dummy('b');
     const two = { did: { a: 'start=0 promote=0' }, attributes: { 'master-a': '5' } };
     expect(assignmentsOf({ resources, constraints: colocation('b', 'c', -5), ...runsOnOne, two })['b']).toBe('one');
   });
 });
 
-it('hears the agent of a unique instance only where that is known, once it is known anywhere', () => {
+it('uses the promotion score of a unique instance only where it has a history, once it has any', () => {
   const resources = clone('c', dummy('a'), { ...promotable, 'globally-unique': 'true', 'clone-max': '1' });
   const two = { attributes: { 'master-a:0': '5' } };
   expect(assignmentsOf({ resources, two })).toEqual({ 'a:0': 'two+' });
   expect(assignmentsOf({ resources, two, one: { did: { 'a:0': 'monitor=7' } } })).toEqual({ 'a:0': 'one' });
 });
 
-it('has instances only beside a clone that their unpromoted role must be with, and promotes them there', () => {
+it('runs instances only with a clone that their unpromoted role is colocated with, and promotes them there', () => {
   const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'));
   const constraints = colocation('c', 'd', 'INFINITY', 'rsc-role="Unpromoted"') + location('d', 'one', '-INFINITY');
   const assignments = assignmentsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } });
   expect(assignments).toMatchObject({ 'a:0': 'two+', 'a:1': '-' });
 });
 
-it('seats instances away from what one of their roles would rather avoid', () => {
+it('assigns instances away from a resource that one of their roles avoids', () => {
   const resources = dummy('b') + clone('c', dummy('a'), { ...promotable, 'clone-max': '1' });
   const constraints =
     colocation('c', 'b', -5, 'rsc-role="Promoted"') + location('c', 'one', 2) + location('b', 'one', 9);
   expect(assignmentsOf({ resources, constraints })).toEqual({ 'a:0': 'two', b: 'one' });
 });
 
-describe('who is heard', () => {
-  it('a clone without its ticket all the same', () => {
+describe('the dependents whose scores count', () => {
+  it('include a clone without its ticket', () => {
     const ticket = '<rsc_ticket id="t" rsc="c" ticket="T"/>';
     const constraints = ticket + colocation('c', 'b', 20) + location('c', 'two', 5);
     expect(assignmentsOf({ resources: dummy('b') + clone('c', dummy('a')), constraints })['b']).toBe('two');
   });
 
-  it('not a follower that would leave only closed nodes to a clone', () => {
+  it('exclude a dependent that would leave a clone only unavailable nodes', () => {
     const resources = clone('c', dummy('a'), { 'clone-max': '1' }) + dummy('b');
     const constraints = colocation('b', 'c', '-INFINITY') + location('b', 'two', 30);
     expect(assignmentsOf({ resources, constraints, one: { attributes: { standby: 'on' } } })).toEqual({
@@ -598,19 +598,19 @@ describe('who is heard', () => {
     });
   });
 
-  it('not those behind a follower that would leave no place', () => {
+  it('exclude those behind a dependent that would leave no node', () => {
     const nowhere = location('b', 'one', -1) + location('b', 'two', -1);
     const constraints = colocation('b', 'a') + colocation('c', 'b') + nowhere + location('c', 'two', 5);
     expect(assignmentsOf({ resources: both + dummy('c'), constraints })['a']).toBe('one');
   });
 
-  it('the members of a group before other followers', () => {
+  it('begin with the members of a group', () => {
     const constraints = colocation('A', 'g', '-INFINITY') + location('A', 'two', 3) + location('b', 'one', '-INFINITY');
     const resources = group + dummy('A', meta('A', { priority: '1' }));
     expect(assignmentsOf({ resources, constraints })).toEqual({ a: 'two', b: 'two', A: 'one' });
   });
 
-  it('a promotable clone before another clone, and a member of a group like any primitive', () => {
+  it('have a promotable clone before another clone, and treat a group member like any primitive', () => {
     const single = { 'clone-max': '1' };
     const clones = clone('c', dummy('a'), single) + clone('d', dummy('b'), { ...single, ...promotable });
     const avoids = (...others: string[]) => others.map((other) => colocation('e', other, -5)).join('');
@@ -632,12 +632,12 @@ describe('capacities', () => {
     return assignmentsIn(facts, assignResources(facts));
   };
 
-  it('a group that fits nowhere as a whole begins where there is most room', () => {
+  it('a group that fits nowhere as a whole starts on the node with the most capacity', () => {
     const resources = `<group id="g">${needing('a', 1)}${needing('b', 5)}</group>`;
     expect(assignmentsWith([2, 3], { resources })).toEqual({ a: 'two', b: '-' });
   });
 
-  it('leaves room for an instance of a clone that must come along', () => {
+  it('leaves capacity for an instance of a colocated clone', () => {
     const resources = dummy('b') + clone('c', needing('a', 2));
     expect(assignmentsWith([1, 2], { resources, constraints: colocation('c', 'b') })).toMatchObject({
       b: 'two',
@@ -650,38 +650,38 @@ describe('capacities', () => {
     expect(assignmentsWith([3, 5], { resources, one: { did: running } })).toEqual({ 'a:0': 'two', 'b:0': 'two' });
   });
 
-  it('what is frozen without its ticket is not seated earlier for that', () => {
+  it('a resource that is frozen without its ticket is not assigned earlier', () => {
     const constraints = '<rsc_ticket id="t" rsc="g" ticket="T" loss-policy="freeze"/>';
     const resources = `${needing('a', 4)}<group id="g">${needing('b', 4)}${dummy('d')}</group>`;
     const one = { did: { ...running, d: 'start=0' } };
     expect(assignmentsWith([7, 0], { resources, constraints, one })).toEqual({ a: 'one', b: 'one', d: 'one' });
   });
 
-  it('nothing is used up of a capacity that a node does not have', () => {
+  it('a capacity that a node does not define is not consumed', () => {
     const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + dummy('b');
     const facts = clusterStateOf({ resources, options: { 'placement-strategy': 'balanced' }, ...runsOnOne });
     Object.assign(facts.nodes[0]!, { capacity: new Map([['memory', 1]]) });
     expect(assignmentsIn(facts, assignResources(facts))).toEqual({ a: 'one', b: 'one' });
   });
 
-  it('an instance that is one too many and left alone takes room all the same', () => {
+  it('an untouchable surplus instance still consumes capacity', () => {
     const resources = clone('c', needing('a', 2), { 'clone-max': '0', 'is-managed': 'false' }) + needing('b', 2);
     expect(assignmentsWith([3], { resources, nodes: ['one'], ...runsOnOne })['b']).toBe('-');
   });
 
-  it('what asks for 0 of a capacity does not fit on a node that is overfull', () => {
+  it('a resource that requires 0 of a capacity does not fit on an overcommitted node', () => {
     const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + needing('b', 0);
     expect(assignmentsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: '-' });
   });
 
-  it('what runs on a closed node has its turn like what may stay', () => {
+  it('a resource on an unavailable node is ordered like one that may stay', () => {
     const one = { ...runsOnOne.one, attributes: { standby: 'on' } };
     const cluster = { resources: needing('a', 2) + needing('b', 2), one, two: { did: { b: 'start=0' } } };
     expect(assignmentsWith([3, 3], cluster)).toEqual({ a: 'two', b: '-' });
   });
 });
 
-it('leaves out what no node has room for, the least important first', () => {
+it('stops the resources that fit on no node, the lowest priority first', () => {
   const dependencies = (id: string, priority: string) =>
     dummy(
       id,
@@ -697,7 +697,7 @@ it('leaves out what no node has room for, the least important first', () => {
   expect(assignmentsIn(roomy, assignResources(roomy))).toEqual({ a: '-', b: 'one' });
 });
 
-it('seats those first that want most to stay, where capacities count', () => {
+it('with utilization, first assigns the resources with the highest score on their current node', () => {
   const needing = (id: string) =>
     dummy(id, `<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="2"/></utilization>`);
   const cluster = { resources: needing('a') + needing('b'), options: { 'placement-strategy': 'utilization' } };
@@ -712,7 +712,7 @@ it('seats those first that want most to stay, where capacities count', () => {
   expect(assignmentsWith(location('b', 'one', 1), {})).toEqual({ a: '-', b: 'one' });
 });
 
-it('does not care in which order nodes and constraints are written', () => {
+it('does not depend on the order in which nodes and constraints are written', () => {
   const constraints = [
     colocation('a', 'b', 10),
     location('a', 'two', 5),

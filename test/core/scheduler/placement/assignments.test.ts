@@ -15,7 +15,7 @@ const scored = (score: number, did: Record<string, string> = { a: 'start=0' }): 
 });
 const ofPromoted = 'rsc-role="Promoted"';
 
-/** What it is about, the cluster, and what `crm_simulate` 2.1.5 does there. */
+/** A title, the cluster, and the actions that `crm_simulate` 2.1.5 gives for it. */
 type Row = [string, Cluster, string];
 
 const instances: Row[] = [

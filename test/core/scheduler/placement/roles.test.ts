@@ -15,7 +15,7 @@ test('a member with a negative priority does not keep its group from being promo
   expect(actionsOf(cluster)).toBe('promote a:0 one');
 });
 
-test('a group is demoted when the member that is left alone is not promoted', () => {
+test('a group is demoted if its untouchable member is not promoted', () => {
   const cluster: Cluster = {
     resources: grouped(dummy('a'), dummy('b')),
     nodes: ['one'],
@@ -34,7 +34,7 @@ test('a colocation of the unpromoted role does not demote a group', () => {
   expect(actionsOf(cluster)).toBe('');
 });
 
-test('the word for a node that another instance leaves does not promote a new one', () => {
+test('the promotion score on a node that another instance leaves does not promote a new instance', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), { ...promotable, 'promoted-max': '2' }),
     one: { ...running, attributes: { 'master-a': '5' } },
@@ -43,7 +43,7 @@ test('the word for a node that another instance leaves does not promote a new on
   expect(actionsOf(cluster)).toBe('move a:0 one two, start a:1 one');
 });
 
-test('a rule for the role Started says nothing of a promotable clone', () => {
+test('a rule for the role Started does not apply to a promotable clone', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), promotable),
     nodes: ['one'],

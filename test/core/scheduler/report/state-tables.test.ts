@@ -4,7 +4,7 @@ import { clone, clusterStateOf, dummy } from '../cluster.ts';
 
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 
-test('nothing is told of a clone that nobody manages and that runs on no node that is there', () => {
+test('an unmanaged clone that runs only on offline nodes is not listed', () => {
   const cluster = {
     resources: clone('c', dummy('a'), { 'is-managed': 'false' }),
     options: { 'stonith-enabled': 'true' },
@@ -15,7 +15,7 @@ test('nothing is told of a clone that nobody manages and that runs on no node th
   expect(resourceTable(both).resources).toEqual({ a: { one: 'Started', two: 'Started' } });
 });
 
-test('what is no longer configured and left alone is told of, also on a node that has left', () => {
+test('an orphan that is left running is listed, even on a node that has left', () => {
   const tableOf = (options: Record<string, string>) =>
     resourceTable(clusterStateOf({ resources: dummy('a'), options, two: { is: left, did: { gone: 'start=0' } } }))
       .resources;
@@ -25,7 +25,7 @@ test('what is no longer configured and left alone is told of, also on a node tha
   expect(tableOf({ 'shutdown-lock': 'true' })).toEqual({ a: {} });
 });
 
-test('what a migration has left behind is told of only where it has failed', () => {
+test('the source of a completed migration is listed only if the resource failed there', () => {
   const tableOf = (more: string) => {
     const one = { did: { a: `start=0 migrate_to=0${more}` } };
     return resourceTable(clusterStateOf({ resources: dummy('a'), one, two: { did: { a: 'migrate_from=0' } } }))
@@ -35,7 +35,7 @@ test('what a migration has left behind is told of only where it has failed', () 
   expect(tableOf(' stop=1')).toEqual({ a: { one: 'Started', two: 'Started' } });
 });
 
-test('of a node that is lost nobody knows what else has failed there', () => {
+test('other failures on a lost node are disregarded', () => {
   const operations = '<operations><op id="m" name="monitor" interval="10s" on-fail="fence"/></operations>';
   const did = 'start=0 monitor/10000=1';
   const device = '<primitive id="f" class="stonith" type="x"/>';

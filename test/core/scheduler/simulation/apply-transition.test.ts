@@ -30,7 +30,7 @@ test('everything runs afterwards, and the next decision finds nothing to do', ()
   expect(simulate(applied.cib, environment).report.transition).toEqual([]);
 });
 
-test('a failure that is wanted ends the play there', () => {
+test('a requested failure ends the transition', () => {
   const { applied, report } = simulated([{ resource: 'disk', task: 'start', intervalMs: 0, node: 'one', rc: 1 }]);
   expect(applied.failed.map(({ key }) => key)).toEqual(['disk_start_0 one']);
   expect(applied.skipped.map(({ key }) => key)).toEqual(['web_start_0 one', 'web_monitor_10000 one']);
@@ -40,12 +40,12 @@ test('a failure that is wanted ends the play there', () => {
 const afterwards = (cluster: Cluster): unknown =>
   simulate(clusterStateOf(cluster).cib, environment).report.revised.resources;
 
-test('what a monitor has seen stays true when the monitor is cancelled', () => {
+test('the last result of a monitor stays valid when it is cancelled', () => {
   const resources = dummy('web', meta('web', { maintenance: 'true' }));
   expect(afterwards({ resources, one: { did: { web: 'monitor/10000=0' } } })).toEqual({ web: { one: 'Started' } });
 });
 
-test('a step replaces what is recorded of numbered instances of an anonymous clone', () => {
+test('an action replaces the record of a numbered instance of an anonymous clone', () => {
   const resources = `<clone id="c">${dummy('web', meta('web', { 'target-role': 'Stopped' }))}</clone>`;
   const did = { 'web:0': 'start=0', 'web:1': 'start=0 stop=0' };
   expect(afterwards({ resources, one: { did } })).toEqual({ web: {} });
@@ -57,7 +57,7 @@ test('a resource that runs on two nodes is shown with its highest role on both',
   expect(afterwards({ resources, ...both })).toEqual({ web: { one: 'Promoted', two: 'Promoted' } });
 });
 
-test('an instance that starts where a probe has not answered yet is known to run there', () => {
+test('an instance that starts where a probe is still pending is known to run there', () => {
   const resources = clone('c', dummy('web'));
   const clusters = { one: { did: { web: 'monitor=-1' } }, two: { did: { web: 'monitor=7' } } };
   expect(afterwards({ resources, ...clusters })).toEqual({ web: { one: 'Started', two: 'Started' } });

@@ -1,4 +1,4 @@
-/** What-if: the same CIB with something else having happened. */
+/** Tests injecting node, quorum, ticket and operation events into a CIB. */
 import { describe, expect, it } from 'vitest';
 import type { Cib } from '../../../../src/core/cib/model.ts';
 import { parseCib } from '../../../../src/core/cib/xml.ts';
@@ -24,7 +24,7 @@ const operation = (text: string): Injection => {
 };
 const node = (state: Cib, name: string) => state.status.nodes.find(({ uname }) => uname === name);
 
-describe('an operation in one word', () => {
+describe('an operation specification', () => {
   it.each([
     ['web_1_monitor_10000@node1=7', 'web_1', 'monitor', 10_000],
     ['web_1_migrate_to_0ms@node1=0', 'web_1', 'migrate_to', 0],
@@ -33,13 +33,13 @@ describe('an operation in one word', () => {
     expect(parseOperationSpec(text)).toMatchObject({ ok: true, value: { resource, task, intervalMs } });
   });
 
-  it.each(['web', 'web_monitor@node1', 'web_monitor_0=7', ''])('%j is none', (text) => {
+  it.each(['web', 'web_monitor@node1', 'web_monitor_0=7', ''])('%j is rejected', (text) => {
     expect(parseOperationSpec(text)).toMatchObject({ ok: false, problem: { code: 'simulate-operation-malformed' } });
   });
 });
 
-describe('what happens to a CIB', () => {
-  it('a failure is recorded after what was, and counted', () => {
+describe('injecting into a CIB', () => {
+  it('a failure is recorded after the existing history, and counted', () => {
     const state = node(changedBy(operation('web_1_monitor_10000@node1=1')), 'node1');
     const failure = state?.history[0]?.operations.at(-1);
     expect(failure?.id).toBe('web_1_last_failure_0');
@@ -48,7 +48,7 @@ describe('what happens to a CIB', () => {
     expect(pairs).toContainEqual(['fail-count-web_1#monitor_10000', '1']);
   });
 
-  it('that a probe finds nothing is counted as no failure', () => {
+  it('a probe that finds nothing running is no failure', () => {
     expect(node(changedBy(operation('web_1_monitor_0@node2=7')), 'node2')?.transientAttributes).toEqual([]);
   });
 
@@ -56,7 +56,7 @@ describe('what happens to a CIB', () => {
     expect(node(changedBy(operation('each:1_start_0@node2=0')), 'node2')?.history[0]?.id).toBe('each');
   });
 
-  it('a node that left has nothing any more, one that failed keeps its last words', () => {
+  it('a node that left loses its history, and a failed one keeps it', () => {
     expect(node(changedBy({ kind: 'node', node: 'node1', state: 'down' }), 'node1')).toMatchObject({ history: [] });
     expect(node(changedBy({ kind: 'node', node: 'node1', state: 'failed' }), 'node1')?.history).toHaveLength(1);
     expect(node(changedBy({ kind: 'node', node: 'node2', state: 'up' }), 'node2')?.attributes).toMatchObject({
@@ -71,7 +71,7 @@ describe('what happens to a CIB', () => {
     expect(changed.status.tickets).toEqual([{ id: 't', attributes: { granted: 'true', standby: 'true' } }]);
   });
 
-  it('what does not exist is named', () => {
+  it('an unknown node or resource is named in the problem', () => {
     const codeOf = (injection: Injection): string | undefined => {
       const done = inject(cib, [injection], 0);
       return done.ok ? undefined : done.problem.code;
@@ -82,7 +82,7 @@ describe('what happens to a CIB', () => {
   });
 });
 
-it('a cleanup takes counts and the last failure, and leaves the rest the same objects', () => {
+it('a cleanup removes the counts and the last failure, and shares the unchanged objects', () => {
   const failed = changedBy(operation('web_1_monitor_10000@node1=1'), { kind: 'node', node: 'node2', state: 'up' });
   const draft = new StatusEditor(failed, 2000);
   draft.clearFailures('node1', 'web_1');

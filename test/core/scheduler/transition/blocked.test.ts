@@ -1,4 +1,7 @@
-/** What is held back, or begins anew, when something else cannot be done. Each line was asked of crm_simulate. */
+/**
+ * Tests which actions are blocked or triggered when another cannot be done. Each expectation was checked against
+ * crm_simulate.
+ */
 import { expect, test } from 'vitest';
 import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
@@ -26,20 +29,20 @@ test('of several orders between the same two actions the first counts', () => {
   expect(start(order('a', 'b') + again('kind="Optional"'))).toBe('start b one blocked');
 });
 
-test('an instance that cannot be stopped does not make those begin anew that stand on its clone', () => {
+test('an instance that cannot be stopped does not restart the dependents of its clone', () => {
   const resources = clone('c', dummy('a')) + dummy('b');
   const one = { did: { a: 'start=0 stop=1', b: 'start=0' } };
   expect(actionsOf({ resources, constraints: order('c', 'b'), one, two: runs('a') })).toBe('');
 });
 
-test('nothing stands on what is active twice and blocked', () => {
+test('no resource can depend on one that is multiply active and blocked', () => {
   const resources = dummy('a', meta('a', { 'multiple-active': 'block' })) + dummy('b');
   expect(actionsOf({ resources, constraints: order('a', 'b'), one: runs('a', 'b'), two: runs('a') })).toBe(
     'stop b one',
   );
 });
 
-test('an interleaved instance needs one beside it to start after, but none to stop or demote before it', () => {
+test('an interleaved instance needs a partner on its node to start, but none to stop or be demoted', () => {
   const start = (action: string): string =>
     actionsOf({
       resources: clone('c', dummy('a'), stopped) + clone('d', dummy('b'), { interleave: 'true' }),
@@ -59,7 +62,7 @@ test('a resource migrates although its parameters have changed', () => {
   expect(actionsOf(cluster)).toBe('migrate a one two');
 });
 
-test('with stop_unexpected a resource goes on where it belongs, unless it has to begin anew there', () => {
+test('with stop_unexpected, a resource keeps running on its assigned node unless it must restart there', () => {
   const startOf = (cluster: Partial<Cluster>): boolean => {
     const b = dummy('b', meta('b', { 'multiple-active': 'stop_unexpected', 'resource-stickiness': '5' }));
     const facts = clusterStateOf({
@@ -76,18 +79,18 @@ test('with stop_unexpected a resource goes on where it belongs, unless it has to
   expect(startOf({ one: runs('b') })).toBe(true);
 });
 
-test('an instance that may not be where it runs gives its place elsewhere to one that runs nowhere', () => {
+test('an instance that must leave its node stops, and a stopped instance takes the free node', () => {
   const cluster = { resources: clone('c', dummy('a')), one: runs('a'), two: idle('a') };
   expect(actionsOf({ ...cluster, constraints: location('c', 'one', '-INFINITY') })).toBe('stop a:0 one, start a:1 two');
 });
 
-test('what runs promoted on several nodes is said to stop on each of them', () => {
+test('an instance that is promoted on several nodes has a stop listed for each', () => {
   const cluster = { resources: dummy('a'), quorum: false, one: { did: { a: 'monitor=9' } } };
   expect(actionsOf({ ...cluster, two: { did: { a: 'monitor=9' } } })).toBe('stop a one, stop a two');
   expect(actionsOf({ ...cluster, one: runs('a'), two: runs('a') })).toBe('stop a one');
 });
 
-test('without quorum freeze stops what was redefined, unless its node is closed', () => {
+test('without quorum, freeze stops a redefined resource unless its node is unavailable', () => {
   const resources = dummy(
     'a',
     '<instance_attributes id="i"><nvpair id="n" name="x" value="new"/></instance_attributes>',
@@ -109,7 +112,7 @@ test('an order before a stop stops nothing that may run', () => {
   expect(actionsOf({ resources, constraints: order('c', 'b', 'then-action="stop"'), one: runs('b') })).toBe('');
 });
 
-test('nothing stands on what nobody may touch on a node that is gone', () => {
+test('no resource can depend on an untouchable one on a node that is gone', () => {
   const resources = dummy('a', meta('a', { 'is-managed': 'false' })) + dummy('b');
   const two = { ...runs('a'), is: 'in_ccm="false" crmd="offline" join="member" expected="member"' };
   const fencer = '<primitive id="f" class="stonith" type="fence_dummy"/>';
@@ -118,7 +121,7 @@ test('nothing stands on what nobody may touch on a node that is gone', () => {
   expect(actionsOf(cluster)).toBe('fence two, start f one, stop b one');
 });
 
-test('of a group only the place counts for those that are to be with it', () => {
+test('for a dependent of a group, only the location of the group counts', () => {
   const needsNothing = dummy('a', meta('a', { requires: 'nothing' }));
   const start = (inner: string, primary: string): string =>
     actionsOf({
@@ -132,7 +135,7 @@ test('of a group only the place counts for those that are to be with it', () => 
   expect(start(`<group id="g">${dummy('b')}</group>`, 'b')).toBe('start a one, start b one blocked');
 });
 
-test('without quorum demote lets what has a role begin anew where it is', () => {
+test('without quorum, demote lets a promotable instance restart on its node', () => {
   const changed = '<instance_attributes id="i"><nvpair id="n" name="x" value="new"/></instance_attributes>';
   const cluster = { quorum: false, options: { 'no-quorum-policy': 'demote' }, nodes: ['one'] as const };
   const one = { did: { a: 'start=0 promote=0' } };
@@ -142,7 +145,7 @@ test('without quorum demote lets what has a role begin anew where it is', () => 
   expect(actionsOf({ ...cluster, resources: dummy('a'), one })).toBe('restart a one');
 });
 
-test('nobody is promoted in a clone that may not start as a whole', () => {
+test('no instance is promoted in a clone that may not start', () => {
   const group = `<group id="g">${dummy('a')}${dummy('b')}</group>`;
   const resources = clone('first', dummy('x'), stopped) + clone('c', group, { promotable: 'true' });
   const one = { ...runs('a'), attributes: { 'master-a': '10' } };
@@ -152,7 +155,7 @@ test('nobody is promoted in a clone that may not start as a whole', () => {
   );
 });
 
-test('what could not be taken in by the target of its migration is still where it came from', () => {
+test('a resource that the migration target could not receive is still on the source', () => {
   const resources = dummy('a', meta('a', { 'allow-migrate': 'true' }));
   const cluster = { resources, one: { did: { a: 'start=0 migrate_to=0' } }, two: { did: { a: 'migrate_from=1' } } };
   expect(actionsOf(cluster)).toBe('recover a one');
@@ -162,7 +165,7 @@ test('what could not be taken in by the target of its migration is still where i
 
 const unmanaged = (id: string): string => dummy(id, meta(id, { 'is-managed': 'false' }));
 
-test('a dependent keeps running beside a failed primary that cannot be stopped', () => {
+test('a dependent keeps running with a failed primary that cannot be stopped', () => {
   const resources = clone('c', `<group id="g">${dummy('a')}${unmanaged('b')}</group>`) + dummy('d');
   const one = { did: { a: 'start=0 monitor/10000=1', b: 'start=0', d: 'start=0' } };
   expect(actionsOf({ resources, constraints: colocation('d', 'c'), nodes: ['one'], one })).toBe('stop a:0 one blocked');
@@ -171,7 +174,7 @@ test('a dependent keeps running beside a failed primary that cannot be stopped',
 test.each([
   ['not managed', unmanaged('b')],
   ['switched off', dummy('b', meta('b', stopped))],
-])('in a circle of colocations a dependent stops when its primary in a group is %s and does not run', (_, primary) => {
+])('in a cycle of colocations, a dependent stops if its primary in a group is %s and does not run', (_, primary) => {
   const resources = `<group id="g">${dummy('a')}${primary}</group>${dummy('d')}`;
   expect(actionsOf({ resources, constraints: colocation('a', 'd') + colocation('d', 'b'), two: runs('d') })).toBe(
     'stop d two',

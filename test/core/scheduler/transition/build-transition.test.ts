@@ -5,7 +5,7 @@ import { transitionEntries } from '../../../../src/core/scheduler/report/transit
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
 import { Scene, type Situation } from '../situation.ts';
 
-/** `stop b one, start b one`: what becomes of whom, without reasons. */
+/** Returns the transition summary without reasons: `stop b one, start b one`. */
 function actions({ facts: cluster, placement }: Situation): string {
   return actionEntries(buildTransition(cluster, placement))
     .map(({ action, resource, instance, node, from, to, blocked }) =>
@@ -24,7 +24,7 @@ function steps({ facts: cluster, placement }: Situation): string[] {
   );
 }
 
-test('what failed is stopped and started, and what stands on it too', () => {
+test('a failed resource restarts, and so do its dependents', () => {
   const scene = new Scene('one', 'two');
   const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
   const b = scene.primitive({ id: 'b', runs: 'one', seat: 'one' });
@@ -33,7 +33,7 @@ test('what failed is stopped and started, and what stands on it too', () => {
   expect(steps(scene.end())).toEqual(['stop b one', 'stop a one', 'start a one', 'start b one']);
 });
 
-test('the foundation does not care for what stands on it', () => {
+test('the failure of a dependent does not affect the resource that it is ordered after', () => {
   const scene = new Scene('one', 'two');
   const a = scene.primitive({ id: 'a', runs: 'one', seat: 'one' });
   const b = scene.primitive({ id: 'b', runs: 'one*', seat: 'one' });
@@ -41,7 +41,7 @@ test('the foundation does not care for what stands on it', () => {
   expect(actions(scene.end())).toBe('recover b one');
 });
 
-test('without its foundation a resource stops, or does not start', () => {
+test('a resource stops, or does not start, without the resource that it is ordered after', () => {
   for (const [runs, expected] of [
     ['one', 'stop b one'],
     ['', 'start b one blocked'],
@@ -64,7 +64,7 @@ test('an order for one direction, or an optional one, moves nothing that runs', 
   }
 });
 
-test('a group falls from the failed member upwards', () => {
+test('a group restarts from the failed member onwards', () => {
   const scene = new Scene('one', 'two');
   scene.group(
     'g',
@@ -85,7 +85,7 @@ test('a group falls from the failed member upwards', () => {
   ]);
 });
 
-test('one that must not be stopped holds those before it in its group', () => {
+test('a member that cannot be stopped blocks the stops of the earlier members', () => {
   const scene = new Scene('one', 'two');
   const unmanaged = { unmanaged: { rule: 'unmanaged' } };
   scene.group(
@@ -97,7 +97,7 @@ test('one that must not be stopped holds those before it in its group', () => {
   expect(actions(scene.end())).toBe('stop a one blocked, stop c one');
 });
 
-test('a clone concerns a single resource only by the instance beside it, another clone as a whole', () => {
+test('a clone affects a primitive only through the instance on its node, and another clone as a whole', () => {
   for (const [interleave, expected] of [
     [false, 'recover p:1 two, restart q:0 one, restart q:1 two'],
     [true, 'recover p:1 two, restart q:1 two'],
@@ -117,7 +117,7 @@ test('a clone concerns a single resource only by the instance beside it, another
   }
 });
 
-test('a promoted instance changes places by demotion and promotion', () => {
+test('the promoted role moves by a demotion and a promotion', () => {
   const scene = new Scene('one', 'two');
   const promotable: Partial<Clone> = { promotable: true };
   const p = scene.clone(
@@ -141,7 +141,7 @@ test('a promoted instance changes places by demotion and promotion', () => {
   ]);
 });
 
-test('what a lost node ran starts after it is fenced', () => {
+test('the resources of a lost node start after it is fenced', () => {
   const scene = new Scene('one', { name: 'two', online: false, unclean: true, fence: { rule: 'lost' } });
   scene.primitive({ id: 'a', runs: 'two', seat: 'one' });
   expect(actions(scene.end())).toBe('fence two, move a two one');
@@ -149,7 +149,7 @@ test('what a lost node ran starts after it is fenced', () => {
   expect(actions(scene.end({ canFence: false }))).toBe('stop a two blocked');
 });
 
-test('migration gives way when the resource below is stopped and started', () => {
+test('a resource does not migrate if the resource that it is ordered after stops and starts', () => {
   for (const [allowMigrate, expected] of [
     [true, 'migrate a one two, migrate b one two'],
     [false, 'move a one two, move b one two'],
@@ -162,13 +162,13 @@ test('migration gives way when the resource below is stopped and started', () =>
   }
 });
 
-test('a resource is looked for everywhere before it starts, and watched from then on', () => {
+test('a resource is probed everywhere before it starts, and monitored afterwards', () => {
   const scene = new Scene('one', 'two');
   scene.primitive({ id: 'a', seat: 'one', unknownOn: 'one two', monitor: 10 });
   expect(steps(scene.end())).toEqual(['monitor a one', 'monitor a two', 'start a one', 'monitor a one']);
 });
 
-test('of several foundations any one is enough, and none of them makes the resource begin anew', () => {
+test('with require-all=false, any one resource is enough, and none of them restarts the second', () => {
   for (const [assignment, expected] of [
     ['one', 'recover a one'],
     ['', 'recover a one'],
@@ -186,7 +186,7 @@ test('of several foundations any one is enough, and none of them makes the resou
   expect(actions(scene.end())).toBe('stop c one');
 });
 
-test('orders in a circle are found, and name the steps that wait for each other', () => {
+test('a cycle of orders is found, with the actions that wait for each other', () => {
   const scene = new Scene('one', 'two');
   const [a, b] = [scene.primitive({ id: 'a', seat: 'one' }), scene.primitive({ id: 'b', seat: 'one' })];
   scene.order('o', a, b);

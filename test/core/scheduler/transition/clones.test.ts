@@ -15,7 +15,7 @@ test('an interleaved instance does not run after the promotion of one that is no
   expect(actions).toBe('stop b:1 two');
 });
 
-test('after a stop an interleaved instance has to do with the one that stops beside it', () => {
+test('an order after a stop ties an interleaved instance to the one that stops on its node', () => {
   const actions = actionsOf({
     resources: clone('c', dummy('a'), { 'clone-max': '1' }) + partner,
     constraints: order('c', 'd', 'first-action="stop" then-action="start"') + location('c', 'two', 100),
@@ -25,7 +25,7 @@ test('after a stop an interleaved instance has to do with the one that stops bes
   expect(actions).toBe('move a:0 one two, restart b:0 one');
 });
 
-test('an interleaved instance with none beside it may stop', () => {
+test('an interleaved instance without a partner may stop', () => {
   const actions = actionsOf({
     resources: clone('c', dummy('a')) + partner,
     constraints: order('c', 'd', 'then-action="stop"'),
@@ -35,12 +35,12 @@ test('an interleaved instance with none beside it may stop', () => {
   expect(actions).toBe('stop a:1 two, stop b:1 two');
 });
 
-test('nothing stands on an instance beyond clone-max, though it is left alone', () => {
+test('an instance beyond clone-max satisfies no order, even if it is untouchable', () => {
   const resources = clone('c', dummy('a'), { 'clone-max': '0', 'is-managed': 'false' }) + dummy('b');
   expect(actionsOf({ resources, constraints: order('c', 'b'), nodes: ['one'], one: { did: both } })).toBe('stop b one');
 });
 
-test('in a circle of colocations nothing starts beside what has no place', () => {
+test('in a cycle of colocations, nothing starts with a resource that has no node', () => {
   const resources = dummy('a', meta('a', { 'target-role': 'Stopped' })) + dummy('b');
   const constraints = colocation('a', 'b') + colocation('b', 'a');
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start b one blocked');
@@ -55,7 +55,7 @@ test('nor does it run after the promotion of a group that is not to be promoted'
   expect(actionsOf({ resources, constraints, nodes: ['one'], one: { did: both } })).toBe('stop b:0 one');
 });
 
-test('what others restart is promoted again in the next transition, unless a monitor or an order counts on the role', () => {
+test('an instance restarted for another resource is promoted in the next transition, unless a monitor or order needs the role', () => {
   const isPromotedAgain = (inside = '', more = ''): boolean => {
     const resources = clone('c', dummy('a', inside), promotable) + dummy('b') + dummy('e');
     const one = { did: { a: 'promote=0' }, attributes: fit };
@@ -70,7 +70,7 @@ test('what others restart is promoted again in the next transition, unless a mon
   expect(isPromotedAgain('', order('c', 'e', 'first-action="promote" then-action="start"'))).toBe(true);
 });
 
-test('the reverse of an order holds back only a stop, and only for a stop', () => {
+test('the reverse of an order blocks only a stop, and only for a stop', () => {
   const resources = clone('c', dummy('a'), promotable) + dummy('b');
   const after = (actions: string, did: Record<string, string>, attributes = {}): string =>
     actionsOf({ resources, constraints: order('c', 'b', actions), nodes: ['one'], one: { did, attributes } });

@@ -5,7 +5,7 @@ import { actionsOf, clusterStateOf, dummy, md5, meta, nowS, order } from '../clu
 const resources = dummy('box') + dummy('a', meta('a', { container: 'box' }));
 const failedStop = { resources, nodes: ['one'], one: { did: { box: 'start=0', a: 'start=0 stop=1' } } } as const;
 
-test('what did not stop ends with its container, and starts again', () => {
+test('a resource that failed to stop ends with its container, and starts again', () => {
   expect(actionsOf(failedStop)).toBe('restart box one, start a one');
 });
 
@@ -22,7 +22,7 @@ test.each(['', order('box', 'a')])(
   },
 );
 
-test('a container in which something has failed is not said to start when it may only stop', () => {
+test('a container with a failed resource is not listed as starting if it may only stop', () => {
   expect(actionsOf({ ...failedStop, one: { did: { box: 'monitor=7', a: 'start=1' } }, quorum: false })).toBe(
     'stop a one',
   );

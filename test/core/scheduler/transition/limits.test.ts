@@ -1,4 +1,4 @@
-/** What cannot come down keeps its place: nothing goes up instead of it. */
+/** Tests that an instance that cannot be stopped or demoted still counts, so that no other replaces it. */
 import { expect, test } from 'vitest';
 import { actionsOf, clone, dummy, location, order, transitionOf } from '../cluster.ts';
 
@@ -11,26 +11,26 @@ const handOver = (inside: string, options: Record<string, string> = {}) => ({
 });
 
 test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
-  'nobody is promoted instead of one whose demotion is held back: %s',
+  'no instance is promoted instead of one whose demotion is blocked: %s',
   (inside) => {
     expect(actionsOf(handOver(inside))).toBe('demote a:0 one blocked, promote a:1 two blocked');
     expect(transitionOf({ ...handOver(inside), constraints: '' })).toBe('demote a one, promote a two');
   },
 );
 
-test('nor instead of one that is to stop and cannot be demoted', () => {
+test('no instance is promoted instead of one that must stop and cannot be demoted', () => {
   const constraints = stopThenDemote + location('c', 'one', '-INFINITY');
   expect(actionsOf({ ...handOver(dummy('a')), constraints })).toBe('stop a:0 one blocked, promote a:1 two blocked');
 });
 
-test('a demotion that is held back prevents no promotion within promoted-max', () => {
+test('a blocked demotion prevents no promotion within promoted-max', () => {
   expect(actionsOf(handOver(dummy('a'), { 'promoted-max': '2' }))).toBe('demote a:0 one blocked, promote a:1 two');
 });
 
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 const locked = { 'shutdown-lock': 'true' };
 
-test('nobody is promoted beside one that is out of reach', () => {
+test('no instance is promoted while an unreachable one is promoted', () => {
   const cluster = {
     resources: clone('c', dummy('a'), { promotable: 'true' }),
     options: locked,
@@ -41,7 +41,7 @@ test('nobody is promoted beside one that is out of reach', () => {
 });
 
 test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
-  'what is still listed on a node that has left does not begin anew on the other: %s',
+  'a resource still listed on a node that has left does not restart on the peer: %s',
   (resources) => {
     const cluster = { resources, options: locked, two: { did: { a: 'start=0' }, is: left } };
     expect(transitionOf({ ...cluster, one: { did: { a: 'start=1' } } })).toBe('stop a one');
@@ -50,7 +50,7 @@ test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
   },
 );
 
-test('what is still listed as promoted on a node that has left is not promoted on the other', () => {
+test('an instance still listed as promoted on a node that has left is not promoted on the peer', () => {
   const cluster = {
     resources: clone('c', dummy('a'), { promotable: 'true', 'globally-unique': 'true', 'clone-max': '1' }),
     options: locked,

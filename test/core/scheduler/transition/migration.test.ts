@@ -4,7 +4,7 @@ import { actionsOf, clone, clusterStateOf, dummy, location, md5, meta, nowS, ord
 
 const at = (secondsAgo: number): string => `@${nowS - secondsAgo}`;
 
-/** It has left `one` 20 seconds ago and is wanted on `two`. */
+/** The resource left `one` 20 seconds ago, and is assigned to `two`. */
 const onTwo = (there: string, options: Record<string, string> = { 'allow-migrate': 'true' }): string =>
   actionsOf({
     resources: dummy('a', meta('a', options)),
@@ -13,21 +13,21 @@ const onTwo = (there: string, options: Record<string, string> = { 'allow-migrate
     two: { did: { a: there } },
   });
 
-test('a migration that broke off on the way goes on', () => {
+test('an interrupted migration continues', () => {
   expect(onTwo(`monitor=7${at(50)}`)).toBe('migrate a one two');
   expect(onTwo(`monitor=0${at(5)}`)).toBe('migrate a one two');
   expect(onTwo(`migrate_from=-1`)).toBe('migrate a one two');
 });
 
-test('what was started, stopped or found stopped on the target later on shows that a migration failed', () => {
+test('a later start, stop or "not running" on the target shows that a migration failed', () => {
   for (const there of ['start=0', 'stop=0', 'monitor=7']) expect(onTwo(there + at(5))).toBe('recover a one two');
 });
 
-test('what may not migrate any more runs on both nodes', () => {
+test('a partly migrated resource without allow-migrate is active on both nodes', () => {
   expect(onTwo(`monitor=7${at(50)}`, {})).toBe('restart a two');
 });
 
-test('what was on its way to a node that is gone begins anew where it came from', () => {
+test('a resource that was migrating to a node that is gone restarts on the source', () => {
   const cluster = {
     resources: dummy('a', meta('a', { 'allow-migrate': 'true' })),
     one: { did: { a: 'migrate_to=0' } },
@@ -36,7 +36,7 @@ test('what was on its way to a node that is gone begins anew where it came from'
   expect(actionsOf({ ...cluster, two: { did: { a: 'monitor=7@1699990000' }, is: gone } })).toBe('recover a one');
 });
 
-test('what runs promoted, or is still starting, does not migrate', () => {
+test('a resource that is promoted or still starting does not migrate', () => {
   const options = { promotable: 'true', 'clone-max': '1' };
   const resources = clone('c', dummy('a', meta('a', { 'allow-migrate': 'true' })), options);
   const actions = (did: string): string =>
@@ -57,30 +57,30 @@ const arrived = (source: string, wanted: string) => ({
   two: { did: { a: 'migrate_from=0' } },
 });
 
-test('what has arrived, and was monitored on the source since, runs twice', () => {
+test('a migrated resource that has since been monitored on the source is multiply active', () => {
   expect(actionsOf(arrived('migrate_to=0', 'two'))).toBe('');
   expect(actionsOf(arrived('migrate_to=0 monitor/10000=0', 'two'))).toBe('move a one two');
 });
 
-test('what has arrived and is wanted back is stopped on both nodes and started', () => {
+test('a migrated resource that is assigned back is stopped on both nodes and started', () => {
   const { report: answer } = simulate(clusterStateOf(arrived('migrate_to=0', 'one')).cib, { nowS, md5 });
   expect(answer.revised.resources).toEqual({ a: { one: 'Started' } });
 });
 
-test('multiple-active=block holds for what is half moved', () => {
+test('multiple-active=block applies to a partly migrated resource', () => {
   expect(onTwo(`monitor=7${at(50)}`, { 'allow-migrate': 'true', 'multiple-active': 'block' })).toBe('');
 });
 
-test('what is being started on the target runs twice, and does not migrate', () => {
+test('a resource that is being started on the target is multiply active, and does not migrate', () => {
   expect(onTwo('start=-1')).toBe('move a one two');
 });
 
-test('what cannot go on to where it is wanted is said to stop where it came from', () => {
+test('a resource that cannot continue to its target is listed as stopping on the source', () => {
   const cluster = { ...arrived(`migrate_to=0${at(20)}`, 'two'), two: { did: { a: `monitor=7${at(50)}` } } };
   expect(actionsOf({ ...cluster, quorum: false })).toBe('stop a one');
 });
 
-test('what failed to leave begins anew under freeze, and has gone nowhere if it was found stopped unmanaged', () => {
+test('after a failed migrate_to, a resource restarts under freeze, and is not on the target if found stopped while unmanaged', () => {
   const two = { did: { a: `monitor=7${at(50)}` } };
   const frozen = { options: { 'no-quorum-policy': 'freeze' }, quorum: false };
   expect(actionsOf({ ...arrived('migrate_to=1', 'two'), two, ...frozen })).toBe('recover a two');
@@ -88,13 +88,13 @@ test('what failed to leave begins anew under freeze, and has gone nowhere if it 
   expect(cluster.primitives[0]?.active).toEqual([]);
 });
 
-test('what the target could not take in, and has stopped since, begins anew instead of migrating once more', () => {
+test('a resource that the target failed to receive and has since stopped restarts instead of migrating again', () => {
   expect(onTwo('migrate_from=1 stop=0')).toBe('recover a one two');
 });
 
 const halfMoved = { ...arrived(`migrate_to=0${at(20)}`, 'two'), two: { did: { a: `monitor=7${at(50)}` } } };
 
-test('a migration does not go on from a node that is fenced', () => {
+test('a migration does not continue from a node that is fenced', () => {
   const resources = `${halfMoved.resources}<primitive id="f" class="stonith" type="fence_dummy"/>`;
   const one = { ...halfMoved.one, attributes: { terminate: 'true' } };
   expect(actionsOf({ ...halfMoved, resources, one, options: { 'stonith-enabled': 'true' } })).toContain(
@@ -102,27 +102,27 @@ test('a migration does not go on from a node that is fenced', () => {
   );
 });
 
-test('a migration that goes on makes nothing behind it begin anew', () => {
+test('a migration that continues restarts no dependents', () => {
   const resources = halfMoved.resources + dummy('b');
   const constraints = halfMoved.constraints + order('a', 'b');
   const one = { did: { ...halfMoved.one.did, b: 'start=0' } };
   expect(actionsOf({ ...halfMoved, resources, constraints, one })).toBe('migrate a one two');
 });
 
-test('what has arrived on a node that shuts down waits for it under shutdown-lock', () => {
+test('a resource that migrated to a node that shuts down waits for it under shutdown-lock', () => {
   const two = { did: { a: 'migrate_from=0' }, attributes: { shutdown: String(nowS) } };
   expect(actionsOf({ ...arrived('migrate_to=0', 'two'), two, options: { 'shutdown-lock': 'true' } })).toBe(
     'stop a two',
   );
 });
 
-test('a member that stays begins anew when the one before it migrates', () => {
+test('a member that does not migrate restarts when the previous one migrates', () => {
   const resources = `<group id="g">${halfMoved.resources}${dummy('b')}</group>`;
   const states = { one: { did: { a: 'start=0' } }, two: { did: { a: 'monitor=7', b: 'start=0' } } };
   expect(actionsOf({ ...halfMoved, resources, ...states })).toBe('migrate a one two, restart b two');
 });
 
-test('what was stopped on the source after a migration without a date may still be on the target', () => {
+test('a resource stopped on the source after a migration without a time may still be on the target', () => {
   const two = { did: { a: 'monitor=7' } };
   expect(actionsOf({ ...arrived('migrate_to=1@0 stop=0', 'two'), two })).toBe('restart a two');
 });

@@ -5,7 +5,7 @@ const stopped = { 'target-role': 'Stopped' };
 const runs = { did: { a: 'start=0', b: 'start=0' } };
 const failed = { did: { a: 'start=0 monitor/10000=1', b: 'start=0' } };
 
-test('with clone-min enough instances do, and none of them makes the second begin anew', () => {
+test('with clone-min, enough instances suffice, and none of them restarts the second resource', () => {
   const recovery = (options: Record<string, string>): string =>
     actionsOf({
       resources: clone('c', dummy('a'), options) + dummy('b'),
@@ -17,7 +17,7 @@ test('with clone-min enough instances do, and none of them makes the second begi
   expect(recovery({ 'clone-min': '1' })).toBe('recover a:0 one');
 });
 
-test('what a lost ticket freezes holds back the stop of what it stands on, what is not managed does not', () => {
+test('a resource frozen by a lost ticket blocks the stop of its prerequisite, but an unmanaged one does not', () => {
   const stop = (options: Record<string, string>, constraint = ''): string =>
     actionsOf({
       resources: dummy('a', meta('a', stopped)) + dummy('b', meta('b', options)),
@@ -28,7 +28,7 @@ test('what a lost ticket freezes holds back the stop of what it stands on, what 
   expect(stop({}, '<rsc_ticket id="t" rsc="b" ticket="T" loss-policy="freeze"/>')).toBe('stop a one blocked');
 });
 
-test('a promotion that is held back is told of, although the instance starts', () => {
+test('a blocked promotion is listed although the instance starts', () => {
   const promotable = clone('c', dummy('b'), { promotable: 'true', 'clone-max': '1' });
   const constraints = order('a', 'c', 'first-action="start" then-action="promote"');
   const two = { is: 'in_ccm="false" crmd="offline" join="down" expected="down"' };
@@ -37,7 +37,7 @@ test('a promotion that is held back is told of, although the instance starts', (
   expect(actionsOf({ resources, constraints, one, two })).toBe('promote b:0 one blocked');
 });
 
-test('without quorum nobody is newly promoted under freeze, and whoever runs is demoted under demote', () => {
+test('without quorum, freeze prevents new promotions, and demote demotes running instances', () => {
   const resources = clone('c', dummy('a'), { promotable: 'true', 'clone-max': '1' });
   const actions = (policy: string, did: string): string => {
     const one = { did: { a: did }, attributes: { 'master-a': '5' } };
@@ -49,7 +49,7 @@ test('without quorum nobody is newly promoted under freeze, and whoever runs is 
   expect(actions('demote', 'promote=0')).toBe('demote a:0 one');
 });
 
-test('only a single resource that does not stop holds back what it stands on, a group or clone does not', () => {
+test('only a primitive that does not stop blocks the stop of its prerequisite, not a group or clone', () => {
   const stop = (then: string, resource: string): string =>
     actionsOf({
       resources: dummy('a', meta('a', stopped)) + resource,
@@ -60,7 +60,7 @@ test('only a single resource that does not stop holds back what it stands on, a 
   expect(stop('g', `<group id="g">${dummy('b')}</group>`)).toBe('stop a one');
 });
 
-test('nothing starts after what is blocked or frozen, but beside it', () => {
+test('a resource ordered after a blocked or frozen one starts only on the same node', () => {
   const start = (constraints: string, did: string): string =>
     actionsOf({ resources: dummy('a') + dummy('b'), constraints, one: { did: { a: did } }, nodes: ['one'] });
   const frozen = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="freeze"/>';
@@ -69,7 +69,7 @@ test('nothing starts after what is blocked or frozen, but beside it', () => {
   expect(start(colocation('b', 'a'), 'start=0 stop=1')).toBe('start b one');
 });
 
-test('where any of several is enough, a group always is', () => {
+test('with require-all=false, a group always counts as enough', () => {
   const start = (first: string): string => {
     const sets = `<resource_set id="s" require-all="false"><resource_ref id="${first}"/></resource_set>
       <resource_set id="t"><resource_ref id="z"/></resource_set>`;
@@ -80,7 +80,7 @@ test('where any of several is enough, a group always is', () => {
   expect(start('g')).toBe('start z one');
 });
 
-test('where unfencing is required, only what requires it begins anew', () => {
+test('unfencing restarts only the resources that require it', () => {
   const fencer = '<primitive id="f" class="stonith" type="fence_dummy"/>';
   const b = dummy('b', meta('b', { requires: 'fencing' }));
   const resources = fencer + dummy('a', meta('a', { requires: 'unfencing' })) + b;
@@ -89,7 +89,7 @@ test('where unfencing is required, only what requires it begins anew', () => {
   expect(actions).toBe('fence one, start f one, restart a one');
 });
 
-test('where so many are enough nothing runs without them, whatever else the order says', () => {
+test('with require-all=false or clone-min, nothing runs without enough resources, whatever the kind of the order', () => {
   const stop = (options: Record<string, string>, more: string, inside = dummy('a')): string =>
     actionsOf({
       resources: clone('c', inside, { ...stopped, ...options }) + dummy('b'),
@@ -119,7 +119,7 @@ test('clone-min counts in an order of two resources, not in sets', () => {
   expect(actions(`<rsc_order id="o">${set('cb')}</rsc_order>${location('b', 'one', 1)}`)).toBe('');
 });
 
-test('all members of a set come before the next set, only the last one where it says sequential=true', () => {
+test('all members of a set come before the next set, or only the last with sequential=true', () => {
   const actions = (more: string): string =>
     actionsOf({
       resources: dummy('a', meta('a', stopped)) + dummy('b') + dummy('c'),
@@ -131,36 +131,36 @@ test('all members of a set come before the next set, only the last one where it 
   expect(actions('sequential="true"')).toBe('start c one');
 });
 
-test('what comes after the stop of a clone begins anew when the instance on its node stops', () => {
+test('a resource ordered after the stop of a clone restarts when the instance on its node stops', () => {
   const resources = clone('c', dummy('a'), stopped) + dummy('b');
   const constraints = order('c', 'b', 'first-action="stop" then-action="start"');
   expect(actionsOf({ resources, constraints, nodes: ['one'], one: runs })).toBe('stop a:0 one, restart b one');
 });
 
-test('an interleaved instance with none beside it is not missed, whatever else holds it back', () => {
+test('an interleaved instance without a partner is not listed as blocked, whatever else blocks it', () => {
   const resources = clone('c', dummy('a'), stopped) + clone('d', dummy('b'), { interleave: 'true' });
   expect(actionsOf({ resources, constraints: order('c', 'd'), quorum: false })).toBe('');
 });
 
-test('what must be with a cloned group that is held back is held back too', () => {
+test('a mandatory dependent of a blocked cloned group is blocked too', () => {
   const resources = dummy('z', meta('z', stopped)) + clone('c', `<group id="g">${dummy('a')}</group>`) + dummy('b');
   const constraints = order('z', 'c') + colocation('b', 'c');
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start a:0 one blocked, start b one blocked');
 });
 
-test('what must be with a clone that has no place is held back, although it was seated first', () => {
+test('a mandatory dependent of a clone without a node is blocked, although it was assigned first', () => {
   const resources = clone('c', dummy('a'), stopped) + dummy('b');
   const constraints = colocation('b', 'c') + colocation('c', 'b', 100);
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start b one blocked');
 });
 
-test('a container is stopped first when something has failed inside it, also where it is not known to run', () => {
+test('a container is stopped first if a resource failed inside it, even where it is not known to run', () => {
   const resources = dummy('a', meta('a', { container: 'b' })) + dummy('b');
   const one = { did: { a: 'start=1', b: 'monitor=7' } };
   expect(actionsOf({ resources, nodes: ['one'], one })).toBe('recover a one, restart b one');
 });
 
-test('a set of which one is enough counts beside an earlier order of the same two', () => {
+test('a set with require-all=false counts in addition to an earlier order of the same two resources', () => {
   const any = set('a', 'sequential="false" require-all="false"');
   const constraints = `${order('a', 'b', 'symmetrical="false"')}<rsc_order id="o">${any}${set('b')}</rsc_order>`;
   const resources = dummy('a', meta('a', stopped)) + dummy('b');

@@ -29,7 +29,7 @@ const problems: fc.Arbitrary<Problem> = fc
     return fc.record({ steps: fc.constant(steps), needs: fc.array(need, { maxLength: 30 }) });
   });
 
-/** The same by going over all rows again and again until nothing changes. */
+/** A reference implementation, which applies all dependencies repeatedly until nothing changes. */
 function resolveNaively({ steps, needs: dependencies }: Problem): Map<Action, { needed: boolean; barred: boolean }> {
   const found = new Map(steps.map((step) => [step, { needed: step.required, barred: step.impossible !== undefined }]));
   for (let before = ''; before !== JSON.stringify([...found.values()]); ) {
@@ -48,7 +48,7 @@ function resolveNaively({ steps, needs: dependencies }: Problem): Map<Action, { 
   return found;
 }
 
-test('finds what going over all rows again and again finds', () => {
+test('agrees with applying all dependencies until nothing changes', () => {
   fc.assert(
     fc.property(problems, (problem) => {
       const resolutions = resolveActions(problem.steps, problem.needs);
@@ -62,7 +62,7 @@ test('finds what going over all rows again and again finds', () => {
   );
 });
 
-test('the order of steps and rows changes neither a verdict nor its cause', () => {
+test('the order of actions and dependencies changes neither an outcome nor its cause', () => {
   fc.assert(
     fc.property(
       problems.chain((problem) =>
@@ -81,7 +81,7 @@ test('the order of steps and rows changes neither a verdict nor its cause', () =
   );
 });
 
-test('the work grows with the rows and no faster', () => {
+test('the work grows linearly with the number of dependencies', () => {
   const looked = (length: number): number => {
     let reads = 0;
     const steps = Array.from(

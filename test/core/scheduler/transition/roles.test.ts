@@ -1,4 +1,4 @@
-/** What an order does to an instance that is promoted already, and what is said of a demotion. */
+/** Tests the effect of an order on an instance that is already promoted, and how a demotion is listed. */
 import { expect, test } from 'vitest';
 import { actionsOf, clone, dummy, location, order, transitionOf } from '../cluster.ts';
 
@@ -12,7 +12,7 @@ test.each([
   ['the start of a group that moves', group, 'start', leaves, 'stop m one, start m two'],
   ['a group that stops', group, 'start', ends, 'stop m one'],
   ['a clone that falls below clone-min', several, 'start', ends, 'stop m one'],
-])('a promotion that is ordered after %s is not taken back', (_, first, action, bans, steps) => {
+])('a promotion that is ordered after %s is not reverted', (_, first, action, bans, steps) => {
   const cluster = {
     resources: first + clone('c', dummy('a'), { promotable: 'true' }),
     constraints: bans + order('x', 'c', `first-action="${action}" then-action="promote"`),
@@ -22,7 +22,7 @@ test.each([
   expect(transitionOf(cluster)).toBe(steps);
 });
 
-test('an instance that is demoted and promoted again where it is is among the actions', () => {
+test('an instance that is demoted and promoted again on its node is listed among the actions', () => {
   const watch = '<operations><op id="m" name="monitor" interval="10" role="Promoted" on-fail="demote"/></operations>';
   const cluster = {
     resources: dummy('x') + clone('c', dummy('a', watch), { promotable: 'true' }),

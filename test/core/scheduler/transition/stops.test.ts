@@ -9,7 +9,7 @@ const stopped = { 'target-role': 'Stopped' };
 const operations = (...configured: string[]): string =>
   `<operations>${configured.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
 
-test('on the way down the first clone says whether they are interleaved', () => {
+test('for stops, the interleave option of the first clone decides', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a')) + clone('d', dummy('b'), { interleave: 'true' }),
     constraints: order('c', 'd', 'then-action="stop"'),
@@ -19,7 +19,7 @@ test('on the way down the first clone says whether they are interleaved', () => 
   expect(actionsOf(cluster)).toBe('start a:1 one, restart b:0 two, start b:1 one');
 });
 
-test('a one-way order after a demotion that is not due holds nothing back', () => {
+test('a one-way order after a demotion that is not due blocks nothing', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), promotable) + dummy('b'),
     constraints: order('c', 'b', 'first-action="demote" then-action="start" symmetrical="false"'),
@@ -29,7 +29,7 @@ test('a one-way order after a demotion that is not due holds nothing back', () =
   expect(actionsOf(cluster)).toBe('start b one');
 });
 
-test('what is ordered after the stop of a clone that runs nowhere keeps running', () => {
+test('a resource ordered after the stop of a clone that runs nowhere keeps running', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), stopped) + dummy('b'),
     constraints: order('c', 'b', 'first-action="stop" then-action="start" require-all="false"'),
@@ -39,7 +39,7 @@ test('what is ordered after the stop of a clone that runs nowhere keeps running'
   expect(actionsOf(cluster)).toBe('');
 });
 
-test('what is to stop after a start that cannot be has no reason to', () => {
+test('a resource does not stop because its stop is ordered after an impossible start', () => {
   const cluster: Cluster = {
     resources: dummy('a', meta('a', resting)) + dummy('b'),
     constraints: order('a', 'b', 'then-action="stop"'),
@@ -49,7 +49,7 @@ test('what is to stop after a start that cannot be has no reason to', () => {
   expect(actionsOf(cluster)).toBe('');
 });
 
-test('a clone that does not stop holds back no stop of a symmetrical order', () => {
+test('a clone that does not stop blocks no stop of a symmetrical order', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a')) + dummy('b', meta('b', stopped)),
     constraints: order('c', 'b', 'first-action="stop"'),
@@ -59,7 +59,7 @@ test('a clone that does not stop holds back no stop of a symmetrical order', () 
   expect(actionsOf(cluster)).toBe('stop b one');
 });
 
-test('what is in maintenance holds back no stop, even if it is blocked', () => {
+test('a resource in maintenance blocks no stop, even if it is blocked itself', () => {
   const cluster: Cluster = {
     resources: dummy('a', meta('a', stopped)) + dummy('b', meta('b', { ...resting, 'multiple-active': 'block' })),
     constraints: order('a', 'b'),
@@ -69,7 +69,7 @@ test('what is in maintenance holds back no stop, even if it is blocked', () => {
   expect(actionsOf(cluster)).toBe('stop a one');
 });
 
-test('what is blocked inside a container does not keep that from stopping', () => {
+test('a blocked resource inside a container does not keep the container from stopping', () => {
   const cluster: Cluster = {
     resources:
       dummy('a', meta('a', stopped)) +
@@ -90,7 +90,7 @@ test('an instance beyond clone-max does not count for clone-min', () => {
   expect(actionsOf(cluster)).toBe('stop b one');
 });
 
-test('an interleaved instance does not stand on one beyond clone-max', () => {
+test('an interleaved instance does not depend on one beyond clone-max', () => {
   const cluster: Cluster = {
     resources:
       clone('c', dummy('a'), { 'clone-max': '1', 'is-managed': 'false' }) +
@@ -102,7 +102,7 @@ test('an interleaved instance does not stand on one beyond clone-max', () => {
   expect(actionsOf(cluster)).toBe('stop b:1 two');
 });
 
-test('what is promoted stays so beside a primary that is held back', () => {
+test('a promoted instance stays promoted if its primary is blocked', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), promotable) + dummy('b') + dummy('e', meta('e', stopped)),
     constraints: colocation('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + order('e', 'b'),
@@ -112,7 +112,7 @@ test('what is promoted stays so beside a primary that is held back', () => {
   expect(reportOf(cluster).revised.resources).toEqual({ a: { one: 'Promoted' }, b: {}, e: {} });
 });
 
-test('an interleaved group with none beside it is not said to start', () => {
+test('an interleaved group without a partner is not listed as starting', () => {
   const cluster: Cluster = {
     resources:
       clone('c', dummy('a'), stopped) + clone('d', `<group id="g">${dummy('b')}</group>`, { interleave: 'true' }),
