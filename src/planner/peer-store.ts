@@ -50,9 +50,12 @@ export class PeerStore {
   setPeerStatus(status: PairState): void {
     const before = this.#status;
     this.#status = status;
-    this.#store.handle({ type: 'standing', standing: { fenced: status.hasFenced, quorum: true, held: status.held } });
+    this.#store.handle({
+      type: 'precedence',
+      precedence: { fenced: status.hasFenced, quorum: true, held: status.held },
+    });
     if (status.peerLife === before.peerLife && status.isStrong === before.isStrong) return;
-    if (this.#isConnected) this.#store.handle({ type: 'peer', isMember: false, leads: this.#leads });
+    if (this.#isConnected) this.#store.handle({ type: 'peer', isMember: false, isLocalCoordinator: this.#leads });
     this.#isConnected = false;
     this.#cancelHello?.();
     this.#endHandshake();
@@ -69,7 +72,7 @@ export class PeerStore {
     if (!this.#isConnected) {
       this.#isConnected = true;
       this.#cancelHello?.();
-      this.#store.handle({ type: 'peer', isMember: true, leads: this.#leads });
+      this.#store.handle({ type: 'peer', isMember: true, isLocalCoordinator: this.#leads });
       this.#endHandshake();
     }
     this.#store.handle({ type: 'message', message });

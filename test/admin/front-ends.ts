@@ -14,7 +14,7 @@ import type { PairbeatServices } from '../../src/cli/pairbeat/session.ts';
 import { success } from '../../src/core/base/result.ts';
 import type { RawElement } from '../../src/core/cib/model.ts';
 import { parseCib } from '../../src/core/cib/xml.ts';
-import { Room } from '../cli/crm/surroundings.ts';
+import { ShellFixture } from '../cli/crm/shell-fixture.ts';
 import { type FakeDaemon, startFakeDaemon } from '../cli/fake-daemon.ts';
 import { type Run, run } from '../cli/run-command.ts';
 
@@ -22,7 +22,7 @@ import { type Run, run } from '../cli/run-command.ts';
 export const sampleCib = readFileSync(join(import.meta.dirname, 'cluster.xml'), 'utf8');
 
 export class TestCluster {
-  readonly shell = new Room();
+  readonly shell = new ShellFixture();
   #daemon: FakeDaemon | undefined;
   #planner: Server | undefined;
 
@@ -79,7 +79,7 @@ export class TestCluster {
         if (program === 'pairbeat') return runPairbeat(argv, terminal, { version: '0' } as PairbeatServices);
         if (program !== 'crm')
           return runCrmCommand(program, crmCommands[program]!, argv, { ...terminal, cluster: source });
-        const system = this.shell.around(terminal.out, terminal.error);
+        const system = this.shell.systemAccess(terminal.out, terminal.error);
         if (!isLive) return runCrm(['-c', this.shell.cib, ...argv], system);
         return runCrm(argv, { ...system, openCib: async () => success(source) });
       },
@@ -98,7 +98,7 @@ export class TestCluster {
   async close(): Promise<void> {
     this.#planner?.close();
     await this.#daemon?.end();
-    this.shell.leave();
+    this.shell.remove();
   }
 }
 

@@ -81,10 +81,10 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     const { bytes } = buildVersionFile(withRootVersion(this.#documentOf(begin), entry.version)!, entry, nodeSha256);
     for (const { disk } of this.nodes) {
       for (const name of [ringFiles[0]!, currentFile]) {
-        disk.platter.write(`${directory}/${name}`, bytes);
-        disk.platter.sync(`${directory}/${name}`);
+        disk.diskModel.write(`${directory}/${name}`, bytes);
+        disk.diskModel.sync(`${directory}/${name}`);
       }
-      disk.platter.syncDirectory(directory);
+      disk.diskModel.syncDirectory(directory);
     }
   }
 
@@ -139,9 +139,9 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       when: '',
       tool: 'crm configure',
     };
-    const { life } = node;
+    const { incarnation: life } = node;
     peer.whenHandshakeEnds(() => {
-      if (node.life !== life) return;
+      if (node.incarnation !== life) return;
       const id = this.checker.asks(node, tokenIn(new TextEncoder().encode(document)), candidate.parent);
       this.#world.count('configuration changed');
       node.handle({ type: 'commit', id, candidate });
@@ -238,15 +238,15 @@ export class StoredConfigurations implements Configurations, StoreWorld {
   /** Called when a planner has started or exited. */
   membershipChanged(node: StoreNode): void {
     const place = this.#placeAt(node);
-    const { state, life } = node;
+    const { state, incarnation: life } = node;
     delete place.peer;
     node.seesPeer = false;
-    node.standing = noPrecedence;
+    node.precedence = noPrecedence;
     if (state === undefined) return;
     const store = {
       state,
       handle: (event: StoreEvent): void => {
-        if (event.type === 'standing') node.standing = event.standing;
+        if (event.type === 'precedence') node.precedence = event.precedence;
         if (event.type === 'peer') {
           node.seesPeer = event.isMember;
           node.meetings += event.isMember ? 1 : 0;
@@ -260,7 +260,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     };
     place.peer = new PeerStore(store, place.machine.index === 0, say, (delayMs, run) => {
       let isWanted = true;
-      this.plan(delayMs * usPerMs, () => isWanted && node.life === life && run(), node);
+      this.plan(delayMs * usPerMs, () => isWanted && node.incarnation === life && run(), node);
       return () => {
         isWanted = false;
       };
@@ -273,7 +273,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     this.#placeAt(from).peer?.send(message);
   }
 
-  told(node: StoreNode, effect: StoreEffect): void {
+  onLocalEffect(node: StoreNode, effect: StoreEffect): void {
     this.checker.effect(node, effect);
     if (effect.type === 'changed') this.#configure(this.#placeAt(node), effect.document, effect.digest);
   }

@@ -14,7 +14,7 @@ import type { PrecedenceFacts, VersionEntry } from '../../src/core/cib/store/ver
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import type { StoreNode, StoreWorld } from './node.ts';
 
-export interface Objection {
+export interface Violation {
   readonly rule: string;
   readonly text: string;
 }
@@ -41,7 +41,7 @@ interface Asked {
 const newerThatPushOut = 60;
 
 export class StoreChecker {
-  readonly objections: Objection[] = [];
+  readonly objections: Violation[] = [];
   readonly #world: StoreWorld;
   readonly #asked = new Map<number, Asked>();
   readonly #confirmed: Confirmed[] = [];
@@ -71,9 +71,9 @@ export class StoreChecker {
       node,
       token,
       parent,
-      standing: node.standing,
+      standing: node.precedence,
       aloneAfter: aloneAfter(node),
-      life: node.life,
+      life: node.incarnation,
     });
     return this.#ids;
   }
@@ -93,7 +93,8 @@ export class StoreChecker {
 
   died(node: StoreNode): void {
     this.#judged.delete(node);
-    for (const [id, asked] of this.#asked) if (asked.node === node && asked.life === node.life) this.#asked.delete(id);
+    for (const [id, asked] of this.#asked)
+      if (asked.node === node && asked.life === node.incarnation) this.#asked.delete(id);
   }
 
   started(node: StoreNode, loaded: Loaded): void {
@@ -158,23 +159,23 @@ export class StoreChecker {
   }
 
   /** Checks that a version has the requested parent, and the precedence facts of a node that committed alone. */
-  #isAsAsked(entry: VersionEntry, { node, parent, standing, aloneAfter: before }: Asked): void {
+  #isAsAsked(entry: VersionEntry, { node, parent, standing: precedence, aloneAfter: before }: Asked): void {
     if (entry.parent !== parent) this.object('based on the current one', `${versionText(entry.version)} is not`);
     // A fact may have changed while the write was in progress.
-    const quorum = standing.quorum && node.standing.quorum;
-    const fenced = standing.fenced && node.standing.fenced;
+    const quorum = precedence.quorum && node.precedence.quorum;
+    const fenced = precedence.fenced && node.precedence.fenced;
     const isAlone = before !== undefined && before === aloneAfter(node);
     if (isAlone && (entry.alone === undefined || entry.alone.quorum < quorum || entry.alone.fenced < fenced))
       this.object('S13 facts', `${versionText(entry.version)} does not say what spoke for ${node.name}`);
   }
 
-  /** S12 (a confirmed commit is durable): the version would survive a power failure now. */
+  /** S12 (durable commits): the version would survive a power failure now. */
   #isSure(node: StoreNode, digest: string, what: string): void {
     if (!node.versions('sure').has(digest) && this.#rotted.get(node)?.has(digest) !== true)
       this.object('S12 durable', `${digest.slice(0, 8)} is ${what} and not sure on the disk of ${node.name}`);
   }
 
-  /** S11 (versions only grow). Also checks that a refused commit does not reappear. */
+  /** S11 (versions grow). Also checks that a refused commit does not reappear. */
   #isCurrent(node: StoreNode, { version, digest }: VersionEntry, document: Uint8Array): void {
     const text = versionText(version);
     const known = this.#digests.get(text);
@@ -203,7 +204,7 @@ export class StoreChecker {
   }
 
   /**
-   * S12 (a confirmed commit is durable): no confirmed version is lost, and each stored one has the committed content.
+   * S12 (durable commits): no confirmed version is lost, and each stored one has the committed content.
    */
   #everythingReadable(node: StoreNode): void {
     const versions = node.versions();

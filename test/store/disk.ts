@@ -14,7 +14,7 @@ export const failures = ['ENOSPC', 'EIO at fsync', 'EIO at the directory', 'EROF
 export type Failing = (typeof failures)[number];
 
 export class StoreDisk {
-  readonly platter = new DiskModel();
+  readonly diskModel = new DiskModel();
   /** The probability that an operation fails, and the factor by which it is slowed. */
   readonly faults: DiskFaults;
   /** Makes the next `count` operations fail in this way. */
@@ -42,7 +42,7 @@ export class StoreDisk {
       if (next.done === true) return then(next.value);
       const step = next.value;
       if (this.isCut()) return;
-      if (step.do === 'writeSynced' && failing !== 'EROFS') this.platter.write(step.path, step.bytes);
+      if (step.do === 'writeSynced' && failing !== 'EROFS') this.diskModel.write(step.path, step.bytes);
       this.#plan(this.#timeOf(step), () => {
         if (isOver() || this.isCut()) return;
         go(() => this.#resume(procedure, step, failing));
@@ -80,31 +80,31 @@ export class StoreDisk {
   }
 
   #take(step: FileStep, failing: Failing | undefined): FileAnswer {
-    const { platter } = this;
+    const { diskModel } = this;
     if (failing === 'EROFS' && step.do !== 'read') throw fileError('EROFS');
     switch (step.do) {
       case 'read':
-        return platter.read(step.path, step.limitBytes);
+        return diskModel.read(step.path, step.limitBytes);
       case 'writeSynced':
         if (failing === 'ENOSPC') {
-          platter.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
+          diskModel.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
           throw fileError('ENOSPC');
         }
         if (failing === 'EIO at fsync') {
-          platter.loseUnsynced(step.path, this.#draw);
+          diskModel.loseUnsynced(step.path, this.#draw);
           throw fileError('EIO');
         }
-        platter.sync(step.path);
+        diskModel.sync(step.path);
         return undefined;
       case 'rename':
-        platter.rename(step.from, step.to);
+        diskModel.rename(step.from, step.to);
         return undefined;
       case 'remove':
-        platter.remove(step.path);
+        diskModel.remove(step.path);
         return undefined;
       case 'syncDirectory':
         if (failing === 'EIO at the directory') throw fileError('EIO');
-        platter.syncDirectory(step.path);
+        diskModel.syncDirectory(step.path);
         return undefined;
     }
   }

@@ -16,22 +16,24 @@ const rule = 'a sick disk blocks nothing';
 
 export type Commit = (world: World, node: StoreNode, token: string, draw: Draw) => void;
 
-export function runSickDisk(world: World, seed: number, commit: Commit): void {
+export function runFailingDisk(world: World, seed: number, commit: Commit): void {
   const draw = new Draw(seed, 'sick disk');
-  const sick = draw.pick(world.nodes);
-  const healthy = world.peerOf(sick);
+  const failingNode = draw.pick(world.nodes);
+  const healthy = world.peerOf(failingNode);
   const pass = (seconds: number): void => world.runUntil(world.nowUs + seconds * secondUs);
   const expectActive = (token: string): void => {
     for (const { name, state } of world.nodes) {
       const active = state && activeVersion(state);
       if (active === undefined || tokenIn(active.document) !== token)
-        world.checker.object(rule, `${token} is not active on ${name}; the sick disk is that of ${sick.name}`);
+        world.checker.object(rule, `${token} is not active on ${name}; the sick disk is that of ${failingNode.name}`);
     }
   };
   const hasDiverged = draw.chance(0.25);
   if (hasDiverged) commitApart(world, draw, commit);
-  sick.failNext(draw.pick(['ENOSPC', 'EROFS'] as const), Number.POSITIVE_INFINITY);
-  world.count(`fault lasting disk failure of the ${world.nodes[world.leader] === sick ? 'coordinator' : 'follower'}`);
+  failingNode.failNext(draw.pick(['ENOSPC', 'EROFS'] as const), Number.POSITIVE_INFINITY);
+  world.count(
+    `fault lasting disk failure of the ${world.nodes[world.coordinator] === failingNode ? 'coordinator' : 'follower'}`,
+  );
   if (hasDiverged) setNetwork(world, true);
   pass(3);
   // Sometimes more commits than the ring holds, because the version on the failing disk must still count as an
@@ -39,7 +41,7 @@ export function runSickDisk(world: World, seed: number, commit: Commit): void {
   const commits = draw.chance(0.1) ? 70 : draw.between(1, 4);
   let token = '';
   for (let number = 0; number < commits && world.checker.objections.length === 0; number++) {
-    if (draw.chance(0.2)) commit(world, sick, `token-sick-${number}`, draw);
+    if (draw.chance(0.2)) commit(world, failingNode, `token-sick-${number}`, draw);
     pass(1);
     token = `token-healthy-${number}`;
     commit(world, healthy, token, draw);
@@ -47,7 +49,7 @@ export function runSickDisk(world: World, seed: number, commit: Commit): void {
     if (!world.checker.isConfirmed(token)) world.checker.object(rule, `${healthy.name} did not commit ${token}`);
     expectActive(token);
   }
-  sick.disk.failNext = undefined;
+  failingNode.disk.failNext = undefined;
   pass(15);
   expectActive(token);
 }

@@ -18,12 +18,12 @@ const { values } = parseArgs({
 });
 const rounds = values.seed === undefined ? Number(values.rounds) : 1;
 const first = Number(values.seed ?? values.first);
-const tell = values.seed === undefined ? undefined : (line: string) => console.log(line);
+const trace = values.seed === undefined ? undefined : (line: string) => console.log(line);
 const started = process.hrtime.bigint();
 const totals = new Map<string, number>();
 let failed = 0;
 for (let seed = first; seed < first + rounds; seed++) {
-  const { objections, counts } = runRound(seed, tell);
+  const { objections, counts } = runRound(seed, trace);
   for (const [what, count] of counts) totals.set(what, (totals.get(what) ?? 0) + count);
   if (objections.length === 0) continue;
   failed += 1;

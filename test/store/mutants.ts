@@ -211,12 +211,12 @@ export async function roundsUntilCaught(mutant: StoreMutant, rounds: number): Pr
     const { runRound, everyStep: stepByStep } = (await import(pathToFileURL(outfile).href)) as Bundle;
     const isCaught = (rules: readonly string[]): boolean =>
       mutant.rule === undefined ? rules.length > 0 : rules.includes(mutant.rule);
-    const known = mutant.round === undefined ? [] : objectionsOf(runRound, mutant.round);
+    const known = mutant.round === undefined ? [] : violationsOf(runRound, mutant.round);
     if (isCaught(known)) return { rounds: 1, rules: known };
-    const atSteps = stepObjections(stepByStep, isCaught);
+    const atSteps = stepViolations(stepByStep, isCaught);
     if (atSteps !== undefined) return { rounds: 0, rules: atSteps };
     for (let seed = 1; seed <= rounds; seed++) {
-      const rules = objectionsOf(runRound, seed);
+      const rules = violationsOf(runRound, seed);
       if (isCaught(rules)) return { rounds: seed, rules };
     }
     return undefined;
@@ -225,7 +225,7 @@ export async function roundsUntilCaught(mutant: StoreMutant, rounds: number): Pr
   }
 }
 
-function stepObjections(
+function stepViolations(
   stepByStep: typeof everyStep,
   isCaught: (rules: readonly string[]) => boolean,
 ): readonly string[] | undefined {
@@ -243,7 +243,7 @@ function stepObjections(
 }
 
 /** Returns the violations of a round. A failed assertion in the store counts as one. */
-function objectionsOf(runRound: (seed: number) => RoundResult, seed: number): readonly string[] {
+function violationsOf(runRound: (seed: number) => RoundResult, seed: number): readonly string[] {
   try {
     return runRound(seed).objections.map(({ rule }) => rule);
   } catch (error) {

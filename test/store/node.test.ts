@@ -38,13 +38,13 @@ it('restarts its clock after each power failure', () => {
   const node = new StoreNode(world, 'node1', 0, new Draw(1, 'node'));
   const document = '<cib admin_epoch="0" epoch="1" num_updates="0"/>';
   const candidate = { document, parent: nodeSha256(new Uint8Array()), who: 'root', when: '', tool: 'crm' };
-  for (const life of [1, 2]) {
+  for (const incarnation of [1, 2]) {
     node.powerOn();
     runUntil(world.nowUs + 1_000_000);
     // The peer never answers, so a commit waits until its timeout.
-    node.handle({ type: 'peer', isMember: true, leads: false });
-    node.handle({ type: 'commit', id: life, candidate });
-    if (life === 1) {
+    node.handle({ type: 'peer', isMember: true, isLocalCoordinator: false });
+    node.handle({ type: 'commit', id: incarnation, candidate });
+    if (incarnation === 1) {
       node.losePower();
       forget();
     }

@@ -37,7 +37,7 @@ export interface StoreWorld {
   membershipChanged(node: StoreNode): void;
   send(from: StoreNode, message: StoreMessage): void;
   /** Called for the store's local effects: answers, reports and changes of the active version. */
-  told(node: StoreNode, effect: StoreEffect): void;
+  onLocalEffect(node: StoreNode, effect: StoreEffect): void;
   /** Called when the node is interrupted during a write. */
   cutShort(node: StoreNode, how: Cut): void;
 }
@@ -49,13 +49,13 @@ export class StoreNode {
   readonly draw: Draw;
   state: StoreState | undefined;
   /** Counts the starts of the process. */
-  life = 0;
+  incarnation = 0;
   isPowered = true;
   /** Whether this node has been told that its peer is a member. */
   seesPeer = false;
   /** How often this node has met its peer. */
   meetings = 0;
-  standing: PrecedenceFacts = noPrecedence;
+  precedence: PrecedenceFacts = noPrecedence;
   /** Makes the power fail, or the process die, after this many more disk steps. */
   cut: { steps: number; readonly how: Cut } | undefined;
   readonly #world: StoreWorld;
@@ -79,7 +79,7 @@ export class StoreNode {
   /** Reads and syncs the existing files, as openConfigurationStore does. */
   start(): void {
     if (this.state !== undefined || !this.isPowered) return;
-    this.life += 1;
+    this.incarnation += 1;
     const loaded = this.load();
     this.#run(syncPlain(directory), (result) => {
       if (!result.ok) this.#world.plan(300_000, () => this.start(), this);
@@ -100,7 +100,7 @@ export class StoreNode {
     this.#world.trace(this, () => `starts ${loaded.condition} with ${short(loaded.current?.entry)}`);
     this.#world.checker.started(this, loaded);
     this.#carryOut(effects);
-    this.handle({ type: 'standing', standing: this.standing });
+    this.handle({ type: 'precedence', precedence: this.precedence });
     this.#world.membershipChanged(this);
   }
 
@@ -116,7 +116,7 @@ export class StoreNode {
   kill(): void {
     this.#world.trace(this, () => 'the process ends');
     if (this.state !== undefined) this.#world.checker.died(this);
-    this.life += 1;
+    this.incarnation += 1;
     this.#tickAtUs = Number.POSITIVE_INFINITY;
     this.state = undefined;
     this.seesPeer = false;
@@ -128,7 +128,7 @@ export class StoreNode {
     this.kill();
     this.isPowered = false;
     this.#world.trace(this, () => 'power lost');
-    this.disk.platter.powerLost(this.draw);
+    this.disk.diskModel.powerLost(this.draw);
   }
 
   powerOn(): void {
@@ -141,14 +141,14 @@ export class StoreNode {
   }
 
   file(name: string): Uint8Array | undefined {
-    return this.disk.platter.seen(`${directory}/${name}`);
+    return this.disk.diskModel.seen(`${directory}/${name}`);
   }
 
   /** Returns the readable versions by digest: those visible now, or those that would survive any power failure. */
   versions(view: 'seen' | 'sure' = 'seen'): Map<string, VersionFile & { readonly name: string }> {
     const found = new Map<string, VersionFile & { readonly name: string }>();
     for (const name of allFiles) {
-      const bytes = view === 'seen' ? this.file(name) : this.disk.platter.sure(`${directory}/${name}`);
+      const bytes = view === 'seen' ? this.file(name) : this.disk.diskModel.sure(`${directory}/${name}`);
       const file = decoded(bytes);
       if (file !== undefined && name !== currentFile) found.set(file.entry.digest, { ...file, name });
     }
@@ -164,7 +164,7 @@ export class StoreNode {
     if (digest === undefined) return false;
     const copies = allFiles.filter((each) => this.#digestIn(each) === digest);
     if (digest === state.current.entry.digest && copies.length < 2) return false;
-    this.disk.platter.corrupt(`${directory}/${name}`, this.draw);
+    this.disk.diskModel.corrupt(`${directory}/${name}`, this.draw);
     this.#world.checker.rotted(this, name, digest);
     this.#world.count(
       isRingFile(name) ? 'rot in the ring' : isLostFile(name) ? 'rot in a lost version' : 'rot in cib.xml',
@@ -177,9 +177,9 @@ export class StoreNode {
   }
 
   #carryOut(effects: readonly StoreEffect[]): void {
-    const { life } = this;
+    const { incarnation } = this;
     for (const effect of effects) {
-      if (this.life !== life) return;
+      if (this.incarnation !== incarnation) return;
       if (effect.type !== 'send') this.#world.trace(this, () => `  -> ${short(effect)}`);
       if (this.state?.job?.purpose.kind === 'settle' && this.state.job.at === 0) this.#world.checker.settles(this);
       if (effect.type === 'replace')
@@ -194,18 +194,19 @@ export class StoreNode {
         this.#world.plan(
           100,
           () => {
-            if (this.life === life) this.handle({ type: 'read', digest: effect.digest, bytes: this.file(effect.name) });
+            if (this.incarnation === incarnation)
+              this.handle({ type: 'read', digest: effect.digest, bytes: this.file(effect.name) });
           },
           this,
         );
       else if (effect.type === 'send') this.#world.send(this, effect.message);
-      else this.#world.told(this, effect);
+      else this.#world.onLocalEffect(this, effect);
     }
   }
 
   #run(procedure: FileProcedure<Result<void>>, then: (result: Result<void>) => void): void {
-    const { life } = this;
-    this.disk.run(procedure, () => this.life !== life, then);
+    const { incarnation } = this;
+    this.disk.run(procedure, () => this.incarnation !== incarnation, then);
   }
 
   #isCut(): boolean {
@@ -218,7 +219,7 @@ export class StoreNode {
   }
 
   #planTick(): void {
-    const { state, life } = this;
+    const { state, incarnation } = this;
     if (state === undefined) return;
     const due = dueUs(state);
     if (!Number.isFinite(due) || due >= this.#tickAtUs) return;
@@ -227,7 +228,7 @@ export class StoreNode {
       Math.max(0, due - this.#world.nowUs),
       () => {
         // This tick belongs to an earlier process, or has been rescheduled.
-        if (this.life !== life || this.#tickAtUs !== due) return;
+        if (this.incarnation !== incarnation || this.#tickAtUs !== due) return;
         this.#tickAtUs = Number.POSITIVE_INFINITY;
         this.handle({ type: 'tick' });
       },

@@ -8,15 +8,15 @@
 import { activeDigest } from '../../src/core/cib/store/state.ts';
 import { noPrecedence, type PrecedenceFacts } from '../../src/core/cib/store/version-file.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
-import type { Objection } from './checker.ts';
+import type { Violation } from './checker.ts';
 import { failures } from './disk.ts';
-import { runSickDisk } from './failing-disk.ts';
+import { runFailingDisk } from './failing-disk.ts';
 import type { StoreNode } from './node.ts';
 import { World } from './world.ts';
 
 export interface RoundResult {
   readonly seed: number;
-  readonly objections: readonly Objection[];
+  readonly objections: readonly Violation[];
   readonly counts: ReadonlyMap<string, number>;
 }
 
@@ -24,20 +24,20 @@ const secondUs = 1_000_000;
 /** The time allowed to converge. It exceeds the commit timeout plus the slowest retry. */
 const restUs = 90 * secondUs;
 
-export function runRound(seed: number, tell?: (line: string) => void): RoundResult {
+export function runRound(seed: number, trace?: (line: string) => void): RoundResult {
   const world = new World(seed);
-  world.tell = tell;
+  world.printTrace = trace;
   const { draw } = world;
   startBoth(world);
   const lengthUs = draw.between(3, 20) * secondUs;
   planCommits(world, lengthUs);
   planFaults(world, lengthUs);
   world.runUntil(lengthUs);
-  mend(world);
+  endFaults(world);
   world.runUntil(lengthUs + restUs);
   if (world.checker.objections.length === 0) world.checker.ended();
   if (world.checker.objections.length === 0 && seed % 3 === 0) {
-    runSickDisk(world, seed, commitOn);
+    runFailingDisk(world, seed, commitOn);
     if (world.checker.objections.length === 0) world.checker.ended();
   }
   return { seed, objections: world.checker.objections, counts: world.counts };
@@ -132,9 +132,10 @@ const faults: Readonly<Record<string, Fault>> = {
     if (!node.rot()) world.count('nothing to rot');
   },
   'another coordinator': (world) => {
-    world.leader = 1 - world.leader;
+    world.coordinator = 1 - world.coordinator;
     for (const node of world.nodes)
-      if (node.seesPeer) node.handle({ type: 'peer', isMember: true, leads: world.nodes[world.leader] === node });
+      if (node.seesPeer)
+        node.handle({ type: 'peer', isMember: true, isLocalCoordinator: world.nodes[world.coordinator] === node });
   },
 };
 
@@ -143,9 +144,9 @@ function cutNetwork(world: World, draw: Draw): void {
   world.network.isUp = false;
   world.membershipChanged();
   const favoured = draw.pick(world.nodes);
-  const plan = (node: StoreNode, standing: PrecedenceFacts): void =>
+  const plan = (node: StoreNode, precedence: PrecedenceFacts): void =>
     world.plan(draw.between(0, 600_000), () => {
-      if (!world.network.isUp) stand(node, standing);
+      if (!world.network.isUp) stand(node, precedence);
     });
   plan(favoured, { fenced: draw.chance(0.3), quorum: draw.chance(0.4), held: draw.between(0, 4) });
   plan(world.peerOf(favoured), { fenced: false, quorum: draw.chance(0.1), held: draw.between(0, 2) });
@@ -158,9 +159,9 @@ function heal(world: World): void {
   world.membershipChanged();
 }
 
-function stand(node: StoreNode, standing: PrecedenceFacts): void {
-  node.standing = standing;
-  node.handle({ type: 'standing', standing });
+function stand(node: StoreNode, precedence: PrecedenceFacts): void {
+  node.precedence = precedence;
+  node.handle({ type: 'precedence', precedence });
 }
 
 function planFaults(world: World, lengthUs: number): void {
@@ -177,7 +178,7 @@ function planFaults(world: World, lengthUs: number): void {
   }
 }
 
-export function mend(world: World): void {
+export function endFaults(world: World): void {
   Object.assign(world.network, { isUp: true, loss: 0, duplicates: 0, delayUs: [50, 2000] });
   for (const node of world.nodes) {
     Object.assign(node.disk, { fails: 0, slowness: 1, failNext: undefined });

@@ -3,7 +3,7 @@
  *
  * The node then restarts, and the checker examines the result. Only the outcome of a power failure is random.
  */
-import { commitOn, mend, type RoundResult, startBoth } from './round.ts';
+import { commitOn, endFaults, type RoundResult, startBoth } from './round.ts';
 import { World } from './world.ts';
 
 export interface StepPlan {
@@ -11,7 +11,7 @@ export interface StepPlan {
   /** The indexes, 0 or 1, of the node that requests the commit, the one that is interrupted, and the coordinator. */
   readonly asked: number;
   readonly cut: number;
-  readonly leader: number;
+  readonly coordinator: number;
   /** The point of interruption, counted from the commit. Each step has one point before it and one in its middle. */
   readonly steps: number;
   readonly how: (typeof hows)[number];
@@ -24,12 +24,12 @@ export interface StepResult extends RoundResult {
 
 const secondUs = 1_000_000;
 
-export function cutAtStep({ seed, asked, cut, leader, steps, how }: StepPlan): StepResult {
+export function cutAtStep({ seed, asked, cut, coordinator, steps, how }: StepPlan): StepResult {
   const world = new World(seed);
-  world.leader = leader;
+  world.coordinator = coordinator;
   startBoth(world);
   world.runUntil(3 * secondUs);
-  commitOn(world, world.nodes[leader]!, 'token-first', world.draw);
+  commitOn(world, world.nodes[coordinator]!, 'token-first', world.draw);
   world.runUntil(6 * secondUs);
   const victim = world.nodes[cut]!;
   victim.cut = { steps, how: how === 'power' ? 'power' : 'kill' };
@@ -46,7 +46,7 @@ export function cutAtStep({ seed, asked, cut, leader, steps, how }: StepPlan): S
     victim.powerOn();
     world.runUntil(world.nowUs + 6 * secondUs);
   }
-  mend(world);
+  endFaults(world);
   world.runUntil(world.nowUs + 100 * secondUs);
   if (world.checker.objections.length === 0) world.checker.ended();
   return { seed, objections: world.checker.objections, counts: world.counts, wasCut };
@@ -69,7 +69,7 @@ export function everyStep(seeds: number, onResult: (result: StepResult, plan: St
       for (let steps = 1, isReached = true; isReached; steps++) {
         isReached = false;
         for (let seed = 1; seed <= seeds; seed++) {
-          const plan = { seed, asked, cut, leader: 0, steps, how };
+          const plan = { seed, asked, cut, coordinator: 0, steps, how };
           const result = cutAtStep(plan);
           if (onResult(result, plan)) return;
           isReached ||= result.wasCut;

@@ -32,7 +32,7 @@ export class World implements StoreWorld {
   readonly network: Network = { isUp: true, loss: 0, duplicates: 0, delayUs: [50, 2000] };
   readonly draw: Draw;
   /** The index of the node that is the coordinator while both are members. */
-  leader: number;
+  coordinator: number;
   #planned: Planned[] = [];
   #order = 0;
   readonly #net: Draw;
@@ -40,7 +40,7 @@ export class World implements StoreWorld {
   constructor(seed: number) {
     this.draw = new Draw(seed, 'world');
     this.#net = new Draw(seed, 'network');
-    this.leader = this.draw.between(0, 1);
+    this.coordinator = this.draw.between(0, 1);
     this.checker = new StoreChecker(this);
     this.nodes = [
       new StoreNode(this, 'alpha', 0, new Draw(seed, 'alpha')),
@@ -49,10 +49,10 @@ export class World implements StoreWorld {
   }
 
   /** Receives a line for each event, if tracing is on. */
-  tell: ((line: string) => void) | undefined;
+  printTrace: ((line: string) => void) | undefined;
 
   trace(who: StoreNode, line: () => string): void {
-    this.tell?.(`${(this.nowUs / 1e6).toFixed(6)} ${who.name.padEnd(5)} ${line()}`);
+    this.printTrace?.(`${(this.nowUs / 1e6).toFixed(6)} ${who.name.padEnd(5)} ${line()}`);
   }
 
   count(what: string): void {
@@ -86,19 +86,19 @@ export class World implements StoreWorld {
     const read = fromMessage(toMessage(message));
     if (read === undefined) return this.checker.object('wire', `a message that cannot be read: ${message.kind}`);
     this.count(`message ${message.kind}`);
-    const [fromLife, toLife] = [from.life, to.life];
+    const [fromIncarnation, toIncarnation] = [from.incarnation, to.incarnation];
     const copies = this.#net.chance(duplicates) ? 2 : 1;
     for (let copy = 0; copy < copies; copy++) {
       if (!isUp || this.#net.chance(loss)) continue;
       this.plan(this.#net.between(delayUs[0], delayUs[1]), () => {
-        if (from.life !== fromLife || to.life !== toLife) return;
+        if (from.incarnation !== fromIncarnation || to.incarnation !== toIncarnation) return;
         this.trace(to, () => `hears ${short(read)}`);
         to.handle({ type: 'message', message: read });
       });
     }
   }
 
-  told(node: StoreNode, effect: StoreEffect): void {
+  onLocalEffect(node: StoreNode, effect: StoreEffect): void {
     this.checker.effect(node, effect);
   }
 
@@ -111,29 +111,31 @@ export class World implements StoreWorld {
   /** Tells each node, after a random delay, that its peer has become reachable or unreachable. */
   membershipChanged(): void {
     for (const node of this.nodes) {
-      const { life } = node;
-      const peerLife = this.peerOf(node).life;
+      const { incarnation } = node;
+      const peerIncarnation = this.peerOf(node).incarnation;
       this.plan(this.#net.between(1_000, 400_000), () => {
-        if (node.life === life && this.peerOf(node).life === peerLife) this.#tell(node, peerLife);
+        if (node.incarnation === incarnation && this.peerOf(node).incarnation === peerIncarnation)
+          this.#tell(node, peerIncarnation);
       });
     }
   }
 
-  #tell(node: StoreNode, peerLife: number): void {
+  #tell(node: StoreNode, peerIncarnation: number): void {
     if (node.state === undefined) return;
     const peer = this.peerOf(node);
     const isThere = this.network.isUp && peer.state !== undefined;
-    const known = this.#toldLife.get(node.name);
-    const told = `${node.life} ${peerLife}`;
+    const known = this.#reportedIncarnation.get(node.name);
+    const told = `${node.incarnation} ${peerIncarnation}`;
     if (isThere === node.seesPeer && (!isThere || known === told)) return;
-    if (node.seesPeer) node.handle({ type: 'peer', isMember: false, leads: false });
+    if (node.seesPeer) node.handle({ type: 'peer', isMember: false, isLocalCoordinator: false });
     node.seesPeer = isThere;
     if (isThere) node.meetings += 1;
-    this.#toldLife.set(node.name, told);
-    if (isThere) node.handle({ type: 'peer', isMember: true, leads: this.nodes[this.leader] === node });
+    this.#reportedIncarnation.set(node.name, told);
+    if (isThere)
+      node.handle({ type: 'peer', isMember: true, isLocalCoordinator: this.nodes[this.coordinator] === node });
   }
 
-  readonly #toldLife = new Map<string, string>();
+  readonly #reportedIncarnation = new Map<string, string>();
 }
 
 /** Formats a value for the trace, with digests shortened and binary data left out. */

@@ -15,7 +15,7 @@ export interface Violation extends Omit<Import, 'isType'> {
   readonly rule: string;
 }
 
-/** Room to the rooms it may import from; a room may always import from itself. */
+/** ShellFixture to the rooms it may import from; a room may always import from itself. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/core': [],
   'src/ports': ['src/core'],

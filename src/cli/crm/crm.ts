@@ -83,7 +83,7 @@ async function runScript(shell: Shell, script: string): Promise<number> {
   try {
     text = readText(readFileSync(script));
   } catch (error) {
-    shell.desk.system.terminal.error(`ERROR: could not open ${script}: ${(error as Error).message}\n`);
+    shell.context.system.terminal.error(`ERROR: could not open ${script}: ${(error as Error).message}\n`);
     return exitCodes.error;
   }
   return runText(shell, text);
@@ -94,7 +94,7 @@ async function runScript(shell: Shell, script: string): Promise<number> {
  * not if a line has failed since the last commit: the draft would be only a part of what the script asked for.
  */
 async function runText(shell: Shell, text: string): Promise<number> {
-  const { desk: context } = shell;
+  const { context } = shell;
   const hasChanges = (): boolean => context.editing?.bench.session.isChanged === true;
   let code: number = exitCodes.ok;
   let isDraftIncomplete = false;

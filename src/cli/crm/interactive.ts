@@ -16,7 +16,7 @@ import type { Shell } from './shell.ts';
 const historySizeMax = 1000;
 
 export async function runInteractive(shell: Shell): Promise<number> {
-  const { desk: context } = shell;
+  const { context } = shell;
   const { system } = context;
   const historyFile = historyIn(system);
   const lines = createInterface({
@@ -97,7 +97,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
  * failed commit, keeps it open.
  */
 async function mayLeave(shell: Shell): Promise<boolean> {
-  const { desk: context } = shell;
+  const { context } = shell;
   if (context.editing?.bench.session.isChanged !== true) return true;
   const answer =
     (await context.prompt?.('There are changes that are not committed. Commit them? [y]es, [n]o, [c]ancel: ')) ?? 'n';

@@ -34,17 +34,17 @@ const navigationArgumentsMax: ReadonlyMap<string, number> = new Map([
 ]);
 
 export class Shell {
-  readonly desk: ShellContext;
+  readonly context: ShellContext;
   level: Level = root;
   /** Whether the user has entered "quit". */
   hasQuit = false;
 
   constructor(context: ShellContext) {
-    this.desk = context;
+    this.context = context;
   }
 
   get prompt(): string {
-    const { options, shadow } = this.desk;
+    const { options, shadow } = this.context;
     const where = shadow ?? options.file?.replace(/^.*\//, '') ?? 'live';
     return `crm(${where})${this.level.name}# `;
   }
@@ -54,7 +54,7 @@ export class Shell {
     // Remove a leading prompt such as `crm(live)configure#`, which is often pasted along with a line from a manual.
     const line = typed.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
     const unexpected = findUnexpectedCharacter(line);
-    if (unexpected !== undefined) return reportFault(this.desk, unexpected, sourceOfLine(line));
+    if (unexpected !== undefined) return reportFault(this.context, unexpected, sourceOfLine(line));
     const words = splitWords(line);
     if (words === undefined && this.level !== configure)
       return this.#refuse('', { code: 'crm-quotation-open', fields: {} });
@@ -65,7 +65,7 @@ export class Shell {
     } catch (error) {
       // An internal error must not end the shell, which would lose the draft and skip the remaining lines.
       this.#refuse('crm', { code: 'crm-line-broke', fields: { line: line.trim(), error: (error as Error).message } });
-      this.desk.system.terminal.error(`${(error as Error).stack}\n`);
+      this.context.system.terminal.error(`${(error as Error).stack}\n`);
       return exitCodes.software;
     }
   }
@@ -83,7 +83,7 @@ export class Shell {
     const other = levelNamed(first.replace(/^\.\.\//, ''));
     // In "configure", "node" is the statement and not the level.
     if (level === configure && (other === undefined || isSessionCommand(first)))
-      return runConfigureLine(this.desk, line);
+      return runConfigureLine(this.context, line);
     if (other === undefined) return this.#refuse(level.name, unknown(level, first));
     if (rest.length === 0) {
       this.level = other;
@@ -94,7 +94,7 @@ export class Shell {
 
   /** Runs the commands that exist at every level. Returns undefined if `word` is not one of them. */
   async #navigate(level: Level, word: string, rest: readonly string[]): Promise<number | undefined> {
-    const { terminal } = this.desk.system;
+    const { terminal } = this.context.system;
     const surplus = rest.slice(navigationArgumentsMax.get(word.toLowerCase()) ?? rest.length);
     if (surplus.length > 0)
       return this.#refuse(word, { code: 'crm-surplus-arguments', fields: { command: word, words: surplus.join(' ') } });
@@ -127,7 +127,7 @@ export class Shell {
         // The completion scripts call `completion --agents=PREFIX`, because the agents are too many for a file.
         const prefix = /^--agents=(.*)$/.exec(rest[0] ?? '')?.[1];
         if (prefix !== undefined) {
-          const agents = agentNames(this.desk.system.agents, prefix).filter((agent) => agent.startsWith(prefix));
+          const agents = agentNames(this.context.system.agents, prefix).filter((agent) => agent.startsWith(prefix));
           terminal.out(agents.map((agent) => `${agent}\n`).join(''));
           return exitCodes.ok;
         }
@@ -140,7 +140,7 @@ export class Shell {
       case '?': {
         const text = helpText(level, rest, terminal.columns);
         if (text === undefined) return this.#refuse('help', unknown(level, rest.at(-1) ?? ''));
-        await printPaged(this.desk, text);
+        await printPaged(this.context, text);
         return exitCodes.ok;
       }
       default:
@@ -150,9 +150,9 @@ export class Shell {
 
   async #call(level: Level, command: Command, words: readonly string[], line: string): Promise<number> {
     const request = ['crm', level.name, command.keyword].filter((word) => word !== '').join(' ');
-    const invocation: Invocation = { request, json: this.desk.options.json, terminal: this.desk.system.terminal };
+    const invocation: Invocation = { request, json: this.context.options.json, terminal: this.context.system.terminal };
     const call: Call = {
-      context: this.desk,
+      context: this.context,
       words,
       options: new Map(),
       line,
@@ -170,20 +170,20 @@ export class Shell {
   #withNearest(problem: Problem): Problem {
     const { id, kind } = problem.fields;
     if (problem.code !== 'crm-no-such-object') return problem;
-    const nearest = this.desk.nearestName(String(kind), String(id));
+    const nearest = this.context.nearestName(String(kind), String(id));
     return nearest === undefined ? problem : { ...problem, fields: { ...problem.fields, nearest } };
   }
 
   #refuse(request: string, reported: Problem, code = exitCodeOf(reported)): number {
     const problem = this.#withNearest(reported);
-    const { options, system } = this.desk;
+    const { options, system } = this.context;
     const { what, meaning, advice } = describe(problem);
     if (options.json) {
       const data = { apiVersion: '1', request, problem: { ...problem, what, meaning, advice } };
       system.terminal.out(`${JSON.stringify({ ...data, status: { code, message: what } }, null, 2)}\n`);
       return code;
     }
-    printError(this.desk, `ERROR: ${what}\n`);
+    printError(this.context, `ERROR: ${what}\n`);
     for (const more of [meaning, advice]) if (more !== '') system.terminal.error(`  ${more}\n`);
     return code;
   }

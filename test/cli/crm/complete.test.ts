@@ -4,12 +4,12 @@ import { completionsFor } from '../../../src/cli/crm/complete.ts';
 import { defaultPreferences } from '../../../src/cli/crm/context/preferences.ts';
 import { ShellContext } from '../../../src/cli/crm/context/shell-context.ts';
 import { levelNamed, root } from '../../../src/cli/crm/levels.ts';
-import { Room } from './surroundings.ts';
+import { ShellFixture } from './shell-fixture.ts';
 
-let room: Room;
+let shell: ShellFixture;
 let context: ShellContext;
 beforeEach(async () => {
-  room = new Room();
+  shell = new ShellFixture();
   const lines = [
     'node 1: alpha',
     'node 2: beta',
@@ -18,17 +18,17 @@ beforeEach(async () => {
     'group g vip',
     'commit',
   ];
-  expect((await room.crm(['configure'], lines.join('\n'))).code).toBe(0);
-  const options = { file: room.cib, json: false, dryRun: false, force: false, wait: false };
+  expect((await shell.crm(['configure'], lines.join('\n'))).code).toBe(0);
+  const options = { file: shell.cib, json: false, dryRun: false, force: false, wait: false };
   context = new ShellContext(
-    room.around(
+    shell.systemAccess(
       () => {},
       () => {},
     ),
     { ...options, preferences: defaultPreferences() },
   );
 });
-afterEach(() => room.leave());
+afterEach(() => shell.remove());
 
 it.each([
   ['', 'res', ['resource']],

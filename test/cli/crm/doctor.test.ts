@@ -10,8 +10,8 @@ import { runDoctorRules } from '../../../src/cli/crm/doctor/doctor.ts';
 import { clusterFindings, withClusterFindings } from '../../../src/cli/crm/doctor/running-cluster.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
 import { parseCib } from '../../../src/core/cib/xml.ts';
+import { agents } from './shell-fixture.ts';
 import { statusFixture } from './status-fixture.ts';
-import { agents } from './surroundings.ts';
 
 const nodes = ['node 1: alpha', 'node 2: beta'];
 const fences = [

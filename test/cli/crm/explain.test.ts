@@ -43,9 +43,9 @@ function why(lines: readonly string[], events: readonly string[], resource = 'vi
   });
   const ups: Injection[] = ['alpha', 'beta'].map((name) => ({ kind: 'node', node: name, state: 'up' }));
   const cib = inject(parsed.value.cib, [...ups, ...injections], nowS) as { ok: true; value: Cib };
-  const outlook = previewCluster(cib.value);
-  if (!outlook.ok) throw new Error(outlook.problem.code);
-  const found = explainPlacement(outlook.value, resource, node);
+  const preview = previewCluster(cib.value);
+  if (!preview.ok) throw new Error(preview.problem.code);
+  const found = explainPlacement(preview.value, resource, node);
   expect(found).toBeDefined();
   return explanationText(found!);
 }

@@ -3,29 +3,29 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
 import { success } from '../../../src/core/base/result.ts';
 import { type FakeDaemon, startFakeDaemon } from '../fake-daemon.ts';
+import { ShellFixture } from './shell-fixture.ts';
 import { statusFixture } from './status-fixture.ts';
-import { Room } from './surroundings.ts';
 
-let room: Room;
+let shell: ShellFixture;
 let daemon: FakeDaemon;
 beforeEach(async () => {
-  room = new Room();
+  shell = new ShellFixture();
   const status = { ...statusFixture({ links: ['eth0', 'eth1'] }), resourceManager: 'haresources' };
   daemon = await startFakeDaemon({ status: success(status) });
 });
 afterEach(async () => {
   await daemon.end();
-  room.leave();
+  shell.remove();
 });
 
 async function crm(line: string): Promise<{ code: number; said: string }> {
-  let said = '';
-  const say = (text: string): void => {
-    said += text;
+  let output = '';
+  const append = (text: string): void => {
+    output += text;
   };
-  const system = room.around(say, say);
+  const system = shell.systemAccess(append, append);
   const directories = { ...system.directories, runDir: daemon.runDir };
-  return { code: await runCrm(line.split(' '), { ...system, directories }), said };
+  return { code: await runCrm(line.split(' '), { ...system, directories }), said: output };
 }
 
 it.each([
@@ -39,14 +39,14 @@ it.each([
   ['link check', 'pairbeat check'],
 ])('"%s" does "%s"', async (line, program) => {
   expect((await crm(line)).code).toBe(0);
-  expect(room.started).toEqual([program]);
+  expect(shell.started).toEqual([program]);
 });
 
 it('refuses a command without an equivalent, and gives the reason', async () => {
-  const { code, said } = await crm('resource move web beta');
+  const { code, said: output } = await crm('resource move web beta');
   expect(code).not.toBe(0);
-  expect(said).toContain('This pair runs in haresources mode');
-  expect(room.started).toEqual([]);
+  expect(output).toContain('This pair runs in haresources mode');
+  expect(shell.started).toEqual([]);
 });
 
 it('shows the links', async () => {
@@ -62,10 +62,10 @@ it.each([
   '--json node standby',
 ])('refuses "%s" instead of ignoring a part of it', async (line) => {
   expect((await crm(line)).code).not.toBe(0);
-  expect(room.started).toEqual([]);
+  expect(shell.started).toEqual([]);
 });
 
 it('runs nothing with --dry-run', async () => {
   expect(await crm('-n node standby')).toEqual({ code: 0, said: 'Would run: hb_standby all\n' });
-  expect(room.started).toEqual([]);
+  expect(shell.started).toEqual([]);
 });

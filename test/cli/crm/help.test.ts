@@ -4,7 +4,7 @@ import { sessionCommands } from '../../../src/cli/crm/configure/session.ts';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
 import { helpText } from '../../../src/cli/crm/help.ts';
 import { levels, root } from '../../../src/cli/crm/levels.ts';
-import { Room } from './surroundings.ts';
+import { ShellFixture } from './shell-fixture.ts';
 
 const longLines = (text: string): string[] => text.split('\n').filter((line) => line.length > 80);
 
@@ -23,16 +23,16 @@ it('has no help for a command in a level that does not exist', () => {
 });
 
 it.each(['explain web', 'doctor'])('wraps "%s" at a terminal, but not for a script', async (line) => {
-  const room = new Room();
-  await room.crm(['configure'], 'node 1: alpha\nnode 2: beta\nprimitive web Dummy\n');
+  const shell = new ShellFixture();
+  await shell.crm(['configure'], 'node 1: alpha\nnode 2: beta\nprimitive web Dummy\n');
   let output = '';
   const print = (text: string): void => {
     output += text;
   };
-  const system = room.around(print, print);
+  const system = shell.systemAccess(print, print);
   await runCrm(line.split(' '), { ...system, terminal: { ...system.terminal, interactive: true } });
-  const piped = (await room.crm(line.split(' '))).out;
-  room.leave();
+  const piped = (await shell.crm(line.split(' '))).out;
+  shell.remove();
   expect(longLines(piped)).not.toEqual([]);
   expect(longLines(output)).toEqual([]);
   expect(output.split(/\s+/)).toEqual(piped.split(/\s+/));

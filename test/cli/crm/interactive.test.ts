@@ -3,14 +3,14 @@ import { PassThrough, Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
 import { soon } from '../../soon.ts';
-import { Room } from './surroundings.ts';
+import { ShellFixture } from './shell-fixture.ts';
 
-let room: Room;
+let shell: ShellFixture;
 beforeEach(async () => {
-  room = new Room();
-  await room.crm(['configure'], 'node 1: alpha\nnode 2: beta\nprimitive web Dummy\ncommit\n');
+  shell = new ShellFixture();
+  await shell.crm(['configure'], 'node 1: alpha\nnode 2: beta\nprimitive web Dummy\ncommit\n');
 });
-afterEach(() => room.leave());
+afterEach(() => shell.remove());
 
 const tab = '\t';
 const enter = '\r';
@@ -31,7 +31,7 @@ it('completes words, asks questions, and keeps the draft after Ctrl-C', async ()
     }),
     { isTTY: true, columns: 100 },
   );
-  const done = runCrm(['-c', room.cib], { ...room.around(show, show), input, output });
+  const done = runCrm(['-c', shell.cib], { ...shell.systemAccess(show, show), input, output });
   /**
    * Types key by key, because readline treats a burst as pasted text and does not complete it. Then waits for
    * `appears`.
@@ -53,15 +53,15 @@ it('completes words, asks questions, and keeps the draft after Ctrl-C', async ()
   await type(`show changed${enter}`, 'primitive db Dummy');
   await type(`quit${enter}`, 'Commit them?');
   await type(controlC, 'configure# ');
-  await room.crm(['node', 'standby', 'alpha']);
+  await shell.crm(['node', 'standby', 'alpha']);
   await type(`commit${enter}`, 'load update mine.crm');
   await type(`refresh${enter}`, 'configure# ');
   await type(`show type:node${enter}`, 'standby=on');
   // The draft is still unchanged, so it picks up this change by another user.
-  await room.crm(['node', 'online', 'alpha']);
+  await shell.crm(['node', 'online', 'alpha']);
   await type(`primitive db Dummy${enter}`, 'configure# ');
   await type(`quit${enter}`, 'Commit them?');
   await type(`y${enter}`, '');
   expect(await done).toBe(0);
-  expect((await room.crm(['configure', 'show', 'db'])).out).toBe('primitive db Dummy\n');
+  expect((await shell.crm(['configure', 'show', 'db'])).out).toBe('primitive db Dummy\n');
 });

@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Room, type Said } from './surroundings.ts';
+import { type CrmResult, ShellFixture } from './shell-fixture.ts';
 
-let room: Room;
+let shell: ShellFixture;
 beforeEach(async () => {
-  room = new Room();
+  shell = new ShellFixture();
   const lines = [
     'node 1: alpha',
     'node 2: beta',
@@ -17,11 +17,11 @@ beforeEach(async () => {
     'location home g 100: alpha',
     'commit',
   ];
-  expect(await room.crm(['configure'], lines.join('\n'))).toMatchObject({ code: 0, error: '' });
+  expect(await shell.crm(['configure'], lines.join('\n'))).toMatchObject({ code: 0, error: '' });
 });
-afterEach(() => room.leave());
+afterEach(() => shell.remove());
 
-const crm = (line: string, input = ''): Promise<Said> => room.crm(line.split(' '), input);
+const crm = (line: string, input = ''): Promise<CrmResult> => shell.crm(line.split(' '), input);
 const shown = async (what: string): Promise<string> => (await crm(`configure show ${what}`)).out;
 
 describe('a resource', () => {
@@ -61,7 +61,7 @@ describe('a resource', () => {
   });
 
   it('that is promotable is moved by its promoted role', async () => {
-    await room.crm(['configure'], 'primitive st ocf:pacemaker:Stateful\nclone ms st meta promotable=true\ncommit\n');
+    await shell.crm(['configure'], 'primitive st ocf:pacemaker:Stateful\nclone ms st meta promotable=true\ncommit\n');
     expect((await crm('resource move ms beta')).code).toBe(0);
     expect(await shown('cli-prefer-ms')).toBe('location cli-prefer-ms ms role=Promoted inf: beta\n');
   });
@@ -102,7 +102,7 @@ it('takes changes back, the last one first, and not those of somebody else', asy
   expect((await crm('undo')).code).toBe(0);
   expect(await shown('web')).not.toContain('Stopped');
   await crm('resource stop web');
-  writeFileSync(room.cib, readFileSync(room.cib, 'utf8').replace('value="192.0.2.1"', 'value="192.0.2.9"'));
+  writeFileSync(shell.cib, readFileSync(shell.cib, 'utf8').replace('value="192.0.2.1"', 'value="192.0.2.9"'));
   expect(await crm('undo')).toMatchObject({
     code: 103,
     error: expect.stringContaining('changed again since your change'),
@@ -112,7 +112,7 @@ it('takes changes back, the last one first, and not those of somebody else', asy
 it('leaves somebody behind who takes an unconfirmed commit back', async () => {
   const said = await crm('configure', 'primitive x Dummy\ncommit --confirm 60s\n');
   expect(said).toMatchObject({ code: 0, out: expect.stringContaining('crm confirm') });
-  const [guard = ''] = room.started;
+  const [guard = ''] = shell.started;
   expect(guard).toMatch(/ undo --unconfirmed [0-9a-f]{16} 60000$/);
   const token = guard.split(' ').at(-2)!;
   expect((await crm(`undo --unconfirmed ${token} 1`)).out).toContain('- primitive x');
@@ -121,10 +121,10 @@ it('leaves somebody behind who takes an unconfirmed commit back', async () => {
 });
 
 it('tries without effect', async () => {
-  const before = readFileSync(room.cib, 'utf8');
+  const before = readFileSync(shell.cib, 'utf8');
   expect((await crm('--dry-run resource stop web')).out).toContain('target-role');
   expect((await crm('--dry-run configure primitive x Dummy')).out).toContain('x starts on');
-  expect(readFileSync(room.cib, 'utf8')).toBe(before);
+  expect(readFileSync(shell.cib, 'utf8')).toBe(before);
 });
 
 it('answers as JSON, also when it refuses', async () => {
@@ -154,32 +154,32 @@ it('works on shadows, and makes one the configuration', async () => {
     'resource param web show fake',
     'cib commit test',
   ];
-  const said = await room.crm([], lines.join('\n'));
+  const said = await shell.crm([], lines.join('\n'));
   expect(said.out).toContain('target-role');
   expect(await shown('web')).toContain('Stopped');
 });
 
 it('makes up situations', async () => {
-  const said = await room.crm([], 'cibstatus\nnode alpha unclean\nrun\n');
+  const said = await shell.crm([], 'cibstatus\nnode alpha unclean\nrun\n');
   expect(said.out).toMatch(/vip starts on beta/);
 });
 
 it('says what would follow', async () => {
   expect((await crm('what-if node-down alpha')).out).toMatch(/vip .*beta[\s\S]*web .*beta/);
   expect((await crm('what-if fail web')).out).toContain('web is stopped and started again');
-  const file = join(room.folder, 'new.crm');
+  const file = join(shell.folder, 'new.crm');
   writeFileSync(file, 'primitive more Dummy\n');
-  expect((await room.crm(['what-if', 'apply', file])).out).toContain('more starts on beta');
+  expect((await shell.crm(['what-if', 'apply', file])).out).toContain('more starts on beta');
 });
 
 describe('a file', () => {
   it('is taken whole or not at all, and all that is wrong is said at once', async () => {
-    const file = join(room.folder, 'web.crm');
+    const file = join(shell.folder, 'web.crm');
     writeFileSync(
       file,
       'primitive a Dummy\ngroup h b c\norder o1 \\\n  Sometimes: a vip\nprimitive b 1 2 3\nprimitive c Dummy\n',
     );
-    const said = await room.crm(['configure', 'load', 'update', file]);
+    const said = await shell.crm(['configure', 'load', 'update', file]);
     expect(said.code).toBe(1);
     expect(said.error.match(/^ERROR/gm)).toHaveLength(2);
     expect(said.error).toContain(`${file}:4:3\n  4 |   Sometimes: a vip\n    |   ^~~~~~~~~~\n`);
@@ -203,7 +203,7 @@ it.each([
 it('sets up the first node of a pair', async () => {
   const said = await crm('cluster init -N beta -i eth0 -i eth1');
   expect(said).toMatchObject({ code: 0, out: expect.stringContaining('crm cluster join -c alpha') });
-  const files = join(room.folder, 'home', 'ha.d');
+  const files = join(shell.folder, 'home', 'ha.d');
   expect(readFileSync(join(files, 'ha.cf'), 'utf8')).toMatch(
     /^node alpha beta\nbcast eth0\nbcast eth1\n[\s\S]*^crm respawn$/m,
   );

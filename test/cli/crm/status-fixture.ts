@@ -1,14 +1,14 @@
 /** A status report of the daemon for tests, with the fields that `crm doctor` reads. */
 import type { StatusReport } from '../../../src/protocol/status.ts';
 
-export interface Differently {
+export interface StatusOptions {
   readonly links: readonly string[];
   readonly down?: string;
   readonly deadtimeMs?: number;
   readonly weak?: readonly string[];
 }
 
-export function statusFixture({ links, down, deadtimeMs = 2000, weak = [] }: Differently): StatusReport {
+export function statusFixture({ links, down, deadtimeMs = 2000, weak = [] }: StatusOptions): StatusReport {
   const node = { uuid: '', status: 'active', generation: 1, product: 'pairbeat' } as const;
   return {
     apiVersion: '1',

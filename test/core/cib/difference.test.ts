@@ -23,12 +23,12 @@ describe('the difference of two configurations', () => {
         everything.replace('value="10"', `value="10"/><nvpair id="new-password" name="password" value="${value}"`),
       );
     const [one, other] = [withPassword('s3cret'), withPassword('0ther')];
-    const told = [cib, one, other, cib].flatMap((after, index, all) =>
+    const lines = [cib, one, other, cib].flatMap((after, index, all) =>
       index === 0 ? [] : differenceLines(configurationDifferences(all[index - 1]!, after)),
     );
-    expect(told).toHaveLength(3);
-    expect(told.join(' ')).toContain('password ****** -> ******');
-    expect(told.join(' ')).not.toMatch(/s3cret|0ther/);
+    expect(lines).toHaveLength(3);
+    expect(lines.join(' ')).toContain('password ****** -> ******');
+    expect(lines.join(' ')).not.toMatch(/s3cret|0ther/);
   });
 
   it('is one line for a changed value', () => {

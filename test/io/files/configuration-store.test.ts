@@ -78,8 +78,8 @@ describe('the configuration store on a real disk', () => {
       stores.push(await opened(await place(), { send }, index));
     }
     const [alpha, beta] = stores as [ConfigurationStore, ConfigurationStore];
-    alpha.handle({ type: 'peer', isMember: true, leads: true });
-    beta.handle({ type: 'peer', isMember: true, leads: false });
+    alpha.handle({ type: 'peer', isMember: true, isLocalCoordinator: true });
+    beta.handle({ type: 'peer', isMember: true, isLocalCoordinator: false });
     const answer = beta.commit({ document: cib('<a/>'), parent: '', ...asker });
     let isOver = false;
     void answer.finally(() => {

@@ -32,17 +32,17 @@ const opened = await openConfigurationStore(
   { node: values.node, parity: values.parity === '0' ? 0 : 1 },
   {
     nowUs,
-    send: (message) => say({ what: 'send', message: packed(message) }),
-    onChanged: ({ digest }) => say({ what: 'changed', digest }),
-    onProblem: ({ code }) => say({ what: 'problem', code }),
+    send: (message) => sendLine({ what: 'send', message: packed(message) }),
+    onChanged: ({ digest }) => sendLine({ what: 'changed', digest }),
+    onProblem: ({ code }) => sendLine({ what: 'problem', code }),
   },
 );
 if (!opened.ok) {
-  say({ what: 'problem', code: opened.problem.code });
+  sendLine({ what: 'problem', code: opened.problem.code });
   process.exit(1);
 }
 const store = opened.value;
-say({ what: 'started', condition: store.state.condition, digest: store.state.current?.entry.digest ?? '' });
+sendLine({ what: 'started', condition: store.state.condition, digest: store.state.current?.entry.digest ?? '' });
 
 setInterval(() => {
   if (nowUs() >= store.dueUs()) store.handle({ type: 'tick' });
@@ -52,7 +52,7 @@ for await (const line of createInterface({ input: process.stdin })) take(JSON.pa
 process.exit(0);
 
 function take(line: ParentLine): void {
-  if (line.what === 'peer') store.handle({ type: 'peer', isMember: line.isMember, leads: line.leads });
+  if (line.what === 'peer') store.handle({ type: 'peer', isMember: line.isMember, isLocalCoordinator: line.leads });
   else if (line.what === 'message') {
     const message = fromMessage(unpacked(line.message));
     if (message !== undefined) store.handle({ type: 'message', message });
@@ -71,8 +71,8 @@ async function commit(id: number, token: string, bytes: number): Promise<void> {
     tool: 'test',
   };
   const result = await store.commit(candidate);
-  if (result.ok) say({ what: 'answer', id, token, where: result.value.where, digest: result.value.digest });
-  else say({ what: 'refused', id, token, code: result.problem.code });
+  if (result.ok) sendLine({ what: 'answer', id, token, where: result.value.where, digest: result.value.digest });
+  else sendLine({ what: 'refused', id, token, code: result.problem.code });
 }
 
 /** Returns file operations that kill the process before step number `dieAt`. */
@@ -95,7 +95,7 @@ function dyingFiles(dieAt: number): FileOperations {
   };
 }
 
-function say(line: ChildLine): void {
+function sendLine(line: ChildLine): void {
   process.stdout.write(`${JSON.stringify(line)}\n`);
 }
 

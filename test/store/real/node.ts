@@ -15,7 +15,7 @@ export class RealNode {
   readonly directory: string;
   readonly parity: 0 | 1;
   /** Every line that the node has sent, across restarts. */
-  readonly heard: ChildLine[] = [];
+  readonly receivedLines: ChildLine[] = [];
   onLine: (line: ChildLine) => void = () => {};
   #child: ChildProcessByStdio<Writable, Readable, null> | undefined;
   #ended: Promise<void> = Promise.resolve();
@@ -41,7 +41,7 @@ export class RealNode {
     const started = new Promise<void>((resolve) => {
       createInterface({ input: child.stdout }).on('line', (text) => {
         const line = JSON.parse(text) as ChildLine;
-        this.heard.push(line);
+        this.receivedLines.push(line);
         if (line.what === 'started') resolve();
         this.onLine(line);
       });
@@ -56,7 +56,7 @@ export class RealNode {
     await started;
   }
 
-  tell(line: ParentLine): void {
+  send(line: ParentLine): void {
     this.#child?.stdin.write(`${JSON.stringify(line)}\n`);
   }
 

@@ -33,9 +33,9 @@ const restMs = 15_000;
 /** The number of newer versions after which an old one may have left the ring of 64. */
 const newerThatPushOut = 60;
 
-export async function realRound(seed: number, directory: string, lives = 3): Promise<RealResult> {
+export async function realRound(seed: number, directory: string, runs = 3): Promise<RealResult> {
   const round = new Round(seed, directory);
-  await round.run(lives);
+  await round.run(runs);
   return { objections: round.objections, counts: Object.fromEntries(round.counts) };
 }
 
@@ -59,14 +59,15 @@ class Round {
     this.#nodes = [node('alpha', 0), node('beta', 1)];
   }
 
-  async run(lives: number): Promise<void> {
-    for (const node of this.#nodes) node.onLine = (line) => this.#hear(node, line);
-    for (let life = 0; life < lives && this.objections.length === 0; life++) await this.#live();
+  async run(runs: number): Promise<void> {
+    for (const node of this.#nodes) node.onLine = (line) => this.#receiveLine(node, line);
+    for (let incarnation = 0; incarnation < runs && this.objections.length === 0; incarnation++)
+      await this.#runUntilKilled();
     await this.#rest();
   }
 
   /** Lets both nodes run and commit until one or both are killed. */
-  async #live(): Promise<void> {
+  async #runUntilKilled(): Promise<void> {
     const draw = this.#draw;
     const victims = draw.chance(0.4) ? [...this.#nodes] : [draw.pick(this.#nodes)];
     const isByStep = draw.chance(0.5);
@@ -86,7 +87,7 @@ class Round {
       await node.kill();
       this.#judge(node);
     }
-    for (const node of this.#nodes) node.tell({ what: 'peer', isMember: false, leads: false });
+    for (const node of this.#nodes) node.send({ what: 'peer', isMember: false, leads: false });
   }
 
   async #rest(): Promise<void> {
@@ -115,9 +116,9 @@ class Round {
   }
 
   #meet(): void {
-    const leader = this.#draw.between(0, 1);
+    const coordinator = this.#draw.between(0, 1);
     this.#nodes.forEach((node, index) => {
-      node.tell({ what: 'peer', isMember: true, leads: index === leader });
+      node.send({ what: 'peer', isMember: true, leads: index === coordinator });
     });
   }
 
@@ -126,11 +127,11 @@ class Round {
     this.#commits += 1;
     const bytes = draw.chance(0.1) ? draw.between(50_000, 200_000) : draw.between(0, 2000);
     const token = `token-${this.#commits}`;
-    draw.pick(this.#nodes).tell({ what: 'commit', id: this.#commits, token, bytes });
+    draw.pick(this.#nodes).send({ what: 'commit', id: this.#commits, token, bytes });
   }
 
-  #hear(node: RealNode, line: ChildLine): void {
-    if (line.what === 'send') this.#other(node).tell({ what: 'message', message: line.message });
+  #receiveLine(node: RealNode, line: ChildLine): void {
+    if (line.what === 'send') this.#other(node).send({ what: 'message', message: line.message });
     else if (line.what === 'answer') {
       this.#count(line.where === 'both' ? 'committed on both' : 'committed here only');
       const nodes = line.where === 'both' ? this.#nodes : [node];

@@ -22,7 +22,7 @@ export interface ClusterScript {
   readonly example: string;
 }
 
-const fixed =
+const fixedParameters =
   (...ingredients: readonly ScriptParameter[]) =>
   () =>
     ingredients;
@@ -55,22 +55,22 @@ const addressLine = (
 const mountLine = (
   id: string,
   device: string,
-  { directory: place = '', fstype: type = '' }: Readonly<Record<string, string>>,
+  { directory: mountPoint = '', fstype: type = '' }: Readonly<Record<string, string>>,
 ) =>
-  `primitive ${id} Filesystem${params({ device, directory: place, fstype: type })} op start timeout=60s op stop timeout=60s op monitor interval=20s timeout=40s`;
+  `primitive ${id} Filesystem${params({ device, directory: mountPoint, fstype: type })} op start timeout=60s op stop timeout=60s op monitor interval=20s timeout=40s`;
 
 export const clusterScripts: readonly ClusterScript[] = [
   {
     name: 'virtual-ip',
     summary: 'a virtual IP address that moves between the nodes',
-    ingredients: fixed({ name: 'id', meaning: 'resource ID', standard: 'vip' }, ip, netmask, nic),
+    ingredients: fixedParameters({ name: 'id', meaning: 'resource ID', standard: 'vip' }, ip, netmask, nic),
     lines: (values) => [addressLine(values['id']!, values)],
     example: 'virtual-ip ip=192.0.2.10 cidr_netmask=24',
   },
   {
     name: 'service',
     summary: 'a service and its IP address, as a group',
-    ingredients: fixed(
+    ingredients: fixedParameters(
       { name: 'id', meaning: 'resource ID of the service' },
       { name: 'agent', meaning: 'resource agent, such as systemd:nginx or ocf:heartbeat:apache' },
       ip,
@@ -90,7 +90,7 @@ export const clusterScripts: readonly ClusterScript[] = [
   {
     name: 'filesystem',
     summary: 'a file system on shared storage, mounted on one node',
-    ingredients: fixed(
+    ingredients: fixedParameters(
       { name: 'id', meaning: 'resource ID', standard: 'fs' },
       { name: 'device', meaning: 'block device, by a name that is the same on both nodes' },
       directory,
@@ -102,7 +102,7 @@ export const clusterScripts: readonly ClusterScript[] = [
   {
     name: 'drbd',
     summary: 'a DRBD device with a file system, mounted on the promoted node',
-    ingredients: fixed(
+    ingredients: fixedParameters(
       { name: 'id', meaning: 'resource ID of the DRBD primitive', standard: 'drbd' },
       { name: 'drbd_resource', meaning: 'name of the DRBD resource in /etc/drbd.d' },
       { name: 'device', meaning: 'DRBD device, such as /dev/drbd0' },

@@ -17,7 +17,7 @@ import {
   readSets,
   resourceSetsText,
   setConstraintText,
-  takesSetMark,
+  takeSetKeyword,
   withQualifier,
 } from './resource-sets.ts';
 import { readId } from './resources.ts';
@@ -89,7 +89,7 @@ export function readColocation(cursor: Cursor): RawElement {
   cursor.requireArguments(2);
   const id = readId(cursor);
   const score = readScore(cursor);
-  const isSet = takesSetMark(cursor);
+  const isSet = takeSetKeyword(cursor);
   const sets = readSets(cursor, 'role');
   const attribute = cursor.match(/^node-attribute=(.+)$/, 'node-attribute=')?.[1];
   endSets(cursor);
@@ -119,7 +119,7 @@ export function readOrder(cursor: Cursor): RawElement {
   const id = readId(cursor);
   const given = cursor.match(/^([^:]+):$/, ...kinds.map((kind) => `${kind}:`), '<score>:')?.[1];
   const kind = given === undefined ? undefined : kindOf(cursor, given);
-  const isSet = takesSetMark(cursor);
+  const isSet = takeSetKeyword(cursor);
   const sets = readSets(cursor, 'action');
   cursor.expect('symmetrical=true', 'symmetrical=false');
   const isSymmetrical = parseBoolean(/^symmetrical=(.+)$/.exec(cursor.nextWord)?.[1]);

@@ -6,7 +6,7 @@
  */
 import type { Attributes } from '../../../core/cib/model.ts';
 
-const standard: Readonly<Record<string, Attributes>> = {
+const defaults: Readonly<Record<string, Attributes>> = {
   rule: { 'boolean-op': 'and' },
   expression: { type: 'string' },
   op: { interval: '0' },
@@ -15,4 +15,4 @@ const standard: Readonly<Record<string, Attributes>> = {
 };
 
 /** Returns the default attributes of the elements with this name. */
-export const defaultAttributes = (name: string): Attributes => standard[name] ?? {};
+export const defaultAttributes = (name: string): Attributes => defaults[name] ?? {};

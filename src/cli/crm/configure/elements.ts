@@ -40,6 +40,6 @@ export const isId = (text: string): boolean => /^[\p{L}_][\p{L}\p{N}\p{M}_.-]*$/
  * substring of its parent's, so `includes` tests whether a tree contains an element.
  */
 export function comparableText({ name, attributes, children }: RawElement): string {
-  const sorted = Object.entries(attributes).sort(([left], [other]) => (left < other ? -1 : 1));
+  const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
   return `<${name} ${JSON.stringify(sorted)}${children.map(comparableText).join('')}>`;
 }

@@ -13,7 +13,7 @@ import { defaultAttributes } from './default-attributes.ts';
 export function keepIds(known: RawElement, created: RawElement): RawElement {
   const used = new Set<RawElement>();
   const children = created.children.map((child) => {
-    const same = known.children.find((other) => !used.has(other) && isSamePart(other, child));
+    const same = known.children.find((right) => !used.has(right) && isSamePart(right, child));
     if (same === undefined) return child;
     used.add(same);
     return keepIds(same, child);
@@ -21,7 +21,7 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
   const { id } = known.attributes;
   const value = created.attributes['value'] === maskedValue ? known.attributes['value'] : undefined;
   const omittedDefaults = Object.entries(defaultAttributes(created.name)).filter(
-    ([name, standard]) => known.attributes[name] === standard && created.attributes[name] === undefined,
+    ([name, defaultValue]) => known.attributes[name] === defaultValue && created.attributes[name] === undefined,
   );
   const attributes = {
     ...Object.fromEntries(omittedDefaults),
@@ -41,9 +41,9 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
  * Returns whether two inner elements define the same thing. It compares identifying attributes, such as the name, and
  * ignores values.
  */
-function isSamePart(left: RawElement, other: RawElement): boolean {
-  if (left.name !== other.name) return false;
+function isSamePart(left: RawElement, right: RawElement): boolean {
+  if (left.name !== right.name) return false;
   const about = ['id-ref', 'name', 'interval', 'role', 'attribute', 'operation'] as const;
-  if (other.attributes['id'] !== undefined && left.attributes['id'] !== other.attributes['id']) return false;
-  return about.every((name) => left.attributes[name] === other.attributes[name]);
+  if (right.attributes['id'] !== undefined && left.attributes['id'] !== right.attributes['id']) return false;
+  return about.every((name) => left.attributes[name] === right.attributes[name]);
 }

@@ -50,12 +50,12 @@ export function load(
   for (const id of repeatedIds)
     remarks.push({ level: 'WARNING', text: `${id} is defined more than once; the last definition is used` });
   const deletions = editedIds.filter((id) => !definedIds.includes(id)).map((id) => `delete ${quoted(id)}`);
-  let waiting = [...statements, ...withComments(logicalLines(deletions.join('\n')))];
+  let pending = [...statements, ...withComments(logicalLines(deletions.join('\n')))];
   let faults: FileError[] = [];
-  for (let last = -1; waiting.length > 0 && waiting.length !== last; ) {
-    last = waiting.length;
+  for (let last = -1; pending.length > 0 && pending.length !== last; ) {
+    last = pending.length;
     faults = [];
-    waiting = waiting.filter(({ line, comments }) => {
+    pending = pending.filter(({ line, comments }) => {
       // Deleting one object may already have deleted another, such as its constraints.
       const isDeleted = deletions.includes(line.text) && reader.draft.find(splitCommand(line.text)[1]!) === undefined;
       if (isDeleted) return false;
@@ -96,12 +96,12 @@ function inPreviousOrder(configuration: RawElement, before: RawElement): RawElem
     ({ name, children }) => children.length === 0 && !configuration.children.some((section) => section.name === name),
   );
   const sections = configuration.children.map((section) => {
-    const former = before.children.find(({ name }) => name === section.name)?.children.map(idOf) ?? [];
-    const placeOf = (object: RawElement): number => {
-      const place = former.indexOf(idOf(object));
-      return place < 0 ? former.length : place;
+    const previousIds = before.children.find(({ name }) => name === section.name)?.children.map(idOf) ?? [];
+    const indexOf = (object: RawElement): number => {
+      const index = previousIds.indexOf(idOf(object));
+      return index < 0 ? previousIds.length : index;
     };
-    const children = [...section.children].sort((left, other) => placeOf(left) - placeOf(other));
+    const children = [...section.children].sort((left, right) => indexOf(left) - indexOf(right));
     return section.name === 'fencing-topology' ? section : { ...section, children };
   });
   return { ...configuration, children: [...sections, ...empty] };

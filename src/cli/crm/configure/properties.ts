@@ -115,7 +115,7 @@ const hasStatementSyntax = ({ name, attributes, children }: RawElement, at: numb
     ? at === 0 && children.every((child) => /^(expression|date_expression)$/.test(child.name))
     : name === 'nvpair' && attributes['value'] !== undefined && !/^$|\n/.test(attributes['value']);
 
-const byId = (left: RawElement, other: RawElement): number => (idOf(left) < idOf(other) ? -1 : 1);
+const byId = (left: RawElement, right: RawElement): number => (idOf(left) < idOf(right) ? -1 : 1);
 
 export function propertyValue(draft: Draft, name: string): string {
   const pairs = draft.childrenOf('crm_config').flatMap(({ children }) => children);

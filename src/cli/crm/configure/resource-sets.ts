@@ -149,8 +149,8 @@ export function resourceSetsText(children: readonly RawElement[], qualifier: Qua
 }
 
 /** The word that makes a constraint between two resources use sets anyway. */
-const setMark = '_rsc_set_';
-export const takesSetMark = (cursor: Cursor): boolean => cursor.match(/^_rsc_set_$/i) !== undefined;
+const setKeyword = '_rsc_set_';
+export const takeSetKeyword = (cursor: Cursor): boolean => cursor.match(/^_rsc_set_$/i) !== undefined;
 
 /**
  * Prints the sets of a colocation or order. Returns undefined if the text would be parsed as something else: a single
@@ -171,5 +171,5 @@ export function setConstraintText(children: readonly RawElement[], qualifier: Qu
   const count = sets.flatMap((set) => set.children).length;
   if (merge || count < 2) return undefined;
   const looksLikePair = count === 2 && (sets.length === 2 || isPlain(sets[0]!));
-  return `${looksLikePair ? `${setMark} ` : ''}${resourceSetsText(sets, qualifier)}`;
+  return `${looksLikePair ? `${setKeyword} ` : ''}${resourceSetsText(sets, qualifier)}`;
 }

@@ -56,4 +56,4 @@ function comparableChild(child: RawElement): unknown[] {
 }
 
 const attributesOf = (name: string, attributes: RawElement['attributes']): unknown =>
-  Object.entries({ ...defaultAttributes(name), ...attributes }).sort(([left], [other]) => (left < other ? -1 : 1));
+  Object.entries({ ...defaultAttributes(name), ...attributes }).sort(([left], [right]) => (left < right ? -1 : 1));

@@ -151,7 +151,7 @@ export function configurationText(
   const texts = statements.flatMap((statement) => {
     if ('change' in statement) return statement.texts(draft, printOptions, { keyword: statement.keyword, selected });
     const own = objects.filter(({ name }) => statement.elements.includes(name));
-    return (isSorted ? own.sort((left, other) => compare(sortKey(left), sortKey(other))) : own).map((object) =>
+    return (isSorted ? own.sort((left, right) => compare(sortKey(left), sortKey(right))) : own).map((object) =>
       objectText(statement, object, printOptions),
     );
   });
@@ -171,7 +171,7 @@ function objectText(statement: Statement, object: RawElement, printOptions: Prin
 
 const sortKey = ({ name, attributes }: RawElement): string =>
   (name === 'node' ? attributes['uname'] : attributes['id']) ?? '';
-const compare = (left: string, other: string): number => (left < other ? -1 : Number(left > other));
+const compare = (left: string, right: string): number => (left < right ? -1 : Number(left > right));
 
 /** Returns the IDs that `id-ref` attributes refer to: all of them, or only those of rules. */
 function referencesIn({ name, attributes, children }: RawElement, all: boolean): ReadonlySet<string> {

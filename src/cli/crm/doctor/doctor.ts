@@ -15,5 +15,5 @@ import { resourceRules } from './resources.ts';
 export function runDoctorRules(checked: CheckedConfiguration): readonly Finding[] {
   const found = [...fencingRules, ...networkRules, ...resourceRules, ...leftoverRules].flatMap((rule) => rule(checked));
   const isError = ({ severity }: Finding): number => Number(severity === 'error');
-  return found.sort((one, other) => isError(other) - isError(one));
+  return found.sort((left, right) => isError(right) - isError(left));
 }

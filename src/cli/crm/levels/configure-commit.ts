@@ -25,13 +25,13 @@ const dayMs = 86_400_000;
 
 export async function commit(call: Call): Promise<number> {
   const { context, words } = call;
-  const { options, system, editing: work } = context;
+  const { options, system, editing } = context;
   const at = words.indexOf('--confirm');
   const confirmMs = at < 0 ? undefined : (parseDurationMs(words[at + 1] ?? '60s') ?? 0);
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
     return call.misuse('--confirm takes a time from 1s to 24h, such as 60s');
-  if (work === undefined || !work.bench.session.isChanged) return exitCodes.ok;
-  const { reading: snapshot, bench: workingCopy } = work;
+  if (editing === undefined || !editing.bench.session.isChanged) return exitCodes.ok;
+  const { reading: snapshot, bench: workingCopy } = editing;
   const isForced = options.force || words.includes('force') || words.includes('--force');
   const { errors, remarks } = workingCopy.validate(system);
   const after = workingCopy.document();
@@ -62,14 +62,14 @@ export async function commit(call: Call): Promise<number> {
   const source = await context.source();
   // A cluster enforces the deadline itself. For a CIB file, a background process has to wait for it.
   const isForCluster = source.ok && source.value.confirm !== undefined;
-  const guard = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
+  const rollbackTimer = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
   const done = await context.commit(snapshot, after.cib, 'crm configure', {
-    token: guard?.token,
+    token: rollbackTimer?.token,
     root: after.root,
     confirmWithinMs: isForCluster ? confirmMs : undefined,
   });
   if (!done.ok) {
-    guard?.cancel();
+    rollbackTimer?.cancel();
     const code = call.refuse(done.problem, exitCodes.error);
     if (context.prompt !== undefined && /^(configuration-stale|cib-file-changed)$/.test(done.problem.code))
       system.terminal.error(keepDraftText);

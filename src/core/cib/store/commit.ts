@@ -52,9 +52,9 @@ export function enqueue(step: StoreStep, candidate: Candidate, requester: Reques
  * with a new version.
  */
 export function mayCommit(state: StoreState): boolean {
-  const { isMember, isLocalCoordinator: leads, head } = state.peer;
+  const { isMember, isLocalCoordinator, head } = state.peer;
   // This node could not write the active version. The coordinator has it on disk, and can create the next one.
-  if (state.unwritten !== undefined) return isMember && !leads;
+  if (state.unwritten !== undefined) return isMember && !isLocalCoordinator;
   if (!isMember) return true;
   const relation = head === undefined ? 'apart' : relationTo(state, head);
   return relation === 'same' || (coordinates(state) && relation === 'ahead');
@@ -64,8 +64,8 @@ export function mayCommit(state: StoreState): boolean {
  * Returns whether the commit is proposed to the peer instead of being made here. The caller has checked `mayCommit`.
  */
 export function isForPeer(state: StoreState, { isHandedBack }: QueuedCommit): boolean {
-  const { isMember, isLocalCoordinator: leads, head } = state.peer;
-  if (!isMember || leads) return false;
+  const { isMember, isLocalCoordinator, head } = state.peer;
+  if (!isMember || isLocalCoordinator) return false;
   if (state.unwritten !== undefined) return true;
   return isHandedBack !== true && head !== undefined && relationTo(state, head) === 'same';
 }
@@ -159,15 +159,15 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
  * reverted with it.
  */
 function confirmationFields(
-  { confirmWithinMs: trialMs, endsTrial, who }: Candidate,
+  { confirmWithinMs, endsTrial, who }: Candidate,
   version: Version,
   current: VersionEntry | undefined,
 ): Pick<VersionEntry, 'trial' | 'endsTrial'> {
   if (endsTrial === true) return { endsTrial };
-  if (trialMs === undefined || current === undefined)
+  if (confirmWithinMs === undefined || current === undefined)
     return current?.trial === undefined ? {} : { trial: current.trial };
   const { before, beforeVersion } = current.trial ?? { before: current.digest, beforeVersion: current.version };
-  return { trial: { before, beforeVersion, version, withinMs: trialMs, who: sanitizeName(who) } };
+  return { trial: { before, beforeVersion, version, withinMs: confirmWithinMs, who: sanitizeName(who) } };
 }
 
 /**

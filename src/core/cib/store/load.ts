@@ -47,7 +47,7 @@ export function createLoader(sha256: Sha256): Loader {
   const files: StoredFiles = new Map();
   const damaged: string[] = [];
   let newest: LoadedVersion | undefined;
-  let published: FileContent | VersionFile = 'missing';
+  let cibXml: FileContent | VersionFile = 'missing';
 
   const consider = (file: VersionFile, bytes: Uint8Array): void => {
     if (isAbove(file.entry.version, newest?.entry.version)) newest = { ...file, bytes };
@@ -57,7 +57,7 @@ export function createLoader(sha256: Sha256): Loader {
     add(name, content) {
       const file = content instanceof Uint8Array ? decodeVersionFile(content, sha256) : undefined;
       if (name === currentFile) {
-        published = file ?? content;
+        cibXml = file ?? content;
         if (file !== undefined) consider(file, content as Uint8Array);
       } else if (file !== undefined) {
         files.set(name, { entry: file.entry, bytes: (content as Uint8Array).length });
@@ -65,9 +65,9 @@ export function createLoader(sha256: Sha256): Loader {
       } else if (content !== 'missing') damaged.push(name);
     },
     finish() {
-      const isVerified = typeof published === 'object' && !(published instanceof Uint8Array);
-      const isDamaged = !isVerified && published !== 'missing';
-      const isForeignOnly = published instanceof Uint8Array && files.size === 0 && damaged.length === 0;
+      const isVerified = typeof cibXml === 'object' && !(cibXml instanceof Uint8Array);
+      const isDamaged = !isVerified && cibXml !== 'missing';
+      const isForeignOnly = cibXml instanceof Uint8Array && files.size === 0 && damaged.length === 0;
       const condition =
         newest !== undefined ? 'loaded' : conditionWithout(isForeignOnly, isDamaged || damaged.length > 0);
       const used = newest === undefined ? '' : versionText(newest.entry.version);
@@ -77,8 +77,8 @@ export function createLoader(sha256: Sha256): Loader {
         condition,
         files,
         current: newest,
-        rejected: published instanceof Uint8Array ? published : undefined,
-        isCurrentFileStale: !isVerified || (published as VersionFile).entry.digest !== newest?.entry.digest,
+        rejected: cibXml instanceof Uint8Array ? cibXml : undefined,
+        isCurrentFileStale: !isVerified || (cibXml as VersionFile).entry.digest !== newest?.entry.digest,
         skipped: damaged.filter(isRingFile).length,
         problems,
       };

@@ -94,13 +94,15 @@ function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
  */
 function requestedConfirmation(
   state: StoreState,
-  { confirmWithinMs: trialMs, endsTrial, who }: QueuedCommit['candidate'],
+  { confirmWithinMs, endsTrial, who }: QueuedCommit['candidate'],
 ): Partial<VersionEntry> {
   const current = activeVersion(state);
   if (endsTrial === true) return { endsTrial };
-  if (trialMs === undefined || current === undefined) return {};
+  if (confirmWithinMs === undefined || current === undefined) return {};
   const { digest, version } = current.entry;
-  return { trial: { before: digest, beforeVersion: version, version, withinMs: trialMs, who: sanitizeName(who) } };
+  return {
+    trial: { before: digest, beforeVersion: version, version, withinMs: confirmWithinMs, who: sanitizeName(who) },
+  };
 }
 
 /**

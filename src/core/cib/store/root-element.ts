@@ -107,7 +107,7 @@ function startOfRoot(document: string): number {
   }
 }
 
-function endOf(document: string, mark: string, from: number): number | undefined {
-  const found = document.indexOf(mark, from);
-  return found < 0 ? undefined : found + mark.length;
+function endOf(document: string, delimiter: string, from: number): number | undefined {
+  const found = document.indexOf(delimiter, from);
+  return found < 0 ? undefined : found + delimiter.length;
 }

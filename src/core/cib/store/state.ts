@@ -58,11 +58,11 @@ export type StoreEvent =
   /** The result of a `replace` or `remove` effect. */
   | { readonly type: 'written'; readonly id: number; readonly result: Result<void> }
   /**
-   * The peer has joined, perhaps as a new incarnation, or has left. `leads` is true if this node is the coordinator.
+   * The peer has joined, perhaps as a new incarnation, or has left. `isLocalCoordinator` is true if this node is the coordinator.
    */
-  | { readonly type: 'peer'; readonly isMember: boolean; readonly leads: boolean }
+  | { readonly type: 'peer'; readonly isMember: boolean; readonly isLocalCoordinator: boolean }
   /** This node's current precedence facts. */
-  | { readonly type: 'standing'; readonly standing: PrecedenceFacts }
+  | { readonly type: 'precedence'; readonly precedence: PrecedenceFacts }
   | { readonly type: 'message'; readonly message: StoreMessage }
   /** The result of a `read` effect. `bytes` is undefined if the file is missing or unreadable. */
   | { readonly type: 'read'; readonly digest: Digest; readonly bytes: Uint8Array | undefined }

@@ -70,21 +70,21 @@ export function stepStore(state: StoreState, event: StoreEvent, nowUs: Microseco
 
 /** Returns the time at which the next `tick` is due, or infinity if none is. */
 export function dueUs(state: StoreState): Microseconds {
-  const { peer, retryAtUs, unacknowledged: unconfirmed, unwritten, proposal, incoming, waiting, job: work } = state;
+  const { peer, retryAtUs, unacknowledged: unconfirmed, unwritten, proposal, incoming, waiting, job } = state;
   return Math.min(
-    work === undefined ? (unwritten?.retryAtUs ?? never) : never,
+    job === undefined ? (unwritten?.retryAtUs ?? never) : never,
     peer.isMember ? retryAtUs : never,
     unconfirmed?.answerByUs ?? never,
     proposal?.answerByUs ?? never,
     proposal?.offerAtUs ?? never,
-    work?.purpose.kind === 'commit' && work.purpose.requester !== undefined ? work.purpose.answerByUs : never,
+    job?.purpose.kind === 'commit' && job.purpose.requester !== undefined ? job.purpose.answerByUs : never,
     ...waiting.map(({ answerByUs }) => answerByUs),
     ...purposes.map((purpose) => {
       const item = incoming[purpose];
       if (item === undefined) return never;
       // A complete version may still be requesting the copy of another one. Any other complete file only waits for the
       // write job to end.
-      const isAsking = item.completeFile === undefined || (purpose === 'version' && work === undefined);
+      const isAsking = item.completeFile === undefined || (purpose === 'version' && job === undefined);
       return isAsking ? item.askAtUs : never;
     }),
   );
@@ -105,7 +105,7 @@ function handleEvent(step: StoreStep, event: StoreEvent): void {
     }
     case 'peer':
       return onPeer(step, event);
-    case 'standing':
+    case 'precedence':
       return onPrecedenceFacts(step, event);
     case 'message':
       if (step.state.peer.isMember) onMessage(step, event.message);
@@ -158,10 +158,10 @@ function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind:
 
 function onTick(step: StoreStep): void {
   const { state, nowUs } = step;
-  const { unacknowledged: unconfirmed, proposal, job: work } = state;
-  if (work?.purpose.kind === 'commit' && nowUs >= work.purpose.answerByUs) {
-    answer(step, work.purpose.requester, failure('configuration-outcome-unknown'));
-    work.purpose.requester = undefined;
+  const { unacknowledged: unconfirmed, proposal, job } = state;
+  if (job?.purpose.kind === 'commit' && nowUs >= job.purpose.answerByUs) {
+    answer(step, job.purpose.requester, failure('configuration-outcome-unknown'));
+    job.purpose.requester = undefined;
   }
   for (const { requester } of state.waiting.filter(({ answerByUs }) => nowUs >= answerByUs))
     answer(step, requester, failure('configuration-not-in-sync'));
@@ -195,13 +195,13 @@ function startNextJob(step: StoreStep): void {
   }
 }
 
-function isIdle({ job: work, unacknowledged: unconfirmed, proposal }: StoreState): boolean {
-  return work === undefined && unconfirmed === undefined && proposal === undefined;
+function isIdle({ job, unacknowledged: unconfirmed, proposal }: StoreState): boolean {
+  return job === undefined && unconfirmed === undefined && proposal === undefined;
 }
 
-function onJobEnded(step: StoreStep, work: WriteJob, result: JobResult): void {
-  if (result.ok) onJobDone(step, work);
-  else onJobFailed(step, work, result.problem, result.isUncertain);
+function onJobEnded(step: StoreStep, job: WriteJob, result: JobResult): void {
+  if (result.ok) onJobDone(step, job);
+  else onJobFailed(step, job, result.problem, result.isUncertain);
 }
 
 function onJobDone(step: StoreStep, { purpose, next }: WriteJob): void {

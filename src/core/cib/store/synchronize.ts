@@ -25,9 +25,12 @@ import {
 import { forgetTransfers, offer, resendOffer } from './transfer.ts';
 import { type Digest, noPrecedence } from './version-file.ts';
 
-export function onPeer(step: StoreStep, { isMember, leads }: StoreEvent & { readonly type: 'peer' }): void {
+export function onPeer(
+  step: StoreStep,
+  { isMember, isLocalCoordinator }: StoreEvent & { readonly type: 'peer' },
+): void {
   const { state } = step;
-  state.peer = { isMember, isLocalCoordinator: leads, head: undefined, refusal: undefined };
+  state.peer = { isMember, isLocalCoordinator, head: undefined, refusal: undefined };
   state.wanted = undefined;
   state.tries = 0;
   forgetTransfers(step);
@@ -100,12 +103,12 @@ export function onRefused(step: StoreStep, digest: Digest, code: string, reason:
 }
 
 /** Records this node's precedence facts. They accumulate only while the nodes are not in sync. */
-export function onPrecedenceFacts(step: StoreStep, { standing }: StoreEvent & { readonly type: 'standing' }): void {
+export function onPrecedenceFacts(step: StoreStep, { precedence }: StoreEvent & { readonly type: 'precedence' }): void {
   const { state } = step;
-  state.currentPrecedence = standing;
+  state.currentPrecedence = precedence;
   const { isMember, head } = state.peer;
   const isAgreed = isMember && head !== undefined && relationTo(state, head) === 'same';
-  if (!isAgreed) state.precedenceSinceSync = mergePrecedence(state.precedenceSinceSync, standing);
+  if (!isAgreed) state.precedenceSinceSync = mergePrecedence(state.precedenceSinceSync, precedence);
 }
 
 function onPeerGone(step: StoreStep): void {

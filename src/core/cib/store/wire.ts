@@ -140,9 +140,9 @@ function headFrom(text: (name: string) => string): Head | undefined {
 function chainFrom(text: string): readonly ChainLink[] | undefined {
   const links = text === '' ? [] : text.split(' ').slice(0, chainMax);
   const read = links.map((link): ChainLink | undefined => {
-    const [digest = '', standing] = link.split(':');
-    const alone = standing === undefined ? undefined : precedenceFrom(standing);
-    if (!isDigest(digest) || (standing !== undefined && alone === undefined)) return undefined;
+    const [digest = '', precedence] = link.split(':');
+    const alone = precedence === undefined ? undefined : precedenceFrom(precedence);
+    if (!isDigest(digest) || (precedence !== undefined && alone === undefined)) return undefined;
     return alone === undefined ? { digest } : { digest, alone };
   });
   return read.every((link) => link !== undefined) ? (read as ChainLink[]) : undefined;

@@ -69,45 +69,45 @@ export function beginRepair(step: StoreStep, current: LoadedVersion): void {
 
 /** Handles the result of one write. Returns the job and its result if the job has ended, and undefined otherwise. */
 export function onWritten(step: StoreStep, id: number, failed: Problem | undefined): [WriteJob, JobResult] | undefined {
-  const { job: work, options } = step.state;
-  if (work === undefined || work.id !== id) return undefined;
+  const { job, options } = step.state;
+  if (job === undefined || job.id !== id) return undefined;
   const problem = failed && { code: failed.code, fields: { ...failed.fields, node: options.node } };
-  const result = work.failed === undefined ? afterWrite(step, work, problem) : afterRollback(work.failed, problem);
+  const result = job.failed === undefined ? afterWrite(step, job, problem) : afterRollback(job.failed, problem);
   if (result === undefined) return undefined;
   step.state.job = undefined;
-  return [work, result];
+  return [job, result];
 }
 
 function start(step: StoreStep, task: Pick<WriteJob, 'purpose' | 'next' | 'versionsToKeep'>, writes: Write[]): void {
-  const work: WriteJob = { ...task, writes, at: 0, id: 0, failed: undefined };
-  step.state.job = work;
-  emit(step, work, writes[0]!);
+  const job: WriteJob = { ...task, writes, at: 0, id: 0, failed: undefined };
+  step.state.job = job;
+  emit(step, job, writes[0]!);
 }
 
-function emit({ state, effects }: StoreStep, work: WriteJob, { name, bytes }: Pick<Write, 'name' | 'bytes'>): void {
-  work.id = state.nextId++;
+function emit({ state, effects }: StoreStep, job: WriteJob, { name, bytes }: Pick<Write, 'name' | 'bytes'>): void {
+  job.id = state.nextId++;
   effects.push(
-    bytes === undefined ? { type: 'remove', id: work.id, name } : { type: 'replace', id: work.id, name, bytes },
+    bytes === undefined ? { type: 'remove', id: job.id, name } : { type: 'replace', id: job.id, name, bytes },
   );
 }
 
-function afterWrite(step: StoreStep, work: WriteJob, problem: Problem | undefined): JobResult | undefined {
+function afterWrite(step: StoreStep, job: WriteJob, problem: Problem | undefined): JobResult | undefined {
   const { state } = step;
-  const write = work.writes[work.at]!;
+  const write = job.writes[job.at]!;
   if (problem === undefined) recordWrite(state, write);
-  else if (write.isRequired) return afterRequiredWriteFailed(step, work, write, problem);
+  else if (write.isRequired) return afterRequiredWriteFailed(step, job, write, problem);
   else report(step, problem);
-  work.at += 1;
-  if (work.at === work.writes.length) work.writes.push(...surplusRemoval(state, work.next, problem));
-  const next = work.writes[work.at];
+  job.at += 1;
+  if (job.at === job.writes.length) job.writes.push(...surplusRemoval(state, job.next, problem));
+  const next = job.writes[job.at];
   if (next === undefined) return { ok: true };
-  emit(step, work, next);
+  emit(step, job, next);
   return undefined;
 }
 
 function afterRequiredWriteFailed(
   step: StoreStep,
-  work: WriteJob,
+  job: WriteJob,
   write: Write,
   problem: Problem,
 ): JobResult | undefined {
@@ -117,8 +117,8 @@ function afterRequiredWriteFailed(
   if (!isRingFile(write.name)) return { ok: false, problem, isUncertain: false };
   // The version may have reached the disk, so its number must not be used again.
   state.skipped += 1;
-  work.failed = problem;
-  emit(step, work, { name: write.name, bytes: undefined });
+  job.failed = problem;
+  emit(step, job, { name: write.name, bytes: undefined });
   return undefined;
 }
 

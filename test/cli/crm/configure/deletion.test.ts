@@ -2,15 +2,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Room } from '../surroundings.ts';
+import { ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let shell: ShellFixture;
 beforeEach(() => {
-  room = new Room();
+  shell = new ShellFixture();
 });
-afterEach(() => room.leave());
+afterEach(() => shell.remove());
 
-const configure = (...words: string[]) => room.crm(['configure', ...words]);
+const configure = (...words: string[]) => shell.crm(['configure', ...words]);
 
 describe('deleting a running resource', () => {
   const started = (id: string): string =>
@@ -32,10 +32,10 @@ describe('deleting a running resource', () => {
       primitive idle Dummy meta target-role=Stopped
       group g db
       clone caches cache`;
-    expect((await room.crm(['configure'], statements)).code).toBe(0);
+    expect((await shell.crm(['configure'], statements)).code).toBe(0);
     const history = ['web', 'db', 'cache', 'stopping'].map(started).join('');
     const status = `<status>${online('1', 'alpha', history)}${online('2', 'beta', '')}</status>`;
-    writeFileSync(room.cib, readFileSync(room.cib, 'utf8').replace('<status/>', status));
+    writeFileSync(shell.cib, readFileSync(shell.cib, 'utf8').replace('<status/>', status));
   });
 
   it.each([
@@ -47,10 +47,10 @@ describe('deleting a running resource', () => {
     ['filter true web', 'web'],
     ['filter true', 'web'],
   ])('is refused for "%s"', async (line, id) => {
-    room.programOutput = async () => ({ code: 0, output: '' });
-    const before = readFileSync(room.cib, 'utf8');
+    shell.programOutput = async () => ({ code: 0, output: '' });
+    const before = readFileSync(shell.cib, 'utf8');
     const { code, error } = await configure(...line.split(' '));
-    expect([code, readFileSync(room.cib, 'utf8')]).toEqual([1, before]);
+    expect([code, readFileSync(shell.cib, 'utf8')]).toEqual([1, before]);
     expect(error).toContain(`resource ${id} is running on alpha`);
   });
 
@@ -62,18 +62,18 @@ describe('deleting a running resource', () => {
     ['configure delete stopping', 'stopping'],
     ['configure delete g', 'g'],
   ])('is not what stops "%s"', async (line, id) => {
-    expect((await room.crm(line.split(' '))).code).toBe(0);
+    expect((await shell.crm(line.split(' '))).code).toBe(0);
     expect((await configure('show', id)).error).toContain('does not exist');
   });
 
   it('does not include renaming it in an editor', async () => {
-    room.programOutput = async () => ({ code: 0, output: 'primitive site @base params fake=web\n' });
+    shell.programOutput = async () => ({ code: 0, output: 'primitive site @base params fake=web\n' });
     expect((await configure('filter', 'sed', 'web')).code).toBe(0);
     expect((await configure('show', 'site', 'web')).error).toContain('object web does not exist');
   });
 
   it('gives a warning in "load replace"', async () => {
-    const file = join(room.folder, 'new.crm');
+    const file = join(shell.folder, 'new.crm');
     writeFileSync(file, 'primitive other Dummy\n');
     const { code, error } = await configure('load', 'replace', file);
     expect(code).toBe(0);
@@ -95,6 +95,6 @@ it.each([
   ['colocation c inf: x a', ''],
 ])('turns "%s" into "%s" when x is deleted', async (constraint, remaining) => {
   const primitives = ['x', 'a', 'b', 'd'].map((id) => `primitive ${id} Dummy\n`).join('');
-  expect((await room.crm(['configure'], `${primitives}${constraint}\ncommit\ndelete x\n`)).code).toBe(0);
+  expect((await shell.crm(['configure'], `${primitives}${constraint}\ncommit\ndelete x\n`)).code).toBe(0);
   expect((await configure('show', 'type:colocation', 'type:order')).out.trim()).toBe(remaining);
 });

@@ -3,12 +3,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
-import { Room } from '../surroundings.ts';
+import { ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let shell: ShellFixture;
 let before: string;
 beforeEach(async () => {
-  room = new Room();
+  shell = new ShellFixture();
   const statements = `node 1: alpha
     node 2: beta
     property fencing-enabled=false
@@ -17,17 +17,17 @@ beforeEach(async () => {
     primitive c Dummy
     group g c
     alert mail /bin/true`;
-  await room.crm(['configure'], statements);
-  before = readFileSync(room.cib, 'utf8');
+  await shell.crm(['configure'], statements);
+  before = readFileSync(shell.cib, 'utf8');
 });
-afterEach(() => room.leave());
+afterEach(() => shell.remove());
 
-const show = async (...ids: string[]): Promise<string> => (await room.crm(['configure', 'show', ...ids])).out;
+const show = async (...ids: string[]): Promise<string> => (await shell.crm(['configure', 'show', ...ids])).out;
 
 function load(text: string) {
-  const file = join(room.folder, 'input.crm');
+  const file = join(shell.folder, 'input.crm');
   writeFileSync(file, text);
-  return room.crm(['configure', 'load', 'update', file]);
+  return shell.crm(['configure', 'load', 'update', file]);
 }
 
 const badStatements: [line: string, message: string][] = [
@@ -55,7 +55,7 @@ const badStatements: [line: string, message: string][] = [
 
 it.each(badStatements)('refuses %j in a file, and with it the whole file', async (line, message) => {
   const { code, error } = await load(`primitive good Dummy\n${line}\n`);
-  expect([code, readFileSync(room.cib, 'utf8')]).toEqual([1, before]);
+  expect([code, readFileSync(shell.cib, 'utf8')]).toEqual([1, before]);
   expect(error).toContain(message);
 });
 
@@ -76,14 +76,14 @@ it.each<[string, string]>([
   ['quit now', 'does not take these arguments: now'],
   ['resource param a set fake “2”', 'Typographic quotation mark'],
 ])('refuses %j in a script, and does not commit the other lines by itself', async (line, message) => {
-  const { code, error } = await room.crm(['configure'], `primitive good Dummy\n${line}\n`);
-  expect([code, readFileSync(room.cib, 'utf8')]).toEqual([1, before]);
+  const { code, error } = await shell.crm(['configure'], `primitive good Dummy\n${line}\n`);
+  expect([code, readFileSync(shell.cib, 'utf8')]).toEqual([1, before]);
   expect(error).toContain(message);
 });
 
 it('refuses a comment that XML cannot hold', async () => {
   const { code, error } = await load('# a\u0001b\nprimitive p Dummy\n');
-  expect([code, readFileSync(room.cib, 'utf8')]).toEqual([1, before]);
+  expect([code, readFileSync(shell.cib, 'utf8')]).toEqual([1, before]);
   expect(error).toContain('U+0001');
 });
 
@@ -105,12 +105,12 @@ it.each([
 });
 
 it('renames an alert', async () => {
-  await room.crm(['configure', 'rename', 'mail', 'post']);
+  await shell.crm(['configure', 'rename', 'mail', 'post']);
   expect(await show('type:alert')).toContain('alert post ');
 });
 
 it('replaces a property that is present under its other name', async () => {
-  await room.crm(['configure', 'property', 'stonith-enabled=true']);
+  await shell.crm(['configure', 'property', 'stonith-enabled=true']);
   expect((await show('type:property')).match(/\S+-enabled=\w+/g)).toEqual(['stonith-enabled=true']);
 });
 
@@ -121,21 +121,21 @@ it('takes properties and defaults from XML in "load update"', async () => {
 });
 
 it('fails "validate-all" for a resource whose agent is missing', async () => {
-  await room.crm(['-F', 'configure', 'primitive', 'p', 'Nosuch']);
-  expect((await room.crm(['configure', 'validate-all', 'p'])).code).toBe(1);
-  expect((await room.crm(['configure', 'validate-all', 'g'])).code).toBe(0);
+  await shell.crm(['-F', 'configure', 'primitive', 'p', 'Nosuch']);
+  expect((await shell.crm(['configure', 'validate-all', 'p'])).code).toBe(1);
+  expect((await shell.crm(['configure', 'validate-all', 'g'])).code).toBe(0);
 });
 
 it('does not run a script if the command before it fails', async () => {
-  const script = join(room.folder, 'script');
+  const script = join(shell.folder, 'script');
   writeFileSync(script, 'configure primitive p Dummy\n');
-  expect((await room.crm(['-f', script, 'nosuchlevel'])).code).not.toBe(0);
-  expect(readFileSync(room.cib, 'utf8')).toBe(before);
+  expect((await shell.crm(['-f', script, 'nosuchlevel'])).code).not.toBe(0);
+  expect(readFileSync(shell.cib, 'utf8')).toBe(before);
 });
 
 it('splits EDITOR as a shell would', async () => {
   const ignore = (): void => {};
-  const system = room.around(ignore, ignore);
+  const system = shell.systemAccess(ignore, ignore);
   const environment = { ...system.terminal.environment, EDITOR: `"/opt/my editor/vi" -c 'set ft=crm'` };
   const started: (readonly string[])[] = [];
   await runCrm(['configure', 'edit'], {

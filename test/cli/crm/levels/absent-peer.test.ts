@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
 import { success } from '../../../../src/core/base/result.ts';
-import { Room, type Said } from '../surroundings.ts';
+import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
 const daemon = vi.hoisted(() => ({ status: {} }));
 vi.mock('../../../../src/client/connection.ts', async (original) => ({
@@ -20,9 +20,9 @@ const running =
   '<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:0:0:x"/></lrm_resource>';
 const states = `<node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member"/><node_state id="2" uname="beta" in_ccm="false" crmd="offline" join="down" expected="down"><lrm id="2"><lrm_resources>${running}</lrm_resources></lrm></node_state>`;
 
-let room: Room;
+let room: ShellFixture;
 beforeEach(async () => {
-  room = new Room();
+  room = new ShellFixture();
   const lines = [
     'node 1: alpha',
     'node 2: beta',
@@ -32,13 +32,13 @@ beforeEach(async () => {
   ];
   expect((await room.crm(['-F', 'configure'], `${lines.join('\n')}\ncommit\n`)).code).toBe(0);
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
 /** On a live cluster. The administrator interrupts the command as soon as it waits. */
-async function crm(line: string): Promise<Said> {
+async function crm(line: string): Promise<CrmResult> {
   const said = { out: '', error: '' };
   const interrupt = new AbortController();
-  const system = room.around(
+  const system = room.systemAccess(
     (text) => {
       said.out += text;
     },

@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Room } from '../surroundings.ts';
+import { ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 let asked: { program: string; words: readonly string[]; input: string }[];
 beforeEach(() => {
-  room = new Room();
+  room = new ShellFixture();
   asked = [];
   room.programOutput = async (program, words, input = '') => {
     asked.push({ program, words, input: Buffer.from(input).toString() });
@@ -18,7 +18,7 @@ beforeEach(() => {
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'ha.cf'), 'keepalive 1\nnode alpha\nnode beta # the other one\n');
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
 it('runs a command here and there, each word by itself', async () => {
   const said = await room.crm(['cluster', 'run', `ls -l "it's; rm x"`]);

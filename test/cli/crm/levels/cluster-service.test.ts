@@ -5,16 +5,16 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { success } from '../../../../src/core/base/result.ts';
 import { startFakeDaemon } from '../../fake-daemon.ts';
 import { healthy } from '../../fixtures.ts';
-import { Room } from '../surroundings.ts';
+import { ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 let overSsh: string[];
 let sshCode: (command: string) => number;
 const haCf = () => join(room.folder, 'home', 'ha.d', 'ha.cf');
 const cluster = (line: string) => room.crm(['cluster', ...line.split(' ')]);
 
 beforeEach(() => {
-  room = new Room();
+  room = new ShellFixture();
   room.hasSystemd = true;
   overSsh = [];
   sshCode = () => 0;
@@ -26,7 +26,7 @@ beforeEach(() => {
   mkdirSync(join(room.folder, 'home', 'ha.d'), { recursive: true });
   writeFileSync(haCf(), 'node alpha beta\n');
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
 const verbs = ['start', 'stop', 'restart', 'enable', 'disable'];
 

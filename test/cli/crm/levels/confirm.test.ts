@@ -3,21 +3,21 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
-import { Room, type Said } from '../surroundings.ts';
+import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 let within: number | undefined;
 beforeEach(() => {
-  room = new Room();
+  room = new ShellFixture();
   within = undefined;
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
 /** The configuration of a cluster, as far as this is about it. */
-async function crm(argv: readonly string[], input = ''): Promise<Said> {
+async function crm(argv: readonly string[], input = ''): Promise<CrmResult> {
   const said = { out: '', error: '' };
   const file = cibFile(room.cib);
-  const system = room.around(
+  const system = room.systemAccess(
     (text) => {
       said.out += text;
     },

@@ -4,17 +4,17 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
 import { success } from '../../../../src/core/base/result.ts';
-import { Room } from '../surroundings.ts';
+import { ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 beforeEach(async () => {
-  room = new Room();
+  room = new ShellFixture();
   const lines = ['node 1: alpha', 'node 2: beta', 'node 3: gamma', 'primitive web Dummy', 'location old web 50: beta'];
   await room.crm(['-F', 'configure'], `${lines.join('\n')}\ncommit\n`);
   mkdirSync(join(room.folder, 'home', 'ha.d'), { recursive: true });
   writeFileSync(join(room.folder, 'home', 'ha.d', 'ha.cf'), 'node alpha\nnode Gamma # was beta\n');
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
 async function live(...argv: readonly string[]): Promise<{ readonly code: number; readonly said: string }> {
   let said = '';
@@ -22,7 +22,7 @@ async function live(...argv: readonly string[]): Promise<{ readonly code: number
     said += text;
   };
   const openCib = async () => success({ ...cibFile(room.cib), isLive: true });
-  return { code: await runCrm(argv, { ...room.around(say, say), openCib }), said };
+  return { code: await runCrm(argv, { ...room.systemAccess(say, say), openCib }), said };
 }
 
 const nodes = (): string[] => [...readFileSync(room.cib, 'utf8').matchAll(/uname="(\w+)"/g)].map(([, name]) => name!);

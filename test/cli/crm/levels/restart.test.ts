@@ -4,25 +4,25 @@ import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
 import type { CibCommitted } from '../../../../src/client/cib-source.ts';
 import { success } from '../../../../src/core/base/result.ts';
-import { Room, type Said } from '../surroundings.ts';
+import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 /** What "target-role" of each was with each commit. */
 let roles: string[];
 beforeEach(async () => {
-  room = new Room();
+  room = new ShellFixture();
   roles = [];
   await room.crm(
     ['configure'],
     'property stonith-enabled=false\nnode 1: alpha\nnode 2: beta\nprimitive a Dummy\nprimitive b Dummy meta target-role=Started\n',
   );
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
-async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promise<Said> {
+async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promise<CrmResult> {
   const said = { out: '', error: '' };
   const file = cibFile(room.cib);
-  const system = room.around(
+  const system = room.systemAccess(
     (text) => {
       said.out += text;
     },

@@ -1,14 +1,14 @@
 /** Ready configurations: each of them can be committed as it is, and the doctor has nothing against it. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { clusterScripts } from '../../../../src/cli/crm/configure/cluster-scripts.ts';
-import { Room } from '../surroundings.ts';
+import { ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 beforeEach(async () => {
-  room = new Room();
+  room = new ShellFixture();
   await room.crm(['configure'], 'node 1: alpha\nnode 2: beta\nrsc_defaults resource-stickiness=100\n');
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
 it.each(clusterScripts.map(({ name, example }) => [name, example] as const))(
   '%s makes what it says',

@@ -1,18 +1,18 @@
 /** Passwords of resources: hidden where things are shown, and told to who asks for them. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Room, type Said } from '../surroundings.ts';
+import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
-let room: Room;
+let room: ShellFixture;
 beforeEach(async () => {
-  room = new Room();
+  room = new ShellFixture();
   await room.crm(
     ['configure'],
     'node 1: alpha\nnode 2: beta\nprimitive st stonith:fence_ipmilan params password="lrm://"\n',
   );
 });
-afterEach(() => room.leave());
+afterEach(() => room.remove());
 
-const crm = (line: string): Promise<Said> => room.crm(line.split(' '));
+const crm = (line: string): Promise<CrmResult> => room.crm(line.split(' '));
 
 it('sets, shows and deletes one', async () => {
   expect((await crm('resource secret st show password')).error).toContain('unstash password');

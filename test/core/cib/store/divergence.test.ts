@@ -73,8 +73,8 @@ describe('diverged histories', () => {
 
   it('are settled again if the settlement was lost in transit', () => {
     const pair = diverged();
-    pair.alpha.handle({ type: 'peer', isMember: true, leads: true });
-    pair.beta.handle({ type: 'peer', isMember: true, leads: false });
+    pair.alpha.handle({ type: 'peer', isMember: true, isLocalCoordinator: true });
+    pair.beta.handle({ type: 'peer', isMember: true, isLocalCoordinator: false });
     const { deliver } = pair.alpha;
     pair.alpha.deliver = (message) => {
       if (message.kind !== 'offer') deliver(message);
@@ -115,24 +115,24 @@ describe('diverged histories', () => {
   }
 
   it('keep the loser on both nodes even if the link fails while it is fetched', () => {
-    const { pair, lost, mend, wait } = fetching();
+    const { pair, lost, mend: restoreLink, wait } = fetching();
     pair.alpha.deliver = () => {};
     wait(8);
-    mend();
+    restoreLink();
     wait(1);
     expect(pair.beta.document).toBe(pair.alpha.document);
     expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
   });
 
   it('keep the loser on both nodes even if its copy arrives slowly', () => {
-    const { pair, lost, mend, wait } = fetching(`<alpha text="${'x'.repeat(100_000)}"/>`);
-    mend();
+    const { pair, lost, mend: restoreLink, wait } = fetching(`<alpha text="${'x'.repeat(100_000)}"/>`);
+    restoreLink();
     const { deliver } = pair.alpha;
     pair.alpha.deliver = (message) => {
       if (message.kind !== 'part') deliver(message);
     };
     wait(5);
-    mend();
+    restoreLink();
     wait(1);
     expect(pair.beta.document).toBe(pair.alpha.document);
     expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
@@ -174,7 +174,7 @@ describe('diverged histories', () => {
 
   it('keep a commit queued until they are settled, and then refuse it as stale', () => {
     const pair = diverged();
-    pair.alpha.handle({ type: 'peer', isMember: true, leads: true });
+    pair.alpha.handle({ type: 'peer', isMember: true, isLocalCoordinator: true });
     expect(pair.alpha.commit(cib('<c/>'))).toBe(undefined);
     pair.meet();
     expect(pair.alpha.lastAnswer()).toMatchObject({ problem: { code: 'configuration-stale' } });

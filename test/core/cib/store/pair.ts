@@ -73,7 +73,7 @@ export class OneStore {
   }
 
   stand(standing: Partial<PrecedenceFacts>): void {
-    this.handle({ type: 'standing', standing: { fenced: false, quorum: false, held: 0, ...standing } });
+    this.handle({ type: 'precedence', precedence: { fenced: false, quorum: false, held: 0, ...standing } });
   }
 
   passTime(us: number): void {
@@ -127,13 +127,14 @@ export class Pair {
 
   /** Makes both nodes members, with alpha as the coordinator. */
   meet(): void {
-    this.alpha.handle({ type: 'peer', isMember: true, leads: true });
-    this.beta.handle({ type: 'peer', isMember: true, leads: false });
+    this.alpha.handle({ type: 'peer', isMember: true, isLocalCoordinator: true });
+    this.beta.handle({ type: 'peer', isMember: true, isLocalCoordinator: false });
     this.run();
   }
 
   part(): void {
-    for (const node of [this.alpha, this.beta]) node.handle({ type: 'peer', isMember: false, leads: false });
+    for (const node of [this.alpha, this.beta])
+      node.handle({ type: 'peer', isMember: false, isLocalCoordinator: false });
     this.#waiting.length = 0;
   }
 

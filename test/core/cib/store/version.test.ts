@@ -20,8 +20,8 @@ describe('the next version', () => {
     ['0.17.0', '0.0.0', 0, 3, '0.24.0'],
     ['0.2147483647.0', '0.0.0', 0, 0, '1.2.0'],
     ['2147483647.2147483647.0', '0.0.0', 0, 0, undefined],
-  ] as const)('above %s, requested %s, parity %i, %i skipped', (below, wished, parity, skipped, expected) => {
-    const next = nextVersion([version(below)], version(wished), { parity, skipped });
+  ] as const)('above %s, requested %s, parity %i, %i skipped', (below, requested, parity, skipped, expected) => {
+    const next = nextVersion([version(below)], version(requested), { parity, skipped });
     expect(next === undefined ? undefined : versionText(next)).toBe(expected);
   });
 

@@ -13,7 +13,7 @@ import type { SystemAccess } from '../../../src/cli/crm/context/system-access.ts
 import { runCrm } from '../../../src/cli/crm/crm.ts';
 import { success } from '../../../src/core/base/result.ts';
 
-export interface Said {
+export interface CrmResult {
   readonly code: number;
   readonly out: string;
   readonly error: string;
@@ -37,7 +37,7 @@ export const agents: AskAgent = (standard, _, type) => {
   return parameters === undefined ? undefined : { parameters, actions };
 };
 
-export class Room {
+export class ShellFixture {
   readonly folder = mkdtempSync(join(tmpdir(), 'pairbeat-crm-'));
   readonly cib = join(this.folder, 'cib.xml');
   /** The command lines that the shell has started. Each exits with `programCode`. */
@@ -48,7 +48,7 @@ export class Room {
   /** Replaces the programs whose output the shell reads. */
   programOutput: SystemAccess['programOutput'] = async () => ({ code: 1, output: '' });
 
-  around(out: (text: string) => void, error: (text: string) => void, input: Iterable<string> = []): SystemAccess {
+  systemAccess(out: (text: string) => void, error: (text: string) => void, input: Iterable<string> = []): SystemAccess {
     const home = join(this.folder, 'home');
     return {
       terminal: {
@@ -87,17 +87,17 @@ export class Room {
   }
 
   /** Runs crm on the CIB file of this fixture. */
-  async crm(argv: readonly string[], input: string | (() => Iterable<string>) = ''): Promise<Said> {
-    const said = { out: '', error: '' };
-    const say = (where: keyof typeof said) => (text: string) => {
-      said[where] += text;
+  async crm(argv: readonly string[], input: string | (() => Iterable<string>) = ''): Promise<CrmResult> {
+    const output = { out: '', error: '' };
+    const append = (where: keyof typeof output) => (text: string) => {
+      output[where] += text;
     };
-    const system = this.around(say('out'), say('error'), typeof input === 'function' ? input() : [input]);
+    const system = this.systemAccess(append('out'), append('error'), typeof input === 'function' ? input() : [input]);
     const code = await runCrm(['-c', this.cib, ...argv], system);
-    return { code, ...said };
+    return { code, ...output };
   }
 
-  leave(): void {
+  remove(): void {
     rmSync(this.folder, { recursive: true });
   }
 }
