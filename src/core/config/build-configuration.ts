@@ -1,4 +1,7 @@
-/** From what the files say to what they mean: defaults filled in, times and links compared with each other. */
+/**
+ * Builds the `Configuration` from the parsed files. This is the last step of `parse-configuration.ts`, and runs only if
+ * no finding is an error. It fills in the defaults, and computes the digest that the two nodes compare.
+ */
 
 import { linkId, nodeName } from '../base/types.ts';
 import { fencingOf } from './check/fencing.ts';
@@ -64,7 +67,8 @@ export function buildConfiguration(
     parameters: effectiveParameters(haCf, host),
   };
   const lines = digestLinesOf(settings);
-  // What it is compared by is the whole; what is shown and sent for a comparison tells no secret.
+  // The digest covers the secrets too. The lines, which are shown to users and sent to the peer, contain only their
+  // hashes.
   const digest = host.sha256(lines.join('\n'));
   return { ...settings, digestLines: lines.map((line) => withoutSecret(line, host)), digest };
 }
@@ -72,7 +76,10 @@ export function buildConfiguration(
 export const namesLogFile = ({ scalars }: ParsedDirectives): boolean =>
   ['logfile', 'debugfile'].some((name) => scalars.has(name));
 
-/** The logging daemon writes to syslog as `daemon`, and is used when asked for or when nothing else is named. */
+/**
+ * Returns the syslog facility, or `none`. Heartbeat's logging daemon used the facility `daemon`, and was enabled by
+ * `use_logd on` or when ha.cf named no log at all.
+ */
 export function effectiveFacility(haCf: ParsedDirectives): string {
   const named = haCf.scalars.get('logfacility')?.value.toString() ?? 'none';
   const useLogd = haCf.scalars.get('use_logd')?.value ?? (named === 'none' && !namesLogFile(haCf));
@@ -120,7 +127,10 @@ function effectiveAlerting({ scalars, alerts }: ParsedDirectives, { nodeName }: 
   };
 }
 
-/** `env` hands passwords to agents: equal values have equal digests, and that is all that the other node needs. */
+/**
+ * Replaces the value in an `env` line by a hash, because it may be a password. The peer only needs to know whether the
+ * values are equal.
+ */
 function withoutSecret(line: string, host: HostFacts): string {
   const [, name, value] = /^(env [^=]+=)(.+)$/s.exec(line) ?? [];
   return name === undefined || value === undefined ? line : `${name}sha256:${host.sha256(line).slice(0, 16)}`;

@@ -1,13 +1,14 @@
 /**
- * What a reload changes, as lines of text in one spelling, and whether a running daemon can take each of them up. Lines
- * that both configurations have in another order are no change.
+ * Compares the active configuration with a newly loaded one, for a reload of the daemon. Both are converted to lines in
+ * a canonical form, and the result lists the removed and added lines, each marked with whether a reload can apply it.
+ * The order of the lines is ignored.
  */
 
 import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
 import { directives } from './directives.ts';
 import { restartOnlySettings, settingDirectives } from './tuning.ts';
 
-/** `restart`: `heartbeat -R` takes it up, and keeps the resources. */
+/** `now`: a reload applies the change. `restart`: it needs `heartbeat -R`, which keeps the resources running. */
 export type ChangeEffect = 'now' | 'restart';
 
 export interface ConfigurationChange {
@@ -23,7 +24,7 @@ export function configurationChanges(before: Configuration, after: Configuration
   return [...removed, ...added, ...fenceParameterChanges(before, after)];
 }
 
-/** Parameters of fence devices are secret: only that they are others is said. */
+/** Reports the fence devices whose parameters have changed, without the values, which are secret. */
 function fenceParameterChanges(
   { fencing: old }: Configuration,
   { fencing: fresh }: Configuration,
@@ -35,7 +36,10 @@ function fenceParameterChanges(
   return changed.map(({ name }) => ({ sign: '+', line: `fence device ${name}: other parameters`, effect: 'now' }));
 }
 
-/** Takes over what holds now; what needs a restart stays as it was. */
+/**
+ * Returns the configuration that is active after a reload: `after`, except that the settings that need a restart keep
+ * their values from `before`.
+ */
 export function reloadableConfiguration(before: Configuration, after: Configuration): Configuration {
   const {
     nodes,
@@ -69,7 +73,10 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
   };
 }
 
-/** Of two pairs of links that have none in common the other node hears nothing before it is reloaded as well. */
+/**
+ * Returns true if the two configurations have a link in common. Without one, the peer would receive nothing until it is
+ * reloaded too.
+ */
 export function keepsALink(before: Configuration, after: Configuration): boolean {
   const known = new Set(before.links.map(linkLine));
   return after.links.some((link) => known.has(linkLine(link)));
@@ -122,7 +129,10 @@ function linkLine(link: LinkConfiguration): string {
     .join(' ')}`;
 }
 
-/** Built in, wherever the line had it. What pingd was told is in its own names. */
+/**
+ * Returns the line for a built-in program. Its path is left out, because it is irrelevant, and pingd's options appear
+ * under their property names.
+ */
 function builtInProgramLine(helper: BuiltInProgramConfiguration): string {
   if (helper.kind !== 'pingd') return `respawn ${helper.kind}`;
   const { kind, ...options } = helper;
@@ -149,7 +159,10 @@ function without(lines: readonly string[], others: readonly string[]): string[] 
   });
 }
 
-/** `stopRetryMax` is the line `stop_retry_max`; times are in milliseconds there and end in `Ms` here. */
+/**
+ * Converts a property name to the style of a directive: `stopRetryMax` becomes `stop_retry_max`. The suffix `Ms` is
+ * dropped.
+ */
 function snakeCase(name: string): string {
   return name.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }

@@ -1,6 +1,10 @@
 /**
- * What the files in the configuration directory mean once they are parsed and checked. Everything above the parsers
- * (daemon, tools, lab, simulator) speaks this type; nothing else knows the syntax of ha.cf.
+ * The types of the parsed and checked configuration: ha.cf, haresources, authkeys and pairbeat.conf.
+ * `parse-configuration.ts` produces a `Configuration`, and the daemon, the commands and the simulator read it. Only the
+ * parsers know the syntax of the files.
+ *
+ * Many of these types are stored in journals or printed by `pairbeat check --json`, so their property names must stay
+ * as they are.
  */
 
 import type { NonEmpty } from '../base/non-empty.ts';
@@ -10,7 +14,7 @@ import type { FencingConfiguration } from './fencing/fence-device.ts';
 import type { Tuning } from './tuning.ts';
 
 export interface Configuration {
-  /** The directory the files came from, for messages. */
+  /** The directory that contains the files. */
   readonly directory: string;
   readonly nodes: readonly NodeName[];
   readonly localNode: NodeName;
@@ -20,49 +24,60 @@ export interface Configuration {
   readonly hopfudge: number;
   readonly maxRexmitDelayMs: number;
   readonly messageFormat: 'classic' | 'netstring';
-  /** `hbgenmethod time`: a new generation is not below the clock's seconds. */
+  /** True with `hbgenmethod time`: a new generation number is at least the current Unix time in seconds. */
   readonly generationFromClock: boolean;
   /** Absent without a `compression` line. */
   readonly compression?: CompressionConfiguration;
   readonly autoFailback: 'on' | 'off' | 'legacy';
   readonly realtime: { readonly enabled: boolean; readonly priority: number };
   readonly authentication: Authentication;
-  /** `crm`: ha.cf asks for the other resource manager, which this version does not have; haresources is not read then. */
+  /** `crm`: the resources come from the CIB, and haresources is not read. */
   readonly resourceManager: 'haresources' | 'crm';
   readonly groups: readonly GroupConfiguration[];
-  /** Crm mode with a CIB: `groups` are its resources, one each. */
+  /** Present in crm mode once there is a CIB. `groups` then has one entry for each of its resources. */
   readonly crm?: CrmConfiguration;
-  /** Addresses outside the cluster that tell whether this node still reaches the world. */
+  /** The addresses outside the cluster that show whether this node can still reach the network. */
   readonly pingNodes: readonly PingNodeConfiguration[];
-  /** Heartbeat's helper programs that a `respawn` line asks for and that are built in here. */
+  /**
+   * The programs of Heartbeat (ipfail, pingd, dopd) that `respawn` lines request. The daemon implements them itself.
+   */
   readonly builtInPrograms: readonly BuiltInProgramConfiguration[];
   readonly logging: LoggingConfiguration;
-  /** Programs of `respawn` and `failfast` lines, in the order in which they are started. */
+  /** The programs of the other `respawn` lines and of `failfast` lines, in start order. */
   readonly respawnPrograms: readonly RespawnConfiguration[];
-  /** `apiauth` lines: which users may come under which client name. */
+  /** The `apiauth` rules, which state the users that may use each client name. */
   readonly clients: readonly ClientRule[];
-  /** Device of the `watchdog` line. */
+  /** The device of the `watchdog` line. */
   readonly watchdog?: string;
-  /** Absent without a stonith or stonith_host line. */
+  /** Absent if ha.cf has no `stonith` or `stonith_host` line. */
   readonly fencing?: FencingConfiguration;
   readonly tuning: Tuning;
-  /** Crm mode: what the files of this node say, where the configuration of the cluster says something else. */
+  /**
+   * Crm mode: the values from this node's files, before the fencing settings of the CIB were merged into `fencing` and
+   * `tuning`.
+   */
   readonly files?: { readonly fencing: FencingConfiguration | undefined; readonly tuning: Tuning };
   readonly alerting: AlertingConfiguration;
-  /** `env NAME=value` lines, handed to agents with the prefix HA_. */
+  /** The variables of `env NAME=value` lines. Agents receive them with the prefix `HA_`. */
   readonly environment: Readonly<Record<string, string>>;
-  /** Effective value of every scalar directive as text, for `cl_status hbparameter` and `heartbeat -v`. */
+  /**
+   * The effective value of every single-valued directive of ha.cf as text, for `cl_status hbparameter` and `heartbeat
+   * -v`.
+   */
   readonly parameters: Readonly<Record<string, string>>;
-  /** sha256 hex over the meaning of ha.cf (without node-local lines) and haresources; equal on a healthy pair. */
+  /** The SHA-256, in hex, of the settings that must be equal on both nodes (`digest.ts`). */
   readonly digest: string;
-  /** The lines behind the digest, so that two nodes that differ can say in what. No secrets. */
+  /**
+   * The lines from which the digest is computed, with secrets hashed. Nodes whose digests differ exchange them to show
+   * the difference.
+   */
   readonly digestLines: readonly string[];
 }
 
-/** Who is told when something happens, in the order of the file. */
+/** The recipients of alerts, in the order of the file, and the settings for sending to them. */
 export interface AlertingConfiguration {
   readonly targets: readonly AlertTarget[];
-  /** `host` or `host:port` of the mail server. */
+  /** The mail server, as `host` or `host:port`. */
   readonly smtp: string;
   readonly sender: string;
   readonly timeoutMs: number;
@@ -70,33 +85,33 @@ export interface AlertingConfiguration {
 
 export type AlertTarget =
   | { readonly kind: 'mail'; readonly to: string }
-  /** The address may hold a secret: it is shown nowhere. */
+  /** The URL may contain a secret, so it is never shown in full. */
   | { readonly kind: 'webhook'; readonly url: string }
   | AlertAgent;
 
-/** A program with the interface of Pacemaker's alert agents. */
+/** A program that follows the interface of Pacemaker's alert agents. */
 export interface AlertAgent {
   readonly kind: 'agent';
   readonly file: string;
   readonly recipient?: string;
-  /** Variables of its own. */
+  /** Additional environment variables for the agent. */
   readonly parameters: Readonly<Record<string, string>>;
-  /** Absent: as the others. */
+  /** Default: `alert_timeout`. */
   readonly timeoutMs?: number;
-  /** As strftime(3) has it. */
+  /** A format as for strftime(3). */
   readonly timestampFormat?: string;
-  /** Absent: nodes, fencing and resources. */
+  /** The kinds of alert that the agent receives. Default: node, fencing and resource. */
   readonly hears?: readonly ('node' | 'fencing' | 'resource' | 'attribute')[];
-  /** Names of attributes; absent: all of them. */
+  /** The attributes whose changes the agent receives. Default: all. */
   readonly attributes?: readonly string[];
-  /** From the configuration of the cluster, not from pairbeat.conf. */
+  /** Present if the agent is configured in the CIB instead of pairbeat.conf. */
   readonly isOfCluster?: true;
 }
 
 export interface CompressionConfiguration {
   readonly algorithm: 'zlib' | 'bz2';
   readonly thresholdBytes: number;
-  /** `traditional_compression on`: the whole message rather than its structures. */
+  /** True with `traditional_compression on`: the whole message is compressed, not only its structured fields. */
   readonly wholeMessage: boolean;
 }
 
@@ -108,12 +123,12 @@ export interface Timing {
   readonly deadpingMs: number;
 }
 
-/** One `ping` or `ping6` address, or one `ping_group`: a pseudo node that tools list beside the real ones. */
+/** One `ping` or `ping6` address, or one `ping_group`. Commands such as `cl_status` list it with the real nodes. */
 export interface PingNodeConfiguration {
-  /** The address as written, or the name of the group. */
+  /** The address as written in ha.cf, or the name of the group. */
   readonly name: string;
   readonly kind: 'ping' | 'ping_group';
-  /** Up while any of them answers. Empty when no name in a group could be resolved. */
+  /** The ping node is up while any target answers. Empty if no member of a group could be resolved. */
   readonly targets: readonly PingTarget[];
 }
 
@@ -125,42 +140,42 @@ export interface PingTarget {
 export type BuiltInProgramConfiguration =
   /** Moves resources to the node that reaches more ping nodes. */
   | { readonly kind: 'ipfail' }
-  /** Lets DRBD mark its copy on the other node as outdated. */
+  /** Lets DRBD mark the copy on the peer as outdated. */
   | { readonly kind: 'dopd' }
   | PingdConfiguration;
 
-/** Keeps a node attribute at `multiplier` times the number of ping nodes that answer. */
+/** pingd keeps a node attribute at `multiplier` times the number of ping nodes that answer. */
 export interface PingdConfiguration {
   readonly kind: 'pingd';
   readonly multiplier: number;
   readonly dampenMs: number;
   readonly attribute: string;
-  /** Empty: all ping nodes of ha.cf. */
+  /** The hosts to ping. If empty, all ping nodes of ha.cf are used. */
   readonly hosts: readonly string[];
   readonly intervalMs: number;
   readonly attempts: number;
 }
 
 export interface RespawnConfiguration {
-  /** `failfast`: its death reboots the machine. */
+  /** With `failfast`, the machine reboots when the program fails. */
   readonly kind: 'respawn' | 'failfast';
   readonly user: string;
-  /** Absolute path. */
+  /** The absolute path of the program. */
   readonly file: string;
   readonly args: readonly string[];
 }
 
-/** A client that comes under this name is served when its user or one of its groups is listed. */
+/** An `apiauth` rule. A client of this name is admitted if its user or one of its groups is listed. */
 export interface ClientRule {
   readonly client: string;
-  /** Names or numbers, as written. */
+  /** Names or numeric IDs, as written in ha.cf. */
   readonly users: readonly string[];
   readonly groups: readonly string[];
 }
 
 export type LinkConfiguration = DatagramLink | SerialLink;
 
-/** A link over UDP, IPv4 or IPv6. */
+/** A link that uses UDP over IPv4 or IPv6. */
 export type DatagramLink =
   | { readonly id: LinkId; readonly kind: 'bcast'; readonly device: string; readonly port: number }
   | {
@@ -177,7 +192,7 @@ export type DatagramLink =
       readonly kind: 'ucast' | 'ucast6';
       readonly device: string;
       readonly port: number;
-      /** IPv6 in the one spelling of `printIPv6`, without the zone: that is the device. */
+      /** An IPv6 address is in the canonical form of `printIPv6`, and has no zone, because `device` is the zone. */
       readonly peerAddress: string;
     }
   | {
@@ -193,16 +208,16 @@ export type DatagramLink =
 export interface SerialLink {
   readonly id: LinkId;
   readonly kind: 'serial';
-  /** Path of the tty. */
+  /** The path of the tty. */
   readonly device: string;
-  /** Bits a second, one of `baudRates`. */
+  /** The speed in bits per second, one of `baudRates`. */
   readonly baud: number;
 }
 
-/** The packet is signed: anyone can read it, nobody without the key can make one. */
+/** A method that signs packets: anyone can read them, but only a holder of the key can create them. */
 export type HmacMethod = 'md5' | 'sha1' | 'sha256' | 'sha512';
 
-/** The packet is encrypted as a whole, and signed by the same step. Between Pairbeat nodes only. */
+/** A method that encrypts and authenticates the whole packet. Only Pairbeat nodes support these. */
 export type EncryptionMethod = 'aes256gcm' | 'chacha20poly1305';
 
 export type AuthenticationMethod = 'crc' | HmacMethod | EncryptionMethod;
@@ -210,16 +225,16 @@ export type AuthenticationMethod = 'crc' | HmacMethod | EncryptionMethod;
 export interface AuthenticationKey {
   readonly index: number;
   readonly method: AuthenticationMethod;
-  /** Empty for crc. Never logged, never in the journal. */
+  /** Empty for crc. The secret is never logged or written to the journal. */
   readonly secret: string;
 }
 
 export interface Authentication {
-  /** The number behind `auth`: signs what this node sends. */
+  /** The number in the `auth` line, which selects the key for outgoing packets. */
   readonly sendIndex: number;
-  /** Every listed key is accepted on receipt: that is how keys are rotated. */
+  /** Incoming packets are accepted under any of these keys, which makes key rotation possible. */
   readonly keys: readonly AuthenticationKey[];
-  /** Why this is shown as WEAK AUTH; empty when it is not. */
+  /** The reasons for which `check` and `status` show WEAK AUTH. Empty if there are none. */
   readonly weaknesses: readonly string[];
 }
 
@@ -228,27 +243,35 @@ export type ResourceList = NonEmpty<ResourceConfiguration>;
 
 export interface GroupConfiguration {
   readonly key: GroupKey;
-  /** Position of the line in haresources; both nodes must agree, the digest tells. */
+  /** The position of the group in haresources. The digest ensures that both nodes agree on it. */
   readonly index: number;
-  /** The node that the line names: the group is "local" there and "foreign" on the other. */
+  /**
+   * The preferred node, which the haresources line names. Heartbeat calls the group "local" on that node and "foreign"
+   * on its peer.
+   */
   readonly owner: NodeName;
   readonly resources: ResourceList;
-  /** Crm mode: an instance of a clone that may run on both nodes at once. */
+  /** Crm mode: present for a clone instance that may run on both nodes at once. */
   readonly isShared?: true;
-  /** Crm mode: not a resource of its own but the Promoted role of this one: started is promoted, stopped is demoted. */
+  /**
+   * Crm mode: present if this group stands for the Promoted role of the named instance. Starting it promotes, and
+   * stopping it demotes.
+   */
   readonly roleOf?: GroupKey;
-  /** Groups of which none may run on either node while this one does. */
+  /** The mutually exclusive groups: none of them may run on either node while this one does. */
   readonly rivals?: readonly GroupKey[];
 }
 
 export interface ResourceConfiguration {
-  /** As written, e.g. `192.168.1.100/24/eth0` or `OCF::IPaddr2::vip`. */
+  /** The resource as written in haresources, such as `192.168.1.100/24/eth0` or `OCF::IPaddr2::vip`. */
   readonly written: string;
   /**
-   * `script`: an R1 or LSB script looked up in resource.d, then init.d; `ocf`: `OCF::type::instance`; `call`: of a CIB, and its
-   * first argument names what the agent host calls (`promotedRole`).
-   * `IPaddr`, `IPaddr2`, `IPv6addr` and the bare address shorthand are served by our own agent, whatever resource.d
-   * has: the wrappers of a Heartbeat package would cost half a second of every takeover.
+   * `script`: a Heartbeat or LSB script, looked up in resource.d and then in init.d. `ocf`: `OCF::type::instance`.
+   * `call`: a resource of the CIB, whose first argument names the agent call that the agent host makes (see also
+   * `promotedRole`).
+   *
+   * `IPaddr`, `IPaddr2`, `IPv6addr` and a bare address always use the built-in agent, even if resource.d has such a
+   * script, because Heartbeat's wrapper scripts would add half a second to every takeover.
    */
   readonly kind: 'script' | 'ocf' | 'call';
   readonly type: string;
@@ -258,13 +281,13 @@ export interface ResourceConfiguration {
 export interface LoggingConfiguration {
   readonly logfile?: string;
   readonly debugfile?: string;
-  /** syslog facility; absent means none. */
+  /** The syslog facility. If absent, nothing is sent to syslog. */
   readonly facility?: string;
   readonly debug: number;
-  /** Lines in files as syslog writes them; else in Heartbeat's older form. */
+  /** True if log files use the line format of syslog, false for Heartbeat's older format. */
   readonly syslogFormat: boolean;
-  /** Lines in files and on standard error as JSON objects instead. */
+  /** Present if log files and standard error get JSON objects instead of text. */
   readonly json?: true;
-  /** Say of packets that do not verify that they were refused. They are counted either way. */
+  /** True if packets that fail authentication are logged. They are always counted. */
   readonly badPackets: boolean;
 }

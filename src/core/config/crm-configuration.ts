@@ -1,74 +1,84 @@
-/** What the configuration of the cluster (the CIB) means for the daemon in crm mode. */
+/**
+ * The part of the CIB that the daemon needs in crm mode. The planner parses the CIB and sends this summary, so the
+ * daemon itself never reads XML. The summary is stored in journals and in the run directory, so its property names must
+ * stay as they are.
+ *
+ * The Promoted role of a clone instance appears as a resource of its own, named `INSTANCE#promoted`: starting it
+ * promotes the instance, and stopping it demotes.
+ */
 
 import type { StopOrderTable } from './resources/stop-order.ts';
 
-/** Second argument of the `call` that stands for the Promoted role of an instance. */
+/** The second argument of a `call` resource that stands for the Promoted role of an instance. */
 export const promotedRole = 'promoted';
-/** Behind the name of the instance it makes that of the role. */
+/** The suffix that turns the name of an instance into the name of its Promoted role. */
 export const promotedSuffix = '#promoted';
 
-/** The instance that has the role; of everything else the name itself. */
+/** Returns the name of the instance for a Promoted role, and any other name unchanged. */
 export const instanceOf = (name: string): string =>
   name.endsWith(promotedSuffix) ? name.slice(0, -promotedSuffix.length) : name;
 
-/** A primitive, a member of a group, an instance of a clone, or the Promoted role of one. */
+/** A primitive, a group member, a clone instance, or the Promoted role of an instance. */
 export interface CrmResource {
-  /** As the CIB names it; with `#promoted` for the role. */
+  /** The ID from the CIB, followed by `#promoted` for a role. */
   readonly id: string;
-  /** It may run on both nodes at once. */
+  /** Present if the resource may run on both nodes at once. */
   readonly isShared?: true;
-  /** The instance whose Promoted role this is: to start it is to promote, to stop it to demote. */
+  /** For a Promoted role, the instance that it belongs to. */
   readonly roleOf?: string;
-  /** Roles of other instances: only one of all these may be taken up, on whichever node. */
+  /** The Promoted roles of other instances that exclude this one: only one of them may be active in the cluster. */
   readonly rivals?: readonly string[];
-  /** The group and the clone that it belongs to; of an instance of a clone also what that is one of. */
+  /** The IDs of the enclosing group and clone. For a clone instance, it also has the ID of the cloned primitive. */
   readonly within?: readonly string[];
-  /** `ocf:heartbeat:IPaddr2`, for people. */
+  /** The agent for display, such as `ocf:heartbeat:IPaddr2`. */
   readonly agent: string;
-  /** What the agent host calls for it: another digest means other parameters, and a restart. */
+  /** A digest that names the agent call. It changes with the parameters, which causes a restart. */
   readonly call: string;
-  /** `ADDRESS/PREFIX/DEVICE` of an address that needs no more than the own agent can do. */
+  /** `ADDRESS/PREFIX/DEVICE` of an address that the built-in agent can manage. */
   readonly address?: string;
-  /** `ADDRESS/PREFIX/DEVICE` of an address that a stock agent manages; the daemon only watches its carrier. */
+  /**
+   * `ADDRESS/PREFIX/DEVICE` of an address that an external agent manages. The daemon only watches the carrier of its
+   * device.
+   */
   readonly watchedAddress?: string;
-  /** Of an address that both nodes answer: one part of it, as `CLUSTERIP` has it in haresources. */
+  /** One part of an address that both nodes serve, in the syntax of `CLUSTERIP` in haresources. */
   readonly clusterAddress?: string;
   /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or stalls. */
   readonly isUnmanaged?: true;
-  /** By `target-role` it is to run nowhere, or to have no such role. */
+  /** Present if `target-role` keeps the resource stopped, or for a role keeps the instance unpromoted. */
   readonly isSwitchedOff?: true;
   readonly startTimeoutMs: number;
   readonly stopTimeoutMs: number;
-  /** How it is asked whether it runs, the most frequent first; absent: the configuration has no monitor. */
+  /** The recurring monitors, the most frequent first. Absent if none is configured. */
   readonly monitors?: readonly CrmMonitor[];
-  /** A failure that is older counts no longer; absent: it counts until a cleanup. */
+  /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
   readonly failureTimeoutMs?: number;
 }
 
 export interface CrmMonitor {
   readonly intervalMs: number;
   readonly timeoutMs: number;
-  /** After a start it is left alone for so long. */
+  /** The time after a start during which the monitor does not run. */
   readonly startDelayMs?: number;
 }
 
-/** What the configuration in force means for the daemon. */
+/** The active CIB, reduced to what the daemon needs. */
 export interface CrmConfiguration {
-  /** Of the whole document: equal on nodes with the same configuration. */
+  /** The digest of the whole document. It is equal on nodes that have the same configuration. */
   readonly digest: string;
-  /** In their order. */
+  /** The resources in configuration order. */
   readonly resources: readonly CrmResource[];
-  /** Only where the configuration says `stonith-enabled=false` may silence permit anything. */
+  /** False only with `stonith-enabled=false`. Only then may a silent peer's resources be taken over without fencing. */
   readonly requiresFencing: boolean;
-  /** A resource that could not be started somewhere is not tried there again before a cleanup. */
+  /** If true, a resource whose start failed on a node is not tried there again until a cleanup. */
   readonly isStartFailureFatal: boolean;
-  /** By resource: how it stops where no plan says when. */
+  /** The stop order that applies when there is no plan, for example when the guardian stops the resources. */
   readonly lettingGo?: StopOrderTable;
-  /** What a node without quorum does about its resources. */
+  /** The value of `no-quorum-policy`. */
   readonly noQuorumPolicy?: string;
-  /** `stop-orphan-resources=false`: what the configuration does not name any more goes on running. */
+  /** Present with `stop-orphan-resources=false`: resources that were removed from the CIB keep running. */
   readonly keepsRemoved?: true;
-  /** `shutdown-lock=true`: what ran on a node that was shut down waits for it. */
+  /** Present with `shutdown-lock=true`: the resources of a node that was shut down stay stopped until it returns. */
   readonly locksOnShutdown?: true;
   /** Absent when no node is in maintenance and at least one resource is managed. */
   readonly maintenance?: CrmMaintenance;
@@ -91,7 +101,10 @@ export function isUnmanagedIn(configuration: CrmConfiguration, id: string): bool
 
 const indexes = new WeakMap<CrmConfiguration, ReadonlyMap<string, CrmResource>>();
 
-/** Asked for with each operation, of hundreds of resources. */
+/**
+ * Looks a resource up by its ID. It uses a cached index, because it is called for every operation and there may be
+ * hundreds of resources.
+ */
 export function crmResource(configuration: CrmConfiguration | undefined, id: string): CrmResource | undefined {
   if (configuration === undefined) return undefined;
   const known =

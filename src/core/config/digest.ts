@@ -1,6 +1,9 @@
 /**
- * What must be equal on both nodes, as lines of text in one spelling: comments, order of ha.cf lines, devices and log
- * files make no difference. The sha256 of it travels in the keepalive; the lines themselves show what differs.
+ * Lists the settings that must be equal on both nodes, as lines of text in a canonical form. Comments, the order of the
+ * lines in ha.cf, devices and log files have no influence. Every keepalive carries a SHA-256 of these lines, and when
+ * the digests differ, the nodes compare the lines to show the difference.
+ *
+ * The lines must not change between releases, or a pair would report a difference during an upgrade.
  */
 
 import { compareText } from '../base/types.ts';

@@ -1,6 +1,8 @@
 /**
- * Every directive of ha.cf and pairbeat.conf in one table: the parsers, the generated reference (docs/reference),
- * the JSON schema, `heartbeat -D` and completion read it; nothing else knows a directive's name, range or default.
+ * The table of all directives of ha.cf and pairbeat.conf, whose entries are in `directives/`. An entry states the name,
+ * syntax, default and description of a directive, and whether a reload can apply it. The parsers, the reference pages,
+ * the JSON schema, `heartbeat -D` and shell completion all read this table. docs/internals/first-change.md shows how to
+ * add a directive.
  */
 import { agentDirectives } from './directives/agents.ts';
 import { alertDirectives } from './directives/alerts.ts';
@@ -10,24 +12,26 @@ import { linkDirectives } from './directives/links.ts';
 import { membershipDirectives } from './directives/membership.ts';
 import { tuningDirectives } from './directives/tuning.ts';
 
-/** What stands behind the name. Scalars take a list of values of which the last one holds. */
+/**
+ * The syntax of a directive's arguments, which selects its parser. All kinds except `list` and `line` are scalars: if
+ * several values are given, the last one applies.
+ */
 export type Shape =
   | { readonly kind: 'time'; readonly minimumMs: number; readonly auto?: boolean }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'integer'; readonly minimum: number; readonly maximum: number }
   | { readonly kind: 'choice'; readonly choices: readonly string[]; readonly ignoreCase: boolean }
-  /** `on`, `off`, `legacy` in every spelling of a boolean. */
+  /** `legacy`, or any spelling of a boolean. */
   | { readonly kind: 'failback' }
   | { readonly kind: 'word' }
-  /** One item a word, separated by blanks or commas; every line adds to the list. */
+  /** Items separated by spaces or commas. Every line adds to the list. */
   | { readonly kind: 'list' }
-  /** The words of one line belong together; a parser of its own reads them. */
+  /** Arguments that belong together, and that a dedicated parser reads (`parse/line-directive.ts`). */
   | { readonly kind: 'line' };
 
 /**
- * active: does what the text says.
- * refused: recognised, and running without it could harm; the configuration is not loaded.
- * no-effect: there is nothing left for it to do here.
+ * `active`: the directive works as described. `refused`: it is not supported, and ignoring it could do harm, so the
+ * configuration is not loaded. `no-effect`: it is accepted, but Pairbeat has no use for it.
  */
 export type DirectiveStatus = 'active' | 'refused' | 'no-effect';
 
@@ -39,12 +43,15 @@ export interface Directive {
   readonly file: 'ha.cf' | 'pairbeat.conf';
   readonly chapter: string;
   readonly shape: Shape;
-  /** The arguments as the reference shows them. */
+  /** The arguments as the reference page shows them. */
   readonly usage: string;
-  /** The default as it would be written; absent when there is none. */
+  /** The default as it would be written in the file, or in words if it is computed. Absent if there is none. */
   readonly default?: string;
   readonly status: DirectiveStatus;
-  /** Differs between healthy nodes (devices, log files), so the digest leaves it out. */
+  /**
+   * True if the value may differ between the nodes, as devices and log files do. If false, a `setting` becomes part of
+   * the digest that the nodes compare.
+   */
   readonly nodeLocal: boolean;
   /** A reload cannot apply a change of this directive; `heartbeat -R` does. */
   readonly needsRestart?: boolean;
@@ -53,13 +60,13 @@ export interface Directive {
   /** The parts of Pairbeat that receive `setting` in their own settings. The daemon itself can read every setting. */
   readonly passedTo?: readonly SettingUser[];
   readonly summary: string;
-  /** For all but `active`: why, and what to do. */
+  /** For a directive that is not `active`: why not, and what to do instead. */
   readonly reason?: string;
-  /** Values at which a directive without effect, or a refused one, asks for nothing, so nothing is said. */
+  /** The values at which a directive that is not `active` requests nothing, so that no finding is reported. */
   readonly harmless?: readonly string[];
-  /** A second line is an error, as in Heartbeat. */
+  /** If true, a second occurrence is an error, as in Heartbeat. */
   readonly once?: boolean;
-  /** Heartbeat 3.0.6 as packaged does not know this word. */
+  /** True if the packaged Heartbeat 3.0.6 does not know this directive. */
   readonly unknownToHeartbeat?: boolean;
 }
 
@@ -75,7 +82,7 @@ export const directives: readonly Directive[] = [
 
 const byName = new Map(directives.map((directive) => [`${directive.file} ${directive.name}`, directive]));
 
-/** Names are case-sensitive: `Keepalive` is no directive. */
+/** Looks a directive up by its name. Names are case-sensitive, so `Keepalive` is not found. */
 export function findDirective(file: Directive['file'], name: string): Directive | undefined {
   return byName.get(`${file} ${name}`);
 }

@@ -1,13 +1,14 @@
 /**
- * Puts an address into haresources, or takes one out, and leaves everything else as it is: comments, layout, continued
- * lines. The new word goes behind the last address of its group, never to the front: the first word is the group's name.
+ * Adds an address to the text of haresources, or removes one, for `pairbeat address`. Comments, layout and continued
+ * lines are preserved. A new address goes after the last address of its group and never first, because the first
+ * resource is the group's name.
  */
 import { failure, type Result, success } from '../base/result.ts';
 import { addressFault } from './parse/resource.ts';
 
 export interface HaresourcesEdit {
   readonly text: string;
-  /** The group that was changed. */
+  /** The key of the group that was changed. */
   readonly group: string;
 }
 
@@ -17,9 +18,13 @@ interface Word {
   readonly to: number;
 }
 
-/** Problem codes: address-malformed, address-there, address-group-needed, no-such-group. */
+/**
+ * Adds an address to `group`, which may be omitted if there is only one. Problem codes: address-malformed,
+ * address-there, address-group-needed, no-such-group.
+ */
 export function addAddress(text: string, address: string, group?: string): Result<HaresourcesEdit> {
-  const fault = ipAddressOf(address) === undefined ? `${address} is no IP address` : addressFault(argumentOf(address));
+  const fault =
+    ipAddressOf(address) === undefined ? `${address} is not an IP address` : addressFault(argumentOf(address));
   if (fault !== undefined) return failure('address-malformed', { address, reason: fault });
   const groups = groupsOf(text);
   const holder = groups.find((words) => words.slice(1).some((word) => ipAddressOf(word.text) === ipAddressOf(address)));
@@ -34,11 +39,14 @@ export function addAddress(text: string, address: string, group?: string): Resul
   });
 }
 
-/** What is in the file can be taken out though it could not start. Problem codes: address-malformed, address-not-there, address-names-group. */
+/**
+ * Removes an address, even one that is too malformed to start. Problem codes: address-malformed, address-not-there,
+ * address-names-group.
+ */
 export function removeAddress(text: string, address: string, group?: string): Result<HaresourcesEdit> {
-  // Words that are no addresses have none in common: without this any service would be the one that is meant.
+  // Without this check, an argument that is not an address would match every resource that is not an address.
   if (ipAddressOf(address) === undefined)
-    return failure('address-malformed', { address, reason: `${address} is no IP address` });
+    return failure('address-malformed', { address, reason: `${address} is not an IP address` });
   const groups = groupsOf(text).filter((words) => group === undefined || keyOf(words) === group);
   for (const words of groups) {
     const at = words.findIndex((word, index) => index > 0 && ipAddressOf(word.text) === ipAddressOf(address));
@@ -58,19 +66,22 @@ function chooseGroup(groups: readonly (readonly Word[])[], group: string | undef
   return chosen === undefined ? failure('no-such-group', { group: group ?? '' }) : success(chosen);
 }
 
-/** Without the script that an address may be written with. */
+/** Removes a prefix such as `IPaddr::`. */
 const argumentOf = (word: string): string => word.replace(/^[A-Za-z0-9]+::/, '');
 
 const keyOf = (words: readonly Word[]): string => words[1]?.text ?? '';
 
-/** The address itself of `10.0.0.1/24/eth0`, `IPaddr::10.0.0.1/24`, `IPv6addr::2001:db8::1/64`; else nothing. */
+/**
+ * Returns the IP address in `10.0.0.1/24/eth0`, `IPaddr::10.0.0.1/24` or `IPv6addr::2001:db8::1/64`, and undefined for
+ * any other resource.
+ */
 function ipAddressOf(word: string): string | undefined {
   const match = /^(?:(?:IPaddr2?|IPv6addr)::)?([0-9a-fA-F.:]+)(?:\/|$)/.exec(word);
   const address = match?.[1] ?? '';
   return /^\d+\.\d+\.\d+\.\d+$/.test(address) || /:.*:/.test(address) ? address : undefined;
 }
 
-/** Node and resources of each line that has both, with their places; continued lines are one. */
+/** Returns the node and the resources of each group with their offsets in the text. Continued lines are joined. */
 function groupsOf(text: string): Word[][] {
   const groups: Word[][] = [];
   let words: Word[] = [];

@@ -1,11 +1,17 @@
-/** The value in force of every scalar directive, for `cl_status hbparameter`, `heartbeat -v` and `heartbeat -D`. */
+/**
+ * Computes the effective value of every single-valued directive of ha.cf as text. `cl_status hbparameter` and
+ * `heartbeat -v` print these values, and hooks receive them as variables.
+ */
 import { effectiveTiming } from './check/timing.ts';
 import { type Directive, directives, isScalar } from './directives.ts';
 import type { HostFacts } from './host-facts.ts';
 import { defaultPort } from './parse/list-directive.ts';
 import type { ParsedDirectives } from './parse/parsed-directives.ts';
 
-/** As written where it is written, else the default; computed defaults in milliseconds, as Heartbeat shows them. */
+/**
+ * Returns each value as written in the file, or else its default. Default times are given in milliseconds, as in
+ * Heartbeat.
+ */
 export function effectiveParameters({ scalars, ...haCf }: ParsedDirectives, host: HostFacts): Record<string, string> {
   const timing = effectiveTiming({ scalars, ...haCf });
   const computed: Record<string, string> = {
@@ -27,7 +33,10 @@ export function effectiveParameters({ scalars, ...haCf }: ParsedDirectives, host
   return parameters;
 }
 
-/** Scripts compare these texts: a default is spelled as 3.0.6 spells it, and rtprio has none there. */
+/**
+ * Returns a default in the spelling of Heartbeat 3.0.6, because scripts compare these texts. Heartbeat reports no
+ * default for rtprio.
+ */
 function heartbeatDefault(directive: Directive): string | undefined {
   return directive.name === 'rtprio' ? undefined : (spelledAsHeartbeat[directive.name] ?? directive.default);
 }

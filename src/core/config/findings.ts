@@ -1,6 +1,7 @@
 /**
- * What the parsers have to say about a file: where it is and which of the known findings it is. The words live in
- * finding-texts.ts. Findings are data, so that `check`, the daemon's log, JSON and the tests show the same thing.
+ * Defines findings, which are the errors, warnings and notes that the parsers report about the configuration files. A
+ * finding is data: a code, its fields and a position. The texts are in `messages/finding-texts.ts`, so `pairbeat
+ * check`, its JSON output, the daemon's log and the tests all show the same thing.
  */
 import type { FindingCode } from './messages/finding-texts.ts';
 import { findingText } from './messages/finding-texts.ts';
@@ -9,13 +10,13 @@ export type ConfigurationFile = 'ha.cf' | 'haresources' | 'authkeys' | 'pairbeat
 export type Severity = 'error' | 'warning' | 'note';
 export type Fields = Readonly<Record<string, string | number | boolean>>;
 
-/** A stretch of one line. Line 0 means the file as a whole; columns count from 1. */
+/** A range within one line. Line 0 means the whole file, and columns count from 1. */
 export interface Place {
   readonly file: ConfigurationFile;
   readonly line: number;
   readonly column: number;
   readonly length: number;
-  /** The line as it may be shown: secrets are masked. */
+  /** The line for display, with secrets masked. */
   readonly source: string;
 }
 
@@ -25,7 +26,7 @@ export interface Finding extends Place {
   readonly fields: Fields;
 }
 
-/** A damaged file of thousands of lines must not drown the first, telling findings. */
+/** Limits the findings, so that a damaged file of thousands of lines does not bury the first ones. */
 export const maxFindings = 200;
 
 export interface Reporter {
@@ -61,7 +62,9 @@ export function wholeFile(file: ConfigurationFile): Place {
 
 const fileOrder: readonly ConfigurationFile[] = ['ha.cf', 'pairbeat.conf', 'authkeys', 'haresources'];
 
-/** In reading order: file by file, line by line; findings of one place stay in the order in which they were made. */
+/**
+ * Sorts findings by file, line and column. Findings at the same position keep the order in which they were reported.
+ */
 export function sortFindings(findings: readonly Finding[]): Finding[] {
   return findings
     .map((finding, index) => ({ finding, index }))

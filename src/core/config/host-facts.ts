@@ -1,51 +1,55 @@
+/**
+ * The facts about the machine that the parsers need, such as its network devices, users and installed scripts. The core
+ * performs no I/O, so the caller supplies them (`daemon/configuration/machine-facts.ts`).
+ */
 import type { ResourceConfiguration } from './configuration.ts';
 import type { FenceFile } from './parse/fence-file.ts';
 
 /**
- * What the parsers may know about the machine. The core asks nobody: whoever calls hands these in. A question that
- * cannot be answered here (a check "as if on the other node") is left out, and what hangs on it is not checked.
+ * When the files are checked for another node, most facts are unknown and are left out. The checks that depend on them
+ * are then skipped.
  */
 export interface HostFacts {
-  /** The node to check for: `uname -n`, nodeinfo, or --node. Lower case. */
+  /** The node to check for, in lower case: from `uname -n`, nodeinfo or `--node`. */
   readonly nodeName: string;
   readonly directory: string;
-  /** Where the example files of this installation are. */
+  /** The directory with the sample files of this installation. */
   readonly examples?: string;
   readonly sha256: (text: string) => string;
   readonly interfaces?: readonly string[];
   /** Link devices that may appear later. If one of them is missing, that is a warning instead of an error. */
   readonly awaitedDevices?: AwaitedDevices;
-  /** The addresses of this machine; IPv6 in the spelling of `printIPv6`, without the zone. */
+  /** The addresses of this machine. IPv6 addresses are in the form of `printIPv6`, without a zone. */
   readonly addresses?: readonly string[];
-  /** Those that the machine has by itself, and not from the cluster, with their devices. */
+  /** Returns the machine's permanent addresses, which are not cluster resources, each with its device. */
   readonly machineAddresses?: () => ReadonlyMap<string, string>;
-  /** Port of the service ha-cluster/udp in /etc/services. */
+  /** The port of the service ha-cluster/udp in /etc/services. */
   readonly servicePort?: number;
   /** Looks a name up in /etc/hosts. */
   readonly addressOf?: (name: string) => string | undefined;
   readonly fileKind?: (path: string) => FileKind;
   readonly userExists?: (name: string) => boolean;
   readonly groupExists?: (name: string) => boolean;
-  /** Whether an own agent or a script in resource.d or init.d serves this resource type. */
+  /** Returns true if a built-in agent or a script in resource.d or init.d implements this resource type. */
   readonly scriptExists?: (type: string) => boolean;
-  /** What runs in the place of a script that is not there. */
+  /** Returns the OCF agent or systemd unit that runs instead of a missing script. */
   readonly fallbackAgent?: (resource: ResourceConfiguration) => FallbackAgentFacts | undefined;
-  /** Names of the scripts in resource.d and init.d, to point at a mistyped one. */
+  /** Returns the names of the scripts in resource.d and init.d, for spelling suggestions. */
   readonly scriptNames?: () => readonly string[];
-  /** A file that the script of this type needs and that this machine does not have. */
+  /** Returns a file that the script of this type needs and that is missing on this machine. */
   readonly missingScriptDependency?: (type: string) => string | undefined;
-  /** Why the script of this type, which lies in its place, cannot be run. */
+  /** Returns why the script of this type exists but cannot be run. */
   readonly scriptFault?: (type: string) => ScriptFault | undefined;
-  /** Why the own agent could not start an address with these arguments on this machine. */
+  /** Returns why the built-in agent could not start an address with these arguments on this machine. */
   readonly addressRefusal?: (args: readonly string[]) => string | undefined;
-  /** What is wrong with the parameters of `OCF::type::instance`, where the type has an own agent. */
+  /** Returns the faults in the parameters of `OCF::type::instance`, if the type has a built-in agent. */
   readonly parameterFaults?: (type: string, instance: string) => readonly ParameterFault[];
   readonly authkeysFile?: AuthkeysFile;
-  /** Permissions of ha.cf, which may name passwords of fence devices. */
+  /** The file mode of ha.cf, which may contain passwords of fence devices. */
   readonly haCfMode?: number;
   /** Present if a user other than root and the user of this process can change ha.cf. */
   readonly haCfWritableByOthers?: { readonly mode: string; readonly owner: number; readonly isWorldWritable: boolean };
-  /** Where a fence device of this type was looked for and not found; undefined when it is installed. */
+  /** Returns the paths at which a fence device of this type was not found, or undefined if it is installed. */
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
 }
@@ -53,9 +57,9 @@ export interface HostFacts {
 export type AwaitedDevices = 'any' | readonly string[];
 
 export interface FallbackAgentFacts {
-  /** In words. */
+  /** A description of the agent or unit, for messages. */
   readonly runs: string;
-  /** Why it would not start. */
+  /** The reason why it would not start. */
   readonly refusal?: string;
   /** A program that it needs and that is not installed. */
   readonly lacks?: string;
@@ -73,12 +77,12 @@ export type ParameterFault =
 
 export type FileKind = 'missing' | 'plain' | 'executable' | 'device' | 'other';
 
-/** fstat of the opened file. */
+/** The result of fstat on the opened authkeys file. */
 export interface AuthkeysFile {
   readonly kind: 'regular' | 'symlink' | 'other';
   readonly mode: number;
   readonly ownerId: number;
-  /** The user this process runs as: the file belongs to root or to it. */
+  /** The user that this process runs as. The file must belong to that user or to root. */
   readonly runningId: number;
   readonly size: number;
 }

@@ -1,6 +1,11 @@
 /**
- * The entry point: texts of the four files in, findings out, and a configuration if none of them is an error. Pure and
- * deterministic: the same texts and facts give the same findings in the same order on every machine.
+ * The entry point of the configuration parser. It takes the texts of ha.cf, pairbeat.conf, authkeys and haresources,
+ * and returns the findings, and a `Configuration` if none of them is an error. The daemon uses it at startup and at a
+ * reload, and so does `pairbeat check`.
+ *
+ * It normalizes the texts (`syntax/`), parses them line by line (`parse/`), checks the lines against each other
+ * (`check/`), and builds the result. It is pure: the same texts and host facts always give the same findings in the
+ * same order.
  */
 
 import type { NodeName } from '../base/types.ts';
@@ -26,7 +31,7 @@ import { emptyParsedDirectives } from './parse/parsed-directives.ts';
 import { builtInAgentTypes } from './parse/resource.ts';
 import { normalizeText } from './syntax/normalize-text.ts';
 
-/** Absent: there is no such file. */
+/** The contents of the files. A property is absent if the file does not exist. */
 export interface ConfigurationTexts {
   readonly haCf?: FileText;
   readonly haresources?: FileText;
@@ -34,16 +39,16 @@ export interface ConfigurationTexts {
   readonly pairbeatConf?: FileText;
 }
 
-/** Text, or why the file that is there could not be read. */
+/** The text of a file, or the reason why an existing file could not be read. */
 export type FileText = string | { readonly unreadable: string } | { readonly tooLarge: number };
 
 export interface ParsedConfiguration {
   readonly findings: readonly Finding[];
-  /** Absent when a finding is an error. */
+  /** Absent if any finding is an error. */
   readonly configuration?: Configuration;
 }
 
-/** Far beyond any real file; keeps a mistaken path from filling the memory. */
+/** Far more than any real file has. The limit keeps a wrong path from filling the memory. */
 export const maxFileBytes = 1_048_576;
 
 export function parseConfiguration(texts: ConfigurationTexts, host: HostFacts): ParsedConfiguration {
@@ -60,9 +65,9 @@ export function parseConfiguration(texts: ConfigurationTexts, host: HostFacts): 
 }
 
 interface ReadTexts {
-  /** As their authors see them. */
+  /** The texts as they look on the screen, without invisible characters. */
   readonly normalized: ConfigurationTexts;
-  /** As Heartbeat sees them, where that is something else. */
+  /** The texts as Heartbeat would read them. Undefined if they equal `normalized`. */
   readonly asHeartbeatReads: ConfigurationTexts | undefined;
 }
 
@@ -82,7 +87,7 @@ function readTexts(texts: ConfigurationTexts, reporter: Reporter): ReadTexts {
     if (typeof content !== 'string') continue;
     const saved = normalizeText(fileOf[name], content, reporter);
     normalized[name] = saved.text;
-    // It never opens pairbeat.conf.
+    // Heartbeat never opens pairbeat.conf.
     asHeartbeatReads[name] = name === 'pairbeatConf' ? saved.text : saved.heartbeatText;
   }
   const differs = configurationNames.some((name) => asHeartbeatReads[name] !== normalized[name]);
@@ -105,7 +110,7 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   const authentication = readAuthentication(texts.authkeys, host, reporter);
 
   const nodes: NodeName[] = haCf.nodes.map((node) => nodeName(node.name));
-  // crm mode does not read it, as in Heartbeat: it may be missing, or be from another time.
+  // As in Heartbeat, crm mode does not read haresources, so the file may be missing or outdated.
   const usesHaresources = resourceManagerOf(haCf) === 'haresources';
   const haresourcesText = usesHaresources ? textOf('haresources', texts.haresources, host, reporter) : undefined;
   const groups = haresourcesText === undefined ? [] : parseHaresources(haresourcesText, nodes, host, reporter);
@@ -124,11 +129,11 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
 
 export interface ParsedAuthkeys {
   readonly findings: readonly Finding[];
-  /** Absent when a finding is an error. */
+  /** Absent if any finding is an error. */
   readonly authentication?: Authentication;
 }
 
-/** authkeys alone: what is read again while a daemon runs. */
+/** Parses only authkeys, for a change of keys while the daemon runs. */
 export function parseAuthkeysFile(content: FileText | undefined, host: AuthkeysFacts): ParsedAuthkeys {
   const reporter = createReporter();
   const text = typeof content === 'string' ? normalizeText('authkeys', content, reporter).text : content;

@@ -43,7 +43,7 @@ function golden(name: string, status: StatusReport): void {
     .replace(/Split brain: during a partition of \d+ ms/, 'Split brain: during a partition of SOME ms');
   const prefix = rest.configuration.digest.slice(0, 16);
   expectGolden(
-    join(import.meta.dirname, '../golden', `status-${name}.txt`),
+    join(import.meta.dirname, 'golden', `status-${name}.txt`),
     `${rounded.replaceAll(prefix, 'DIGEST PREFIX')}\n`,
   );
   expect(JSON.parse(JSON.stringify(status))).toEqual(status);

@@ -1,4 +1,7 @@
-/** What the built-in helpers need from the rest of ha.cf to be of any use. */
+/**
+ * Checks that ha.cf has what the built-in versions of ipfail and pingd need: ping nodes, and for ipfail an
+ * `auto_failback` other than `legacy`. It runs after ha.cf has been parsed.
+ */
 import type { Configuration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';

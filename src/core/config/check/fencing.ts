@@ -1,4 +1,8 @@
-/** What ha.cf and pairbeat.conf say about fencing taken together: the devices of this node, and what they lack. */
+/**
+ * Combines the `stonith` and `stonith_host` lines of ha.cf with the fencing settings of pairbeat.conf. `fencingOf`
+ * selects the devices with which this node can fence its peer. `checkFencing` warns about missing or unreliable
+ * devices, readable passwords, and timeouts that do not suit a device.
+ */
 
 import { compareText, type NodeName, nodeName } from '../../base/types.ts';
 import { deviceTimes } from '../fencing/device-times.ts';
@@ -18,7 +22,7 @@ import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { printTime } from '../syntax/values.ts';
 
-/** Absent without a stonith or stonith_host line. */
+/** Returns the fencing part of the configuration, which is empty if ha.cf has no `stonith` or `stonith_host` line. */
 export function fencingOf(haCf: ParsedDirectives, host: HostFacts): { readonly fencing?: FencingConfiguration } {
   if (haCf.fenceLines.length === 0) return {};
   const lines = haCf.fenceLines.map(digestLineOf).sort(compareText);
@@ -37,10 +41,10 @@ export function fencingOf(haCf: ParsedDirectives, host: HostFacts): { readonly f
   return { fencing: { devices, lines, peerCanFence } };
 }
 
-/** The file is the same there: is there a line with which the peer could switch this node off? */
+/** Returns true if the peer could fence this node with this line, assuming that it has the same ha.cf. */
 function letsPeerFence({ directive, host, type, parameters }: FenceLine, self: NodeName, peer: NodeName): boolean {
   if ((host !== '*' && host !== peer) || noProofReason(type) !== undefined) return false;
-  // The file of a stonith line may say something else there.
+  // The parameter file of a `stonith` line may have other contents on the peer.
   return directive === 'stonith' || parameters === undefined || servesPeer(parameters, peer, self);
 }
 
@@ -133,7 +137,7 @@ function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: Parsed
   }
 }
 
-/** ha.cf is usually readable by everybody. */
+/** Warns about a password in a `stonith_host` line if other users can read ha.cf, which is usually the case. */
 function checkSecrets({ fenceLines }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
   const mode = host.haCfMode;
   if (mode === undefined || (mode & 0o044) === 0) return;
@@ -143,7 +147,7 @@ function checkSecrets({ fenceLines }: ParsedDirectives, host: HostFacts, reporte
   reporter.report('fence-secret-readable', line.place, { type: line.type, mode: shown });
 }
 
-/** Types without any password: their parameters are names of hosts. */
+/** The parameters of these device types are only host names. */
 const typesWithoutPassword = [
   'null',
   'ssh',

@@ -1,4 +1,7 @@
-/** A ping node is to say whether this node reaches the world. One of the two nodes says something else. */
+/**
+ * Warns about ping nodes that are really one of the two cluster nodes. A ping node is an outside address, such as a
+ * router, that shows whether this node can still reach the network; a cluster node cannot show that.
+ */
 import type { Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
@@ -14,7 +17,10 @@ export function checkPingNodes(haCf: ParsedDirectives, host: HostFacts, reporter
   }
 }
 
-/** By loopback, the addresses of this machine, the links of ha.cf, and /etc/hosts. */
+/**
+ * Returns the cluster node that has this address, judging by loopback addresses, this machine's addresses, the links in
+ * ha.cf and /etc/hosts.
+ */
 function ownerOf(address: string, { nodes, links }: ParsedDirectives, host: HostFacts): string | undefined {
   if (/^127\.|^::1$/.test(address) || host.addresses?.includes(address)) return host.nodeName;
   const other = nodes.find(({ name }) => name !== host.nodeName)?.name;

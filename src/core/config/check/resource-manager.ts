@@ -1,16 +1,25 @@
-/** Who manages resources: haresources, or crm mode, which this version recognises and cannot run. */
+/**
+ * Determines from ha.cf whether resources come from haresources or from a CIB (crm mode), and checks the directives
+ * whose meaning depends on that choice: `autojoin` and some `apiauth` lines.
+ */
 import type { Configuration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { readBoolean } from '../syntax/values.ts';
 
-/** Everything but a spelling of "no" switches crm mode on, as in Heartbeat: `respawn`, `manual`, `minimal`, ... */
+/**
+ * Returns the resource manager. As in Heartbeat, every value of `crm` other than a form of "no" enables crm mode,
+ * including `respawn`, `manual` and `minimal`.
+ */
 export function resourceManagerOf({ scalars }: ParsedDirectives): Configuration['resourceManager'] {
   const written = scalars.get('crm');
   return written === undefined || readBoolean(String(written.value)) === false ? 'haresources' : 'crm';
 }
 
-/** With haresources a stranger that joins would be asked to take resources; in crm mode it is only not let in. */
+/**
+ * Reports crm mode, and checks `autojoin`. In haresources mode `autojoin` is an error, because an unknown node that
+ * joined would be asked to run resources. In crm mode it is a warning, and unknown nodes are still not admitted.
+ */
 export function checkManager(haCf: ParsedDirectives, reporter: Reporter): void {
   const manager = resourceManagerOf(haCf);
   const crm = haCf.scalars.get('crm');
@@ -22,7 +31,10 @@ export function checkManager(haCf: ParsedDirectives, reporter: Reporter): void {
   reporter.report(code, autojoin.place, { value: autojoin.written });
 }
 
-/** With crm mode 3.0.6 writes the rules of these itself, and takes the second one for a mistake (tried out). */
+/**
+ * In crm mode, Heartbeat 3.0.6 adds `apiauth` rules for these clients itself, and was observed to reject a second rule
+ * in ha.cf.
+ */
 const managerClients = ['cib', 'crmd', 'attrd', 'stonithd', 'stonith-ng'];
 
 function checkManagerClients({ firstPlaces: seen }: ParsedDirectives, reporter: Reporter): void {

@@ -1,7 +1,8 @@
 /**
- * Whether the serial lines are fast enough. A line carries `baud` bits a second in each direction and 10 of them are
- * one byte (start bit, 8 bits, stop bit). What must fit is one keepalive every `keepalive`; with several serial lines
- * a real Heartbeat also forwards on each what came in on another (its ring), so then it is two.
+ * Checks that each serial link in ha.cf is fast enough for the keepalives. A line carries `baud` bits per second in
+ * each direction, and a byte takes 10 bits (start bit, 8 data bits, stop bit). One keepalive must fit into each
+ * keepalive interval. With several serial lines two must fit, because a Heartbeat peer forwards on each line what it
+ * receives on the others.
  */
 
 import type { Authentication, GroupConfiguration } from '../configuration.ts';
@@ -11,15 +12,17 @@ import { printTime } from '../syntax/values.ts';
 import { effectiveTiming } from './timing.ts';
 
 const bitsPerByte = 10;
-/** Everything in a keepalive but signature and groups, at its longest; test/core/config/parse/links.test.ts measures it. */
+/**
+ * The maximum size of a keepalive without its signature and groups. `test/core/config/parse/links.test.ts` measures it.
+ */
 const fixedBytes = 480;
 const macBytes = { crc: 8, md5: 32, sha1: 40, sha256: 64, sha512: 128, aes256gcm: 80, chacha20poly1305: 80 } as const;
 
-/** The longest keepalive as it goes over a serial line, in bytes. */
+/** Returns the maximum size of a keepalive on a serial line, in bytes. */
 export function keepaliveBytes(groups: readonly GroupConfiguration[], authentication: Authentication): number {
   const longestMac = Math.max(...authentication.keys.map(({ method }) => macBytes[method]));
   const bytes = groups.reduce((sum, { key, owner }) => sum + key.length + owner.length + 5, fixedBytes + longestMac);
-  // What is sealed goes over the line as base64.
+  // An encrypted packet is sent as base64.
   const isEncrypted = authentication.keys.some(({ method }) => method === 'aes256gcm' || method === 'chacha20poly1305');
   return isEncrypted ? Math.ceil((bytes * 4) / 3) : bytes;
 }
@@ -40,7 +43,7 @@ export function checkSerial(
   for (const { link, place } of lines) {
     const { device, baud } = link;
     const perSecond = Number((1000 / keepaliveMs).toFixed(2));
-    const sources = senders === 1 ? 'in each direction' : "in each direction, the peer's forwarded ones as well,";
+    const sources = senders === 1 ? 'in each direction' : 'in each direction, including those that the peer forwards,';
     const slowest = printTime(Math.ceil((bitsEach * 1000) / baud));
     const fields = { device, baud, bytes, perSecond, sources, needed, slowest };
     if (needed > baud) reporter.report('baud-too-slow', place, fields);

@@ -1,4 +1,7 @@
-/** An address that moves between the nodes says nothing about either of them, and is no way to the other one. */
+/**
+ * Warns if a link or a ping node in ha.cf points at a service address from haresources. Such an address moves between
+ * the nodes, so it neither leads reliably to the peer nor shows whether the network is reachable.
+ */
 
 import type { GroupConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';

@@ -1,4 +1,10 @@
-/** The five times of ha.cf: defaults that depend on each other, and the combinations that cannot work. */
+/**
+ * Computes and checks the five times in ha.cf: `keepalive`, `deadtime`, `warntime`, `initdead` and `deadping`. Some of
+ * their defaults depend on each other, and some combinations cannot work.
+ *
+ * It also checks `guardian_margin`. The guardian is the part of the agent host that stops this node's resources when
+ * the daemon has died or hangs; it acts that margin before the peer would take over.
+ */
 
 import type { Timing } from '../configuration.ts';
 import type { Place, Reporter } from '../findings.ts';
@@ -8,11 +14,11 @@ import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { guardianMarginMs } from '../runtime/guardian-margin.ts';
 import { printTime } from '../syntax/values.ts';
 
-/** Below this a boot is hardly over before the dead time runs; Heartbeat warns at the same mark. */
+/** An `initdead` below this may expire before the network is up after a boot. Heartbeat warns at the same value. */
 const shortInitdeadMs = 10_000;
-/** A daemon that is started again within this keeps its resources only with luck. */
+/** A daemon that has less time than this to restart is unlikely to keep its resources. */
 const shortRestartMs = 1000;
-/** A guardian that has less time than this will not see many scripts through their stop. */
+/** Few stop scripts finish if the guardian has less time than this. */
 const shortReleaseMs = 1000;
 
 const timeDirectives = ['keepalive', 'deadtime', 'warntime', 'initdead', 'deadping'];
@@ -65,11 +71,17 @@ export function checkTiming(haCf: ParsedDirectives, tuning: ParsedDirectives, re
   checkGuardian(tuning, keepaliveMs, deadtimeMs, place('deadtime'), reporter);
 }
 
-/** With fence devices a node that starts alone starts nothing, however early it gives up waiting. */
+/**
+ * Returns true if a node that starts alone starts nothing until it has seen its peer. A short `initdead` is harmless
+ * then.
+ */
 const waitsForPeer = ({ fenceLines }: ParsedDirectives, tuning: ParsedDirectives): boolean =>
   fenceLines.length > 0 && booleanValue(tuning, 'wait_for_all');
 
-/** Addresses go in no time; a script needs its time to stop, and the guardian has only the margin for it. */
+/**
+ * Warns if the guardian's margin is too short to stop script resources. Addresses are released at once, but a script
+ * needs time.
+ */
 export function checkGuardianStopTime(
   haCf: ParsedDirectives,
   tuning: ParsedDirectives,
@@ -78,7 +90,7 @@ export function checkGuardianStopTime(
 ): void {
   const first = scripts[0];
   const unknown = timeDirectives.some((name) => haCf.invalid.has(name)) || tuning.invalid.has('guardian_margin');
-  // With fence devices the peer starts nothing before this machine is off.
+  // With fence devices, the peer starts nothing until this machine is off.
   if (first === undefined || unknown || haCf.fenceLines.length > 0) return;
   const { deadtimeMs } = effectiveTiming(haCf);
   const marginMs = numberValue(tuning, 'guardian_margin') || guardianMarginMs(deadtimeMs);
@@ -87,7 +99,10 @@ export function checkGuardianStopTime(
   reporter.report('guardian-scripts', first, { resource, margin: `${marginMs} ms`, deadtime: printTime(deadtimeMs) });
 }
 
-/** The time between the last keepalive and the guardian's act must exceed the interval between two keepalives. */
+/**
+ * Checks that the time between the last keepalive and the guardian's deadline exceeds the keepalive interval, and
+ * leaves time for a restart.
+ */
 function checkGuardian(
   tuning: ParsedDirectives,
   keepaliveMs: number,

@@ -1,7 +1,10 @@
-/** Failback, fencing, and the programs that Heartbeat runs beside itself. */
+/**
+ * The entries of the directive table (`../directives.ts`) for failback, fence devices, the watchdog, respawn programs
+ * and client access in ha.cf.
+ */
 import type { Directive } from '../directives.ts';
 
-const common = { file: 'ha.cf', chapter: 'Failback, fencing and helper programs', nodeLocal: false } as const;
+const common = { file: 'ha.cf', chapter: 'Failback, fencing and respawn programs', nodeLocal: false } as const;
 
 export const agentDirectives: readonly Directive[] = [
   {
@@ -12,7 +15,7 @@ export const agentDirectives: readonly Directive[] = [
     default: 'legacy',
     status: 'active',
     summary:
-      'Whether groups return to the node that haresources names once it is back (on) or stay where they are (off). `legacy` is the protocol of old releases: it is spoken beside a Heartbeat 3 node; between two nodes of this version groups return as with `on`. With it ipfail does nothing.',
+      'Whether groups return to their preferred node when it comes back (on), or stay where they are (off). `legacy` selects the protocol of old releases, which is used only with a Heartbeat 3 peer; between two Pairbeat nodes, groups return as with `on`. ipfail has no effect with `legacy`.',
   },
   {
     ...common,
@@ -20,7 +23,8 @@ export const agentDirectives: readonly Directive[] = [
     shape: { kind: 'boolean' },
     usage: 'on|off',
     status: 'active',
-    summary: 'Old, inverted name: on means `auto_failback off`, off means `auto_failback legacy`.',
+    summary:
+      'The obsolete, inverted form of auto_failback: on means `auto_failback off`, and off means `auto_failback legacy`.',
   },
   {
     ...common,
@@ -29,7 +33,7 @@ export const agentDirectives: readonly Directive[] = [
     usage: 'type configfile',
     status: 'active',
     summary:
-      'A fence device that both nodes can use: a silent node is switched off, and taken over from only when the device has confirmed it. The parameters are in the file, which only root may read: one line in the order of the type (as in Heartbeat), or a `name=value` line for each. Types as for stonith_host. docs/configure/fencing.md.',
+      'A fence device that both nodes can use. A silent peer is fenced, and its resources are taken over only after the device has confirmed it. The file holds the parameters and should be readable only by root: either one line with the values in the order that the type defines (as in Heartbeat), or one `name=value` line for each. The types are those of stonith_host. docs/configure/fencing.md.',
   },
   {
     ...common,
@@ -38,7 +42,7 @@ export const agentDirectives: readonly Directive[] = [
     usage: 'host|* type parameters ...',
     status: 'active',
     summary:
-      'A fence device that the machine `host`, or every one (*), uses against the other node; lines for other machines say nothing here. The type is `external/NAME` (a script of cluster-glue), a plugin that `stonith -L` lists, both with parameters in the order of `stonith -t TYPE -n` or as `name=value`; or, unknown to Heartbeat, a fence agent `fence_NAME` with `name=value` words (`rhcs/NAME`, as cluster-glue calls it, means the same). Of several devices Heartbeat uses the last; here they are tried in order. docs/configure/fencing.md.',
+      'A fence device that the node `host`, or every node (*), uses to fence its peer. A node ignores the lines for other nodes. The type is `external/NAME` (a script of cluster-glue) or a plugin that `stonith -L` lists; both take their parameters in the order of `stonith -t TYPE -n`, or as `name=value`. Unlike Heartbeat, Pairbeat also accepts a fence agent, `fence_NAME` or `rhcs/NAME`, with `name=value` parameters. Several devices are tried in order, whereas Heartbeat uses only the last. docs/configure/fencing.md.',
   },
   {
     ...common,
@@ -50,7 +54,7 @@ export const agentDirectives: readonly Directive[] = [
     nodeLocal: true,
     once: true,
     summary:
-      'A device that resets this machine when the daemon hangs or is gone: after deadtime, rounded up to a second, without a keepalive. It gets its sign of life only when a keepalive has gone out, and none at all once something could not be released. It is disarmed by a stop that leaves nothing behind. A device that cannot be opened is an error in the log and an alarm; the daemon starts all the same, and tries again. It makes no pair PROTECTED by itself: the other node does not count on it.',
+      'A watchdog device that resets this machine if the daemon sends no keepalive for deadtime, rounded up to a second. The device is fed only after a keepalive has been sent, and no longer once a resource could not be released. A stop that releases all resources disarms it. If the device cannot be opened, the daemon logs an error, raises an alarm, starts anyway and keeps trying. A watchdog alone does not make a pair PROTECTED, because the peer does not rely on it.',
   },
   {
     ...common,
@@ -61,7 +65,7 @@ export const agentDirectives: readonly Directive[] = [
     status: 'active',
     nodeLocal: true,
     summary:
-      'As respawn; but when the program dies by a signal or with an exit code that is neither 0 nor 100, the addresses are released and the machine is rebooted at once, without a shut-down.',
+      'Like respawn, but if the program is killed by a signal or exits with a code other than 0 or 100, the addresses are released and the machine reboots at once, without a shutdown.',
   },
   {
     ...common,
@@ -72,7 +76,7 @@ export const agentDirectives: readonly Directive[] = [
     status: 'active',
     nodeLocal: true,
     summary:
-      "A program that is started as this user once both nodes were heard or declared dead, and again whenever it ends, unless with exit code 100. One that ends more than ten times in a row within 30 s of its start is given up (`pairbeat cleanup` has it tried again). Stopped with SIGTERM when the daemon stops, the last line first. The words are handed over as they stand, no shell reads them; input and output are /dev/null. Programs go on while the daemon is restarted. Heartbeat's own ipfail, pingd and dopd, wherever they lie, are built in: no program is started for them.",
+      "A program that is started as this user once the peer has been seen or declared dead. It is restarted whenever it exits, unless its exit code is 100. If it exits within 30 s of its start more than ten times in a row, it is not restarted until `pairbeat cleanup`. When the daemon stops, the programs get SIGTERM in reverse order; they keep running while the daemon restarts. The arguments are passed literally, without a shell, and input and output are /dev/null. Heartbeat's ipfail, pingd and dopd are built in, so no process is started for them, whatever their path.",
   },
   {
     ...common,
@@ -83,7 +87,7 @@ export const agentDirectives: readonly Directive[] = [
     status: 'active',
     nodeLocal: true,
     summary:
-      "Which users are served under a client name: those listed, or members of a group listed; the kernel says who asks. The name of a client is that of its command (`cl_status`, `hb_standby`, `pairbeat`), `anon` if it says none; `default` is for names without a line. It only takes rights away: the modes of the control sockets come first. Without lines Heartbeat's own rules hold for whatever changes something (`anon`: root and group haclient), and everybody may read the status. Root is never locked out.",
+      "The users and groups that may send requests under a client name. The client name is that of the command (`cl_status`, `hb_standby`, `pairbeat`), or `anon` for a client that gives none; `default` covers all names without a line. The kernel identifies the user. A rule can only restrict access, because the file modes of the control sockets are checked first. Without a line, every user may read the status, and Heartbeat's built-in rules apply to changes (`anon`: root and the group haclient). Root is always admitted.",
   },
   {
     ...common,
@@ -91,7 +95,7 @@ export const agentDirectives: readonly Directive[] = [
     shape: { kind: 'list' },
     usage: 'NAME=value',
     status: 'active',
-    summary: 'Given to resource scripts, hooks and programs of respawn lines as HA_NAME.',
+    summary: 'An environment variable that resource scripts, hooks and respawn programs receive as HA_NAME.',
   },
   {
     ...common,
@@ -101,7 +105,7 @@ export const agentDirectives: readonly Directive[] = [
     default: 'off',
     status: 'no-effect',
     harmless: ['off'],
-    summary: 'Let the application heartbeat daemon watch this daemon.',
-    reason: 'There is no such daemon here: the agent host watches this one, and systemd both.',
+    summary: 'Whether the application heartbeat daemon (apphbd) watches this daemon.',
+    reason: 'Pairbeat has no apphbd: the agent host watches the daemon, and systemd watches both.',
   },
 ];

@@ -1,4 +1,7 @@
-/** pairbeat.conf: who is told when something happens. */
+/**
+ * The entries of the directive table (`../directives.ts`) for alerts in pairbeat.conf: who receives them, and how they
+ * are sent.
+ */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'pairbeat.conf', chapter: 'pairbeat.conf', status: 'active', nodeLocal: true } as const;
@@ -10,14 +13,14 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'line' },
     usage: 'address ...',
     summary:
-      'Who gets a mail when a node is lost or back, a group has moved, a fence device was used, a resource fails or an alarm begins or ends. docs/configure/alerts.md.',
+      'The addresses that get a mail when a node is lost or returns, a group moves, a fence device is used, a resource fails, or an alarm begins or ends. docs/configure/alerts.md.',
   },
   {
     ...common,
     name: 'alert_webhook',
     shape: { kind: 'line' },
     usage: 'url',
-    summary: 'The same as JSON, by POST; `text` is what chat programs show.',
+    summary: 'A URL that receives the same alerts as JSON, by POST. Chat programs show the field `text`.',
   },
   {
     ...common,
@@ -25,7 +28,7 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'line' },
     usage: 'file [recipient] [name=value ...]',
     summary:
-      'An alert agent as Pacemaker has them: it finds what happened in variables `CRM_alert_*`, the recipient in `CRM_alert_recipient`, and each name=value as a variable of its own.',
+      "An alert agent with Pacemaker's interface. It receives the event in the variables `CRM_alert_*`, the recipient in `CRM_alert_recipient`, and each name=value as a variable of that name.",
   },
   {
     ...common,
@@ -33,7 +36,7 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'host[:port]',
     default: 'localhost:25',
-    summary: 'The mail server that takes the mails, without a password.',
+    summary: 'The mail server for alerts. It must accept mail without authentication.',
   },
   {
     ...common,
@@ -41,7 +44,7 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'address',
     default: 'pairbeat@ and the name of the node',
-    summary: 'The sender of the mails.',
+    summary: 'The sender address of alert mails.',
   },
   {
     ...common,
@@ -49,6 +52,6 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'time', minimumMs: 1000 },
     usage: 'time',
     default: '30',
-    summary: 'An alert that takes longer is given up, and the log says so.',
+    summary: 'The timeout for sending one alert. An alert that times out is dropped, and this is logged.',
   },
 ];

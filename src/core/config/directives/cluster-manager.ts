@@ -1,4 +1,7 @@
-/** Crm mode, and what Heartbeat 2 had beside it. */
+/**
+ * The entries of the directive table (`../directives.ts`) for crm mode in ha.cf. Only `crm` and its alias `pacemaker`
+ * have an effect; the others configured daemons of Heartbeat 2.
+ */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'ha.cf', chapter: 'crm mode', nodeLocal: false } as const;
@@ -19,7 +22,7 @@ const modes = [
   '1',
   '0',
 ];
-const notNeeded = 'It belongs to daemons of Heartbeat 2 that are built in here, or not needed.';
+const notNeeded = 'It configured daemons of Heartbeat 2 that Pairbeat has built in or does not need.';
 
 export const clusterManagerDirectives: readonly Directive[] = [
   {
@@ -32,7 +35,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     status: 'active',
     once: true,
     summary:
-      'Run what the configuration of the cluster says (a Pacemaker CIB, changed with the crm shell) instead of haresources, which is then not read. Every word but a "no" switches it on. Of the apiauth and respawn lines that Heartbeat adds by itself none is needed.',
+      'Enables crm mode, in which the resources come from a Pacemaker CIB that you edit with the crm shell, and haresources is not read. Every value other than a form of "no" enables it. The apiauth and respawn lines that Heartbeat adds for crm mode are not needed.',
   },
   {
     ...common,
@@ -43,7 +46,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     default: 'off',
     status: 'active',
     once: true,
-    summary: 'Another name of crm.',
+    summary: 'An alias of crm.',
   },
   {
     ...common,
@@ -51,7 +54,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'directory',
     status: 'no-effect',
-    summary: 'Where the programs of crm mode lie.',
+    summary: 'The directory of the crm daemons.',
     reason: notNeeded,
   },
   {
@@ -61,7 +64,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     status: 'no-effect',
-    summary: 'Who starts the policy engine.',
+    summary: 'Whether crmd starts the scheduler process.',
     reason: notNeeded,
   },
   {
@@ -71,7 +74,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     status: 'no-effect',
-    summary: 'Log changes of the configuration.',
+    summary: 'Whether configuration changes are logged.',
     reason: notNeeded,
   },
   {
@@ -81,7 +84,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     status: 'no-effect',
-    summary: 'Keep what the policy engine decided upon.',
+    summary: 'Whether the inputs of the scheduler are saved.',
     reason: notNeeded,
   },
   {
@@ -91,7 +94,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     status: 'no-effect',
-    summary: 'Keep the configuration on disk.',
+    summary: 'Whether the configuration is written to disk.',
     reason: notNeeded,
   },
 ];

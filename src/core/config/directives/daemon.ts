@@ -1,9 +1,12 @@
-/** How the daemon itself runs and where it writes. */
+/**
+ * The entries of the directive table (`../directives.ts`) for the daemon's priority, logging and message compression in
+ * ha.cf.
+ */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'ha.cf', chapter: 'Daemon and logging', nodeLocal: true } as const;
 
-/** The facilities that syslog(3) and Heartbeat name. */
+/** The facility names of syslog(3), and `none`. */
 const facilities = [
   'kern',
   'user',
@@ -38,7 +41,7 @@ export const daemonDirectives: readonly Directive[] = [
     default: 'on',
     status: 'active',
     summary:
-      'Run the part that sends and hears keepalives before all ordinary programs (SCHED_RR), so that a busy machine is not taken for a dead one.',
+      'Whether the daemon, which sends and receives the keepalives, runs at real-time priority (SCHED_RR), so that a busy machine is not mistaken for a dead one.',
   },
   {
     ...common,
@@ -48,7 +51,7 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'priority',
     default: '1',
     status: 'active',
-    summary: 'Real-time priority used with `realtime on`.',
+    summary: 'The real-time priority that `realtime on` uses.',
   },
   {
     ...common,
@@ -56,7 +59,7 @@ export const daemonDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'path',
     status: 'active',
-    summary: 'Where the log goes, besides the journal of systemd.',
+    summary: 'A file that receives the log, in addition to the systemd journal.',
   },
   {
     ...common,
@@ -64,7 +67,7 @@ export const daemonDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'path',
     status: 'active',
-    summary: 'Where debug messages go, and everything else as well.',
+    summary: 'A file that receives the debug messages and all other messages.',
   },
   {
     ...common,
@@ -72,7 +75,7 @@ export const daemonDirectives: readonly Directive[] = [
     shape: { kind: 'choice', choices: facilities, ignoreCase: false },
     usage: 'syslog facility|none',
     status: 'active',
-    summary: 'Log to syslog under this facility.',
+    summary: 'The syslog facility to log to.',
   },
   {
     ...common,
@@ -82,7 +85,7 @@ export const daemonDirectives: readonly Directive[] = [
     default: '0',
     status: 'active',
     summary:
-      'How much is logged beyond the ordinary. 0: nothing; 1: debug messages; 2: also what the daemon decides and does; 3 and above: also every packet, as far as the rate limit lets them through. SIGUSR1 raises it while the daemon runs, SIGUSR2 lowers it.',
+      "The debug level. 0: no debug messages. 1: debug messages. 2: also the daemon's events and decisions. 3 and above: also every packet, within the log's rate limit. While the daemon runs, SIGUSR1 raises the level and SIGUSR2 lowers it.",
   },
   {
     ...common,
@@ -92,7 +95,7 @@ export const daemonDirectives: readonly Directive[] = [
     default: 'on when no log is named, else unset',
     status: 'active',
     summary:
-      'Log as through the logging daemon: to syslog, as `daemon` unless logfacility names another facility. Files that are named are written as well. There is no logging daemon of its own.',
+      "Whether to log as Heartbeat's logging daemon did: to syslog, with the facility `daemon` unless logfacility names another. Log files are still written. Pairbeat has no separate logging daemon.",
   },
   {
     ...common,
@@ -101,8 +104,8 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'time',
     default: '60',
     status: 'no-effect',
-    summary: 'How often a lost logging daemon is tried again.',
-    reason: 'No logging daemon is needed, so none is waited for.',
+    summary: 'The interval for reconnecting to the logging daemon.',
+    reason: 'Pairbeat has no separate logging daemon.',
   },
   {
     ...common,
@@ -112,7 +115,7 @@ export const daemonDirectives: readonly Directive[] = [
     default: 'on',
     status: 'active',
     summary:
-      'Lines in files as syslog writes them (`Nov 20 18:06:01 node1 heartbeat: [4711]: WARN: ...`); off: as older releases did (`heartbeat[4711]: 2026/11/20_18:06:01 WARN: ...`).',
+      'Whether log files use the format of syslog (`Nov 20 18:06:01 node1 heartbeat: [4711]: WARN: ...`) or, with off, that of older releases (`heartbeat[4711]: 2026/11/20_18:06:01 WARN: ...`).',
   },
   {
     ...common,
@@ -121,8 +124,7 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     status: 'active',
-    summary:
-      'Say of packets that do not verify that they were refused, at a limited rate. They are counted either way.',
+    summary: 'Whether packets that fail authentication are logged, at a limited rate. They are always counted.',
   },
   {
     ...common,
@@ -131,8 +133,9 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     status: 'no-effect',
-    summary: 'Allow core dumps.',
-    reason: 'A core dump would hold the keys: nothing here asks for one, and the unit for systemd forbids them.',
+    summary: 'Whether core dumps are allowed.',
+    reason:
+      'A core dump would contain the keys, so Pairbeat never enables core dumps and its systemd unit forbids them.',
   },
   {
     ...common,
@@ -140,8 +143,9 @@ export const daemonDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'directory',
     status: 'no-effect',
-    summary: 'Where core dumps go.',
-    reason: 'A core dump would hold the keys: nothing here asks for one, and the unit for systemd forbids them.',
+    summary: 'The directory for core dumps.',
+    reason:
+      'A core dump would contain the keys, so Pairbeat never enables core dumps and its systemd unit forbids them.',
   },
   {
     ...common,
@@ -150,8 +154,8 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'kilobytes',
     default: '6500',
     status: 'no-effect',
-    summary: 'Memory taken in advance.',
-    reason: 'The runtime manages its memory itself.',
+    summary: 'The amount of memory to reserve at startup.',
+    reason: 'Node.js manages the memory itself.',
   },
   {
     ...common,
@@ -160,8 +164,8 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'on|off',
     status: 'no-effect',
     unknownToHeartbeat: true,
-    summary: 'A switch of special builds.',
-    reason: 'It has a meaning in special builds only.',
+    summary: 'An option of special builds of Heartbeat.',
+    reason: 'Only special builds of Heartbeat used it.',
   },
   {
     ...common,
@@ -172,7 +176,7 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'zlib|bz2',
     status: 'active',
     summary:
-      'Compress large messages. Both kinds are understood; with bz2 this node sends its own as they are, which every node reads.',
+      'The algorithm for compressing large messages. Both are accepted on receipt. With bz2, this node sends its own messages uncompressed, which every peer accepts.',
   },
   {
     ...common,
@@ -183,7 +187,7 @@ export const daemonDirectives: readonly Directive[] = [
     usage: 'kilobytes',
     default: '2',
     status: 'active',
-    summary: 'From which size on messages are compressed. Keepalives stay far below it.',
+    summary: 'The size above which messages are compressed. Keepalives are much smaller.',
   },
   {
     ...common,
@@ -195,6 +199,6 @@ export const daemonDirectives: readonly Directive[] = [
     default: 'off',
     status: 'active',
     summary:
-      'Compress the whole message. Off, only structures inside a message are, of which a haresources cluster sends none.',
+      'Whether the whole message is compressed. With off, only structured fields are compressed, and haresources mode sends none.',
   },
 ];

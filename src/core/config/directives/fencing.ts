@@ -1,4 +1,7 @@
-/** pairbeat.conf: how the fence devices of ha.cf are used. */
+/**
+ * The entries of the directive table (`../directives.ts`) for fencing in pairbeat.conf. The devices themselves are
+ * defined in ha.cf or in the CIB. `tuning.ts` includes these entries in its list.
+ */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'pairbeat.conf', chapter: 'pairbeat.conf', status: 'active', nodeLocal: true } as const;
@@ -12,7 +15,7 @@ export const fencingDirectives = [
     usage: 'reset|off',
     default: 'reset',
     summary:
-      'What is done to a silent node before its groups start here: reset (with a fence agent: off, the proof that it is off, the takeover, then on again), or off for good. docs/configure/fencing.md.',
+      'How a silent peer is fenced before its groups start here: reset it, or power it off and leave it off. With a fence agent, a reset powers the peer off, verifies that, takes over, and then powers it on. docs/configure/fencing.md.',
   },
   {
     ...common,
@@ -22,7 +25,7 @@ export const fencingDirectives = [
     usage: 'time',
     default: '60',
     summary:
-      'An attempt that takes longer is killed and has failed: nothing is taken over on it, and it is made again. Longer than the timeouts of the device itself.',
+      "The timeout of one fencing attempt. An attempt that times out is killed, permits no takeover, and is repeated. Choose it longer than the device's own timeouts.",
   },
   {
     ...common,
@@ -32,7 +35,7 @@ export const fencingDirectives = [
     usage: 'time',
     default: '2',
     summary:
-      'When the links are cut and both nodes live, the one that held less waits this long before its first attempt, so that they do not switch each other off. The same on both nodes.',
+      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes.',
   },
   {
     ...common,
@@ -43,7 +46,7 @@ export const fencingDirectives = [
     usage: 'on|off',
     default: 'on',
     summary:
-      'With a fence device: a node that starts and does not see the other one starts nothing and fences nobody before it has seen it, or a device or an operator says that it is off. off: it fences first, then starts. No effect without a fence device.',
+      'Whether a node that starts and does not see its peer waits for it. With on, the node starts nothing and does not fence until it has seen the peer, or a device or an operator confirms that the peer is off. With off, it fences the peer and then starts. It has no effect without a fence device.',
   },
   {
     ...common,
@@ -53,7 +56,7 @@ export const fencingDirectives = [
     usage: 'on|off',
     default: 'on',
     summary:
-      'Crm mode: a node that is left alone goes on, as fencing makes sure that only one does. off: one vote of two is no majority, and no-quorum-policy of the cluster says what becomes of its resources. The same on both nodes.',
+      'Crm mode: whether one node alone has quorum, which is safe because fencing leaves only one node running. With off, one vote of two is not a majority, and no-quorum-policy decides what happens to the resources. Use the same value on both nodes.',
   },
   {
     ...common,
@@ -62,6 +65,7 @@ export const fencingDirectives = [
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: '3600',
-    summary: 'How often each fence device is asked whether it could act. 0: only at the start, and when it is new.',
+    summary:
+      'The interval at which each fence device is tested. With 0, a device is tested only at startup and when it is added.',
   },
 ] as const satisfies readonly Directive[];

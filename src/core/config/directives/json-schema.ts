@@ -1,6 +1,6 @@
 /**
- * The directive table as JSON Schema: what `check --json` answers under `configuration.parameters`, for editors and
- * for configuration management that wants to validate before it writes a file.
+ * Converts the directive table to a JSON Schema. The schema describes `configuration.parameters` in the output of
+ * `pairbeat check --json`, and lets editors and configuration management validate values before they write a file.
  */
 import type { Directive } from '../directives.ts';
 import { directives, isScalar } from '../directives.ts';
@@ -20,7 +20,7 @@ export function parametersSchema(file: Directive['file'] = 'ha.cf'): JsonSchema 
   };
 }
 
-/** The spellings to be written; the parser reads a few more, as Heartbeat does, and says so. */
+/** Returns the schema of the recommended spellings. Like Heartbeat, the parser accepts a few more, with a warning. */
 function propertySchema(directive: Directive): JsonSchema {
   const description = directive.summary;
   const { shape } = directive;

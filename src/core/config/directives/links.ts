@@ -1,9 +1,12 @@
-/** Over what the nodes hear each other. */
+/**
+ * The entries of the directive table (`../directives.ts`) for the links between the nodes and for ping nodes in ha.cf,
+ * and the limits that the parsers of those lines apply.
+ */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'ha.cf', chapter: 'Links', nodeLocal: true } as const;
 const unsupportedMediumReason =
-  'The packaged Heartbeat is not built with this medium either, and does not start with the line. Use bcast, mcast, ucast, their IPv6 forms, or serial.';
+  'Pairbeat does not support this medium, and the packaged Heartbeat does not start with it either. Use bcast, mcast, ucast, their IPv6 forms, or serial.';
 
 export const linkDirectives: readonly Directive[] = [
   {
@@ -14,7 +17,7 @@ export const linkDirectives: readonly Directive[] = [
     default: 'service ha-cluster/udp, else 694',
     status: 'active',
     summary:
-      'UDP port of the bcast, ucast and ucast6 lines that follow it. Two clusters on one network need two ports.',
+      'The UDP port of the bcast, ucast and ucast6 lines below it. Two clusters on one network need different ports.',
   },
   {
     ...common,
@@ -22,7 +25,7 @@ export const linkDirectives: readonly Directive[] = [
     shape: { kind: 'list' },
     usage: 'device ...',
     status: 'active',
-    summary: 'Keepalives as IPv4 broadcasts on each of these devices.',
+    summary: 'Sends keepalives as IPv4 broadcasts on each of these devices.',
   },
   {
     ...common,
@@ -30,7 +33,8 @@ export const linkDirectives: readonly Directive[] = [
     shape: { kind: 'line' },
     usage: 'device group port ttl loop',
     status: 'active',
-    summary: 'Keepalives to an IPv4 multicast group. All five words are needed; ttl 0 to 4, loop 0 or 1.',
+    summary:
+      'Sends keepalives to an IPv4 multicast group. All five arguments are required; ttl is 0 to 4, and loop is 0 or 1.',
   },
   {
     ...common,
@@ -39,7 +43,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: 'device address',
     status: 'active',
     summary:
-      "Keepalives to one address, the peer's on that network. A line with this node's own address is skipped, so that both nodes can have the same file.",
+      "Sends keepalives to the peer's address on that network. A line with this node's own address is skipped, so both nodes can use the same file.",
   },
   {
     ...common,
@@ -47,7 +51,7 @@ export const linkDirectives: readonly Directive[] = [
     shape: { kind: 'list' },
     usage: 'device ...',
     status: 'active',
-    summary: 'Old name of bcast.',
+    summary: 'The obsolete name of bcast.',
   },
   {
     ...common,
@@ -57,7 +61,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: 'tty ...',
     status: 'active',
     summary:
-      'Keepalives over a serial line, a null-modem cable between the nodes, at the speed that `baud` above it names. At most 4. No switch, no address, no firewall can take it away.',
+      'Sends keepalives over a null-modem cable between the nodes, at the speed of the `baud` line above it. At most 4 serial links are allowed. A serial link does not depend on a switch, an address or a firewall.',
   },
   {
     ...common,
@@ -66,7 +70,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: 'device address[%device]',
     status: 'active',
     summary:
-      "Keepalives to one IPv6 address, the peer's on that network. Link-local addresses need no configuration at all. A line with this node's own address is skipped.",
+      "Sends keepalives to the peer's IPv6 address on that network. Link-local addresses need no network configuration. A line with this node's own address is skipped.",
   },
   {
     ...common,
@@ -74,7 +78,8 @@ export const linkDirectives: readonly Directive[] = [
     shape: { kind: 'line' },
     usage: 'device group port hops loop',
     status: 'active',
-    summary: 'Keepalives to an IPv6 multicast group. All five words are needed; hops 0 to 4, loop 0 or 1.',
+    summary:
+      'Sends keepalives to an IPv6 multicast group. All five arguments are required; hops is 0 to 4, and loop is 0 or 1.',
   },
   {
     ...common,
@@ -83,7 +88,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: '...',
     status: 'no-effect',
     unknownToHeartbeat: true,
-    summary: 'Keepalives over TIPC.',
+    summary: 'Sends keepalives over TIPC.',
     reason: unsupportedMediumReason,
   },
   {
@@ -93,7 +98,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: '...',
     status: 'no-effect',
     unknownToHeartbeat: true,
-    summary: 'Keepalives over RDS.',
+    summary: 'Sends keepalives over RDS.',
     reason: unsupportedMediumReason,
   },
   {
@@ -103,7 +108,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: '...',
     status: 'no-effect',
     unknownToHeartbeat: true,
-    summary: 'Keepalives over OpenAIS.',
+    summary: 'Sends keepalives over OpenAIS.',
     reason: unsupportedMediumReason,
   },
   {
@@ -115,7 +120,7 @@ export const linkDirectives: readonly Directive[] = [
     default: '19200',
     status: 'active',
     once: true,
-    summary: 'Speed of the serial lines that follow it, in bits a second.',
+    summary: 'The speed of the serial links below it, in bits per second.',
   },
   {
     ...common,
@@ -125,7 +130,7 @@ export const linkDirectives: readonly Directive[] = [
     usage: 'address ...',
     status: 'active',
     summary:
-      'Addresses outside the cluster that tell whether this node still reaches the world. Each is asked at every keepalive and dead after deadping. With ipfail, the node that reaches fewer gives its groups away.',
+      'Addresses outside the cluster that show whether this node can still reach the network. Each is pinged at every keepalive, and counts as dead after deadping. With ipfail, the node that reaches fewer of them hands its groups over.',
   },
   {
     ...common,
@@ -134,7 +139,7 @@ export const linkDirectives: readonly Directive[] = [
     shape: { kind: 'list' },
     usage: 'address ...',
     status: 'active',
-    summary: 'As ping, for IPv6.',
+    summary: 'Like ping, for IPv6 addresses.',
   },
   {
     ...common,
@@ -143,7 +148,7 @@ export const linkDirectives: readonly Directive[] = [
     shape: { kind: 'line' },
     usage: 'name address ...',
     status: 'active',
-    summary: 'Several addresses that count as one ping node: it is up while any of them answers.',
+    summary: 'Several addresses that count as one ping node, which is up while any of them answers.',
   },
   {
     ...common,
@@ -155,15 +160,18 @@ export const linkDirectives: readonly Directive[] = [
     unknownToHeartbeat: true,
     summary: 'A ping node on a Fibre Channel fabric.',
     reason:
-      'It needs the HBA library of the card, which the packaged Heartbeat is not built with either. Use `ping` with an address on the network that matters.',
+      "It needs the card's HBA library, which the packaged Heartbeat is not built with either. Use `ping` with an address on the relevant network.",
   },
 ];
 
-/** Media this version cannot open: as the only link they leave a node deaf, so then they are refused. */
+/**
+ * The link types that Pairbeat cannot open. They are an error if no other link is configured, because the nodes could
+ * not communicate.
+ */
 export const unsupportedMedia: readonly string[] = ['tipc', 'rds', 'openais'];
 
-/** The speeds that Heartbeat's serial medium knows. */
+/** The speeds that Heartbeat supports on serial links. */
 export const baudRates: readonly number[] = [9600, 19_200, 38_400, 57_600, 115_200, 230_400, 460_800];
 
-/** As Heartbeat: it refuses a fifth. */
+/** The same limit as in Heartbeat. */
 export const maxSerialLines = 4;

@@ -1,4 +1,7 @@
-/** Who belongs to the cluster, and after how much silence something is done. */
+/**
+ * The entries of the directive table (`../directives.ts`) for the cluster's nodes, its timeouts and its packet format
+ * in ha.cf.
+ */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'ha.cf', chapter: 'Nodes and timing', status: 'active', nodeLocal: false } as const;
@@ -11,7 +14,7 @@ export const membershipDirectives: readonly Directive[] = [
     shape: { kind: 'list' },
     usage: 'name ...',
     summary:
-      'The machines of the cluster, by the name that `uname -n` prints there (or the first line of nodeinfo). Names are lower-cased. Exactly two make a pair; one runs alone and cannot fail over.',
+      'The nodes of the cluster, by the name that `uname -n` prints on each (or the first line of nodeinfo). Names are converted to lower case. A pair has exactly two; a single node runs alone and cannot fail over.',
   },
   {
     ...common,
@@ -19,7 +22,7 @@ export const membershipDirectives: readonly Directive[] = [
     shape: { kind: 'time', minimumMs: 1 },
     usage: 'time',
     default: '1',
-    summary: 'How often this node says that it is alive, on every link.',
+    summary: 'The interval at which this node sends a keepalive on every link.',
   },
   {
     ...common,
@@ -28,7 +31,7 @@ export const membershipDirectives: readonly Directive[] = [
     usage: 'time',
     default: '30',
     summary:
-      'After this much silence the other node takes over. It travels with every keepalive: the peer counts by our value. Must be more than twice keepalive.',
+      "The time without a keepalive after which the peer declares this node dead and takes over. Every keepalive carries the value, so the peer uses this node's setting. It must be more than twice keepalive.",
   },
   {
     ...common,
@@ -37,7 +40,7 @@ export const membershipDirectives: readonly Directive[] = [
     usage: 'time',
     default: 'half of deadtime',
     summary:
-      'A keepalive later than this is logged as late: the warning that deadtime is too short for this network or machine.',
+      'The gap between keepalives above which a late heartbeat is logged. Such warnings show that deadtime may be too short for this network or machine.',
   },
   {
     ...common,
@@ -46,7 +49,7 @@ export const membershipDirectives: readonly Directive[] = [
     usage: 'time',
     default: 'deadtime when above 10 s, 12 s when below 6 s, else twice deadtime',
     summary:
-      'How long a node that has just booted waits for the other one before it starts resources alone. Long enough for switches and routing to come up. At least deadtime.',
+      'How long a node that has just started waits for its peer before it starts resources alone. Allow enough time for switches and routing to come up. It must be at least deadtime.',
   },
   {
     ...common,
@@ -54,7 +57,8 @@ export const membershipDirectives: readonly Directive[] = [
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: 'same as deadtime',
-    summary: 'After this much silence a ping node counts as unreachable. Must be more than twice keepalive.',
+    summary:
+      'The time without an answer after which a ping node counts as unreachable. It must be more than twice keepalive.',
   },
   {
     ...common,
@@ -62,7 +66,7 @@ export const membershipDirectives: readonly Directive[] = [
     shape: { kind: 'integer', minimum: 0, maximum: 255 },
     usage: 'number',
     default: '1',
-    summary: 'Added to the number of nodes to give the hop limit of a packet.',
+    summary: 'The number that is added to the number of nodes to give the hop limit of a packet.',
   },
   {
     ...common,
@@ -70,7 +74,7 @@ export const membershipDirectives: readonly Directive[] = [
     shape: { kind: 'integer', minimum: 1, maximum: 2_147_483_647 },
     usage: 'milliseconds',
     default: '250',
-    summary: 'Upper bound of the random pause before a lost packet is asked for again.',
+    summary: 'The maximum of the random delay before the retransmission of a lost packet is requested.',
   },
   {
     ...common,
@@ -79,7 +83,7 @@ export const membershipDirectives: readonly Directive[] = [
     usage: 'classic|netstring',
     default: 'classic',
     summary:
-      'Whether packets carry the second, inner signature that old releases ask for (classic) or only the outer one.',
+      'Whether packets carry the second, inner signature that old releases require (classic), or only the outer one (netstring).',
   },
   {
     ...common,
@@ -89,9 +93,9 @@ export const membershipDirectives: readonly Directive[] = [
     default: 'none',
     status: 'refused',
     harmless: ['none'],
-    summary: 'Whether nodes that no `node` line names may join.',
+    summary: 'Whether nodes that are not named in a `node` line may join.',
     reason:
-      'With haresources both nodes must be named, here as in Heartbeat: a stranger that joins would be asked to take resources. Write `autojoin none` or remove the line. In crm mode the line is accepted, and still only the named nodes take part.',
+      'In haresources mode both nodes must be named, as in Heartbeat, because an unknown node that joined would be asked to run resources. Write `autojoin none` or remove the line. In crm mode the line is accepted, but only the named nodes can join.',
   },
   {
     ...common,
@@ -100,8 +104,8 @@ export const membershipDirectives: readonly Directive[] = [
     usage: 'name',
     default: 'linux-ha',
     status: 'no-effect',
-    summary: 'A name for the cluster.',
-    reason: 'Only the membership service of crm mode ever read it.',
+    summary: 'The name of the cluster.',
+    reason: "Only Heartbeat's membership service for crm mode read it.",
   },
   {
     ...common,
@@ -109,8 +113,8 @@ export const membershipDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'host',
     status: 'no-effect',
-    summary: 'A third machine that breaks a tie.',
-    reason: 'Only the membership service of crm mode ever asked it; haresources never did.',
+    summary: 'A third machine that acts as a tiebreaker.',
+    reason: "Only Heartbeat's membership service for crm mode used it; haresources mode never did.",
   },
   {
     ...common,
@@ -121,7 +125,7 @@ export const membershipDirectives: readonly Directive[] = [
     default: 'file',
     status: 'active',
     summary:
-      'Where the number comes from that tells one run of a node from the next: one more than the last, which is kept in a file; with time, the seconds of the clock if they are more.',
+      'The source of the generation number, which distinguishes one run of the daemon from the next. With file, it is the stored number plus one. With time, it is the Unix time in seconds if that is higher.',
   },
   {
     ...common,
@@ -132,8 +136,8 @@ export const membershipDirectives: readonly Directive[] = [
     default: 'file',
     status: 'no-effect',
     harmless: ['file'],
-    summary: 'Where the identity of a node comes from.',
+    summary: "The source of a node's UUID.",
     reason:
-      'The identity is kept in the state directory, so it stays the same from start to start; a Heartbeat node as peer takes it as it comes.',
+      'The UUID is stored in the state directory, so it does not change between starts. A Heartbeat peer accepts it.',
   },
 ];

@@ -1,4 +1,8 @@
-/** pairbeat.conf: what Heartbeat does not know. It never reads that file, so the way back to it stays open. */
+/**
+ * The entries of the directive table (`../directives.ts`) for pairbeat.conf, except those for alerts. That file holds
+ * the settings that Heartbeat does not have; Heartbeat never reads it, so a user can still return to Heartbeat. An
+ * entry with a `setting` becomes a typed property of `Configuration.tuning` (`../tuning.ts`).
+ */
 
 import type { Directive } from '../directives.ts';
 import { defaultOperationTimeoutMs } from '../resources/default-timeout.ts';
@@ -17,7 +21,7 @@ export const tuningDirectives = [
     usage: 'time',
     default: '60',
     summary:
-      'How often held addresses are announced again while nothing happens, for neighbours that missed the first time; 0 turns it off.',
+      'The interval at which this node announces its service addresses again, for neighbours that missed the first announcement. 0 disables it.',
   },
   {
     ...common,
@@ -28,7 +32,7 @@ export const tuningDirectives = [
     usage: 'time',
     default: printTime(defaultOperationTimeoutMs),
     summary:
-      'A start that takes longer is killed and counts as failed. After a minute `pairbeat status` says what is waited for, and how to end it.',
+      "The timeout of a resource's start. A start that times out is killed and counts as failed. After a minute, `pairbeat status` shows the running operation and how to end it.",
   },
   {
     ...common,
@@ -39,7 +43,7 @@ export const tuningDirectives = [
     usage: 'time',
     default: printTime(defaultOperationTimeoutMs),
     summary:
-      'A stop that takes longer is killed and counts as failed: the resource may still run, so the peer is not given it. After a minute `pairbeat status` says what is waited for, and how to end it.',
+      "The timeout of a resource's stop. A stop that times out is killed and counts as failed; the resource may still be running, so the peer does not take it over. After a minute, `pairbeat status` shows the running operation and how to end it.",
   },
   {
     ...common,
@@ -49,7 +53,8 @@ export const tuningDirectives = [
     shape: { kind: 'time', minimumMs: 1 },
     usage: 'time',
     default: '60',
-    summary: 'A status call that takes longer is killed; the state is then unknown, not "stopped".',
+    summary:
+      'The timeout of a status call. A call that times out is killed, and the resource\'s state is then unknown, not "stopped".',
   },
   {
     ...common,
@@ -59,7 +64,7 @@ export const tuningDirectives = [
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: '1',
-    summary: 'Pause before a failed stop is tried again.',
+    summary: 'The delay before a failed stop is retried.',
   },
   {
     ...common,
@@ -69,7 +74,7 @@ export const tuningDirectives = [
     shape: { kind: 'integer', minimum: 1, maximum: 1000 },
     usage: 'number',
     default: '10',
-    summary: 'How often a stop is tried before it counts as failed for good.',
+    summary: 'The number of attempts after which a stop has finally failed.',
   },
   {
     ...common,
@@ -79,7 +84,7 @@ export const tuningDirectives = [
     usage: 'time|auto',
     default: 'auto',
     summary:
-      'When the daemon has died or hangs, the agent host releases everything this long before the peer would take over. auto: a tenth of deadtime, at most 2 s.',
+      "If the daemon has died or hangs, the guardian (a part of the agent host) releases this node's resources this long before the peer would take over. auto is a tenth of deadtime, and at most 2 s.",
   },
   {
     ...common,
@@ -88,7 +93,7 @@ export const tuningDirectives = [
     usage: 'text|json',
     default: 'text',
     summary:
-      'json: each line in `logfile`, `debugfile` and on standard error is one JSON object with time, level, code, the facts and the text, for programs that collect logs.',
+      'With json, each line in `logfile`, in `debugfile` and on standard error is a JSON object with the time, level, code, fields and text, for log collectors.',
   },
   {
     ...common,
@@ -97,7 +102,7 @@ export const tuningDirectives = [
     usage: 'condition|zero',
     default: 'condition',
     summary:
-      'condition: `pairbeat status` exits with 190 when the pair is degraded and with 7 when a resource is down. zero: it exits with 0 whenever the daemon answers, as in the first release.',
+      'With condition, `pairbeat status` exits with 190 when the pair is degraded, and with 7 when a resource is down. With zero, it exits with 0 whenever the daemon answers, as in the first release.',
   },
   {
     ...common,
@@ -107,7 +112,7 @@ export const tuningDirectives = [
     shape: { kind: 'integer', minimum: 65_536, maximum: 1_073_741_824 },
     usage: 'bytes',
     default: '8388608',
-    summary: 'Size at which a new segment of the journal begins.',
+    summary: 'The size at which the journal begins a new segment.',
   },
   {
     ...common,
@@ -117,7 +122,7 @@ export const tuningDirectives = [
     shape: { kind: 'integer', minimum: 2, maximum: 1000 },
     usage: 'number',
     default: '8',
-    summary: 'How many segments of the journal are kept.',
+    summary: 'The number of journal segments that are kept.',
   },
   ...fencingDirectives,
   {
@@ -129,7 +134,7 @@ export const tuningDirectives = [
     usage: 'on|off',
     default: 'on',
     summary:
-      'When no heartbeat link brings anything of the other node any more, look for it by unicast at all of its own addresses before it counts as dead. docs/configure/links.md.',
+      "Whether a node that receives nothing on any heartbeat link tries to reach the peer by unicast at all of the peer's own addresses, before it declares the peer dead. docs/configure/links.md.",
   },
   {
     ...common,
@@ -139,7 +144,7 @@ export const tuningDirectives = [
     shape: { kind: 'boolean' },
     usage: 'on|off',
     default: 'on',
-    summary: 'Ask the network whether somebody else uses an address before it is configured.',
+    summary: 'Whether to check that no other machine uses a service address when it is configured.',
   },
   {
     ...common,
@@ -148,7 +153,7 @@ export const tuningDirectives = [
     usage: 'time',
     default: '10',
     summary:
-      'How often each running resource is asked for its status; what has stopped is started again here. 0 turns it off. docs/configure/resource-monitoring.md.',
+      'The interval at which the status of each running resource is checked. A resource that has stopped is restarted on the same node. 0 disables monitoring. docs/configure/resource-monitoring.md.',
   },
   {
     ...common,
@@ -156,7 +161,7 @@ export const tuningDirectives = [
     shape: { kind: 'line' },
     usage: 'resource|group|type time',
     summary:
-      'Another interval for one resource as haresources writes it, for a group (its first resource word), or for a resource type. 0: not monitored. The most particular line counts.',
+      'A different monitor interval for one resource (as written in haresources), one group (named by its first resource), or one resource type. 0 disables monitoring for it. The most specific line applies.',
   },
   {
     ...common,
@@ -165,7 +170,7 @@ export const tuningDirectives = [
     usage: 'number',
     default: '3',
     summary:
-      'At this many failures of a group within monitor_failure_window it is not restarted here any more: the peer gets it.',
+      'The number of failures within monitor_failure_window at which a group moves to the peer instead of being restarted.',
   },
   {
     ...common,
@@ -173,6 +178,6 @@ export const tuningDirectives = [
     shape: { kind: 'time', minimumMs: 1 },
     usage: 'time',
     default: '600',
-    summary: 'Failures longer ago than this are forgotten.',
+    summary: 'The time after which a failure no longer counts.',
   },
 ] as const satisfies readonly Directive[];

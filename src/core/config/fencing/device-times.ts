@@ -1,13 +1,15 @@
 /**
- * How long a fence agent may take, by what is written on its line and else by its own defaults. The defaults that differ from
- * the library's (login 5 s, power 20 s, no wait) are those that the metadata of fence-agents 4.12 (Debian 12) print.
+ * Estimates how long a fence agent takes, so that the configuration check can warn about a `fence_timeout` or
+ * `fence_delay` that is too short. The estimate uses the parameters in the device's line, or else the agent's defaults.
+ * The defaults that differ from the common ones (login 5 s, power 20 s, no wait) come from the metadata of fence-agents
+ * 4.12 (Debian 12).
  */
 import { type FenceParameters, fenceKindOf, fenceProgramOf } from './fence-device.ts';
 
 export interface DeviceTimes {
-  /** Until it gives up: the attempt must be allowed as long. */
+  /** The time after which the agent gives up. `fence_timeout` should be longer. */
   readonly longestSeconds: number;
-  /** What it takes at least, or is usually given: on its own machine the other node is off no sooner. */
+  /** The time that the agent needs at least, or is usually allowed. `fence_delay` should be longer. */
   readonly usualSeconds: number;
   readonly usualBy: 'waits' | 'power_timeout';
 }
@@ -56,7 +58,7 @@ const agents: Readonly<Record<string, Partial<Record<Timing, number>>>> = {
   fence_wti: { login_timeout: 10 },
 };
 
-/** Undefined for what is no fence agent: nothing is known of it. */
+/** Returns undefined for a device that is not a fence agent, because its times are unknown. */
 export function deviceTimes(type: string, parameters: FenceParameters | undefined): DeviceTimes | undefined {
   if (fenceKindOf(type) !== 'agent' || parameters?.form !== 'named') return undefined;
   const program = fenceProgramOf(type);
@@ -67,7 +69,7 @@ export function deviceTimes(type: string, parameters: FenceParameters | undefine
     return Number.isFinite(written) && written >= 0 ? written : fallback;
   };
   const waits = seconds('power_wait') + seconds('delay');
-  // Who made the agent found the usual time too short for it.
+  // An agent with its own default for `power_timeout` is known to be slow.
   const given = own.power_timeout === undefined ? 0 : seconds('power_timeout');
   return {
     longestSeconds: seconds('login_timeout') + seconds('power_timeout') + waits,

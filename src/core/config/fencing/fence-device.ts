@@ -1,55 +1,62 @@
 /**
- * Fence devices as ha.cf names them: `stonith TYPE FILE` for the cluster, `stonith_host HOST|* TYPE PARAMETERS` for the
- * machine HOST (or every one) that has access to the device. A type is one of three kinds:
+ * The types that describe fence devices, and functions that interpret their parameters. ha.cf defines a device with
+ * `stonith TYPE FILE` for both nodes, or with `stonith_host HOST|* TYPE PARAMETERS` for the node that can reach it.
+ * There are three kinds of TYPE:
  *
- * - `fence_NAME`, or `rhcs/NAME` as cluster-glue calls it: a fence agent (fence-agents API), parameters `name=value`;
- * - `external/NAME`: a script of cluster-glue, parameters in the order of its getconfignames, or `name=value`;
- * - any other word: a plugin of cluster-glue, reached through its `stonith` command.
+ *  - `fence_NAME` or `rhcs/NAME`: a fence agent, with `name=value` parameters.
+ *  - `external/NAME`: a script of cluster-glue, with parameters in the order of its getconfignames, or as `name=value`.
+ *  - Any other name: a plugin of cluster-glue, which is run through its `stonith` command.
  *
- * Parameters hold passwords. They stay in the configuration, from where the agent host gets them; no event, effect,
- * journal, log or status ever carries them.
+ * Parameters contain passwords. They are passed to the agent host, and never appear in events, effects, the journal,
+ * the log or the status.
  */
 import type { NodeName } from '../../base/types.ts';
 
 export type FenceDeviceKind = 'agent' | 'external' | 'plugin';
 
 export interface FenceDevice {
-  /** What status, logs and commands call it; unique on this node. */
+  /** The name in the status, the log and commands. It is unique on this node. */
   readonly name: string;
-  /** As written. */
+  /** The type as written in the configuration. */
   readonly type: string;
   readonly kind: FenceDeviceKind;
   readonly parameters: FenceParameters;
-  /** The pair by name: the device must never be told to switch off `self`. */
+  /** The names of the two nodes, so that the device is never asked to fence `self`. */
   readonly pair?: { readonly self: NodeName; readonly peer: NodeName };
-  /** An attempt may take so long; absent: as long as with any device. */
+  /** The timeout of one attempt with this device. Default: `fence_timeout`. */
   readonly timeoutMs?: number;
-  /** Several that count as one: the other node is off when each of them says so. */
+  /** Devices that act as one, such as two power strips. The peer is fenced only when each of them confirms it. */
   readonly parts?: readonly FenceDevice[];
 }
 
-/** Secret. `positional`: one line, in the order that the device type defines; its last value goes to the line's end. */
+/**
+ * The secret parameters of a device. `positional` is one line in the order that the type defines; the last value
+ * extends to the end of the line.
+ */
 export type FenceParameters =
   | { readonly form: 'named'; readonly values: Readonly<Record<string, string>> }
   | { readonly form: 'positional'; readonly text: string };
 
 export interface FencingConfiguration {
-  /** Those that this node can use against the other one, in the order of the file. May be empty. */
+  /** The devices with which this node can fence its peer, in the order of the file. The list may be empty. */
   readonly devices: readonly FenceDevice[];
-  /** Every line without its parameters: the same on a healthy pair. */
+  /** All fencing lines of ha.cf without their parameters. They are part of the configuration digest. */
   readonly lines: readonly string[];
-  /** By the same lines the other node has one against this node. */
+  /** True if the same lines give the peer a device with which it can fence this node. */
   readonly peerCanFence: boolean;
 }
 
-/** Undefined when the word cannot be a device type: it becomes a file name. */
+/**
+ * Returns the kind of a device type, or undefined if the type is not valid. The syntax is strict because the type
+ * becomes a file name.
+ */
 export function fenceKindOf(type: string): FenceDeviceKind | undefined {
   if (/^(rhcs\/|fence_)[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/.test(type)) return 'agent';
   if (/^external\/[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/.test(type)) return 'external';
   return /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/.test(type) ? 'plugin' : undefined;
 }
 
-/** File name of the agent, the script or the plugin. */
+/** Returns the file name of the agent, script or plugin. */
 export function fenceProgramOf(type: string): string {
   const name = type.slice(type.lastIndexOf('/') + 1);
   return type.startsWith('rhcs/') && !name.startsWith('fence_') ? `fence_${name}` : name;
@@ -57,27 +64,27 @@ export function fenceProgramOf(type: string): string {
 
 const pair = /^([A-Za-z_][A-Za-z0-9_-]*)=(.*)$/;
 
-/** All words or none are `name=value`. */
+/** Returns named parameters if every word is `name=value`, and positional parameters otherwise. */
 export function readParameters(words: readonly string[]): FenceParameters {
   const pairs = words.map((word) => pair.exec(word));
   if (words.length === 0 || pairs.some((match) => match === null)) return { form: 'positional', text: words.join(' ') };
   return { form: 'named', values: Object.fromEntries(pairs.map((match) => [match![1]!, match![2]!])) };
 }
 
-/** Names whose value nobody may see. Also used where output of a device is shown. */
+/** Returns true if a parameter of this name must never be shown. It is also used to mask the output of devices. */
 export function isSecretName(name: string): boolean {
   return /pass|pwd|secret|token|community|key/i.test(name);
 }
 
-/** An outlet that is called like a node says whom the device is for. */
+/** The parameters that name an outlet. An outlet that has the name of a node shows which node the device fences. */
 const outletParameters = ['plug', 'port'];
 
-/** Parameters that list the hosts which the device can switch off. */
+/** The parameters that list the hosts that the device can fence. */
 const hostParameters = ['pcmk_host_list', 'pcmk_host_map', 'hostlist', 'hostname', ...outletParameters];
 
 /**
- * False when the parameters say that the device is for this machine itself or for others: it would never be asked for
- * the peer. Where they name no node of the pair the device itself knows whom it serves.
+ * Returns false if the parameters name this node but not its peer, so that the device cannot fence the peer. If they
+ * name neither node, the device is assumed to know its target.
  */
 export function servesPeer(parameters: FenceParameters, self: NodeName, peer: NodeName): boolean {
   const text =
@@ -89,7 +96,7 @@ export function servesPeer(parameters: FenceParameters, self: NodeName, peer: No
   return names(peer) || !names(self);
 }
 
-/** The host argument of the device for a node (`pcmk_host_map`), or undefined when it goes by the node's name. */
+/** Returns the device's name for a node from `pcmk_host_map`, or undefined if the node has no entry there. */
 export function plugOf(parameters: FenceParameters, node: NodeName): string | undefined {
   if (parameters.form !== 'named') return undefined;
   for (const entry of (parameters.values['pcmk_host_map'] ?? '').split(/[\s;]+/)) {
@@ -100,8 +107,9 @@ export function plugOf(parameters: FenceParameters, node: NodeName): string | un
 }
 
 /**
- * The outlet of this machine itself that the device would be told to switch off for `target`, or undefined. Whoever cuts
- * itself must not take that for proof of the other one's end. Every outlet that is written counts: an agent may heed any.
+ * Returns this machine's own outlet if fencing `target` would switch that outlet off, and otherwise undefined. A node
+ * that cuts its own power must not take that as confirmation that the peer is off. Every configured outlet is
+ * considered, because an agent may use any of them.
  */
 export function ownOutletOf({ kind, parameters, pair }: FenceDevice, target: NodeName): string | undefined {
   if (pair === undefined) return undefined;

@@ -1,20 +1,21 @@
 /**
- * Types of fence devices whose success says nothing about the other node's end: it may be running, with its addresses and
- * its disks, when they say "done". Nothing is started on their word, so they do not count as devices at all. Known by
- * name; that an agent takes storage or network only, its metadata say too (the agent host asks them).
+ * Lists the fence device types whose success does not prove that the peer is off: it may still be running with its
+ * addresses and disks. The configuration check warns about such a device and leaves it out, so no takeover ever relies
+ * on it. The types here are recognised by name. In addition, the agent host detects fabric fencing from an agent's
+ * metadata.
  */
 import { fenceKindOf, fenceProgramOf } from './fence-device.ts';
 
 export type NoProofReason = keyof typeof noProofTexts;
 
 export const noProofTexts = {
-  pretends: 'it does nothing to any machine and says that it has',
-  looks: 'it only looks at the network from here, and switches nothing',
-  asks: 'it asks the other machine itself to reboot, and takes one that cannot be reached for rebooted',
-  fabric: 'it takes storage or network from a machine that goes on running with its addresses',
+  pretends: 'it reports success without doing anything',
+  looks: 'it only tests the network from this node, and powers nothing off',
+  asks: 'it asks the peer to reboot itself, and reports success if the peer is unreachable',
+  fabric: 'it cuts off storage or network, while the peer keeps running with its addresses',
 } as const;
 
-/** By file name of the agent, as in fence-agents. */
+/** The agents of the fence-agents package, by file name. */
 const agents: Readonly<Record<string, NoProofReason>> = {
   fence_dummy: 'pretends',
   fence_watchdog: 'pretends',
@@ -31,10 +32,10 @@ const agents: Readonly<Record<string, NoProofReason>> = {
   fence_aws_vpc_net: 'fabric',
 };
 
-/** By type, as in cluster-glue. */
+/** The devices of cluster-glue, by type. */
 const plugins: Readonly<Record<string, NoProofReason>> = { null: 'pretends', ssh: 'asks', 'external/ssh': 'asks' };
 
-/** Undefined: it may be believed. */
+/** Returns why a device of this type proves nothing, or undefined if its result can be trusted. */
 export function noProofReason(type: string): NoProofReason | undefined {
   const table = fenceKindOf(type) === 'agent' ? agents : plugins;
   const name = fenceKindOf(type) === 'agent' ? fenceProgramOf(type) : type;

@@ -1,11 +1,12 @@
 /**
- * Where our verdict on a file is not that of Heartbeat 3.0.6, read off the table of findings: what we refuse although it
- * starts, and what we accept although it does not. docs/reference/differences.md is made from this.
+ * Generates docs/reference/differences.md from the table of findings. The page lists the files that Pairbeat rejects
+ * although Heartbeat 3.0.6 starts with them, and those that Pairbeat accepts although Heartbeat does not start. A test
+ * keeps the page up to date.
  */
 import { type FindingCode, findingCodes, findingText } from './finding-texts.ts';
 import { findingCell } from './reference-pages.ts';
 
-/** Each of these makes the two verdicts differ where it stands alone. */
+/** Returns the findings that are enough, each by itself, to make Pairbeat and Heartbeat disagree about a file. */
 export function differingCodes(): readonly string[] {
   return [...refusedOnlyByPairbeat(), ...acceptedOnlyByPairbeat()];
 }
@@ -19,7 +20,7 @@ export function differencesReference(): string {
     '',
     ...sections('Pairbeat refuses the file', refusedOnlyByPairbeat()),
     ...sections('Pairbeat accepts the file', acceptedOnlyByPairbeat()),
-    'Generated from `src/core/config/finding-texts`. `npm run test:verdicts` compares both programs on recorded and random files.',
+    'Generated from `src/core/config/messages/findings`. `npm run test:verdicts` compares both programs on recorded and random files.',
     '',
   ].join('\n');
 }
@@ -54,7 +55,7 @@ const reactionTexts: Readonly<Record<string, string>> = {
   accepts: 'starts without a warning',
   warns: 'starts and warns',
   misreads: 'misreads it',
-  ignores: 'never looks at it',
+  ignores: 'never reads it',
 };
 
 const reactionOf = (code: FindingCode): string => reactionTexts[findingText(code).heartbeat] ?? '';

@@ -1,4 +1,7 @@
-/** `heartbeat -v`: what holds now. It can be read as ha.cf, and its last part as pairbeat.conf. */
+/**
+ * Prints the effective configuration for `heartbeat -v`. The output is a valid ha.cf, followed by a section that is a
+ * valid pairbeat.conf. Fence parameters and webhook URLs are left out, because they may contain secrets.
+ */
 
 import type { AlertTarget, Configuration, LinkConfiguration } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
@@ -9,10 +12,10 @@ import { settingDirectives, settingLine } from '../tuning.ts';
 const indent = 30;
 
 export function effectiveValuesText(configuration: Configuration): string {
-  const lines = [`# Values in force on ${configuration.localNode}, from ${configuration.directory}.`];
+  const lines = [`# Effective values on ${configuration.localNode}, from ${configuration.directory}.`];
   for (const directive of directives) {
     const value = configuration.parameters[directive.name];
-    // pacemaker is another name of crm, and both together are an error.
+    // `pacemaker` is an alias of `crm`, and a file with both would be invalid.
     if (directive.file !== 'ha.cf' || !isScalar(directive) || value === undefined || directive.name === 'pacemaker')
       continue;
     lines.push(valueLine(directive, value));
@@ -24,7 +27,7 @@ export function effectiveValuesText(configuration: Configuration): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** The helpers that are built in have no program to start, so they are a remark. */
+/** Returns the ping lines. Built-in programs appear as comments, because they have no path to print. */
 function pingLines({ pingNodes, builtInPrograms: helpers }: Configuration): string[] {
   return [
     ...pingNodes.map(({ kind, name, targets }) =>
@@ -36,7 +39,7 @@ function pingLines({ pingNodes, builtInPrograms: helpers }: Configuration): stri
   ];
 }
 
-/** Remarks: the parameters, which may be passwords, are shown nowhere. */
+/** Returns the fencing lines as comments, because their parameters may be passwords and are not shown. */
 function fenceLines({ fencing }: Configuration): string[] {
   return (fencing?.lines ?? []).map((line) => `# ${line} (parameters not shown)`);
 }
@@ -50,7 +53,10 @@ function programLines({ respawnPrograms: services, clients, watchdog }: Configur
   ];
 }
 
-/** Each link takes the port (or the speed) above it, so that is repeated where it changes. */
+/**
+ * Returns the link lines. A link uses the port of the `udpport` line above it, so that line is repeated wherever the
+ * port changes.
+ */
 function linkLines({ links, udpport, parameters }: Configuration): string[] {
   const lines: string[] = [];
   let port = udpport;
@@ -67,7 +73,7 @@ function linkLines({ links, udpport, parameters }: Configuration): string[] {
 }
 
 function valueLine(directive: Directive, value: string): string {
-  // A default in words ("half of deadtime") is no value that could be copied into the file.
+  // A default that is described in words ("half of deadtime") is not a valid value, so it becomes a comment.
   const writable = directive.shape.kind === 'choice' || !/\s/.test(value);
   const text = writable ? `${directive.name} ${value}` : `# ${directive.name}: ${value}`;
   const quiet = directive.status === 'active' || directive.harmless?.includes(value) === true;
@@ -75,7 +81,7 @@ function valueLine(directive: Directive, value: string): string {
   return `${text.padEnd(remark === '' ? 0 : indent)}${remark === '' ? '' : ` ${remark}`}`.trimEnd();
 }
 
-/** The line of ha.cf that makes this link. */
+/** Returns the line of ha.cf that defines this link. */
 export function describeLink(link: LinkConfiguration): string {
   switch (link.kind) {
     case 'bcast':
@@ -106,7 +112,7 @@ function tuningLines({ tuning, alerting }: Configuration): string[] {
   ];
 }
 
-/** As a line of pairbeat.conf, without what may be a secret. */
+/** Returns the line of pairbeat.conf for an alert recipient, without the parts that may be secret. */
 export function describeAlertTarget(target: AlertTarget): string {
   switch (target.kind) {
     case 'mail':

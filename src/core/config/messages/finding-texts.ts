@@ -1,7 +1,8 @@
 /**
- * The words of every finding, how grave it is for us, and what Heartbeat 3.0.6 does with the same file (tried out on
- * the packaged 3.0.6, see test/core/config/heartbeat-verdicts.ts). Codes are stable; docs/reference/findings.md is
- * made from this table.
+ * The table of all findings, whose entries are in `findings/`. A finding is an error, warning or note about a
+ * configuration file. Each entry has the text, the severity, and the reaction of the packaged Heartbeat 3.0.6 to the
+ * same file, which `test/core/config/heartbeat-verdicts.json` records. The codes and the names of their fields are
+ * stable. docs/reference/findings.md is generated from this table.
  */
 
 import type { Fields, Severity } from '../findings.ts';
@@ -18,15 +19,15 @@ import { valueTexts } from './findings/values.ts';
 export interface FindingText {
   readonly severity: Severity;
   /**
-   * refuses: 3.0.6 does not start. accepts: it says nothing. warns: it starts and says something. misreads: it starts
-   * and does something else than the text says. ignores: it never looks.
+   * The reaction of Heartbeat 3.0.6. `refuses`: it does not start. `accepts`: it starts silently. `warns`: it starts
+   * with a warning. `misreads`: it starts, but behaves differently from the text. `ignores`: it never reads the text.
    */
   readonly heartbeat: 'refuses' | 'accepts' | 'warns' | 'misreads' | 'ignores';
-  /** Shown only by `check --as-heartbeat`: nothing is wrong with it here. */
+  /** Present if the finding concerns only Heartbeat, so that only `check --as-heartbeat` shows it. */
   readonly onlyAsHeartbeat?: true;
-  /** What is wrong, and what that means. */
+  /** Returns what is wrong, and its consequence. */
   readonly problem: (fields: Fields) => string;
-  /** What to do. */
+  /** Returns what the user should do. */
   readonly advice?: (fields: Fields) => string;
 }
 

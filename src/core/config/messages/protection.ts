@@ -1,6 +1,8 @@
 /**
- * The word that `check` and `status` begin with: whether this configuration proves the peer's end before it starts
- * what the peer ran. Only a fence device does that in this version.
+ * Judges from the configuration files how well a pair is protected against running a resource on both nodes, for
+ * `pairbeat check`. PROTECTED means that a fence device confirms that the peer is off before its resources are started.
+ * UNPROTECTED means that silence alone causes a takeover. CANNOT FAIL OVER means that no automatic takeover is
+ * possible.
  */
 import type { Configuration } from '../configuration.ts';
 import type { FencingConfiguration } from '../fencing/fence-device.ts';
@@ -11,14 +13,14 @@ export interface ConfiguredProtection {
   readonly advice: string;
 }
 
-/** `hasCib`: crm mode has a configuration of the cluster on this node. */
+/** Returns the verdict with its reason and advice. `hasCib` is true if this node has a CIB for crm mode. */
 export function configuredProtection(configuration: Configuration, hasCib = false): ConfiguredProtection {
   if (configuration.resourceManager === 'crm' && !hasCib) {
     return {
       state: 'CANNOT FAIL OVER',
-      reason: 'crm mode, and no configuration of the cluster that says what runs, so there is nothing to fail over',
+      reason: 'crm mode is enabled, but there is no CIB yet, so there are no resources to fail over',
       advice:
-        '"pairbeat import haresources" makes one of the groups of haresources, "crm configure" a new one; or remove the crm line from ha.cf on both nodes to run haresources as it is',
+        'create a CIB from haresources with "pairbeat import haresources", or a new one with "crm configure"; or remove the crm line from ha.cf on both nodes to use haresources',
     };
   }
   if (configuration.nodes.length < 2) {
@@ -34,11 +36,11 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
   return {
     state: 'UNPROTECTED',
     reason:
-      'no fence device: after deadtime of silence the groups of the other node are started without proof that it stopped',
+      "no fence device: after deadtime of silence, the peer's groups are started without proof that the peer has stopped",
     advice:
       devices.length > 1
-        ? `a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md); links over ${devices.length} devices make a split unlikely, keep them on separate cables and switches`
-        : `a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md); with ${devices.join()} alone, one cable splits the pair: add a link over another network`,
+        ? `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md); links over ${devices.length} devices make a split brain unlikely if they use separate cables and switches`
+        : `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md), and a link over another network; with only ${devices.join()}, one broken cable causes a split brain`,
   };
 }
 
@@ -50,15 +52,15 @@ function withFencing(
   if (devices.length === 0) {
     return {
       state: 'CANNOT FAIL OVER',
-      reason: `ha.cf names fence devices, and none with which ${localNode} can switch ${peer} off: when ${peer} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${peer}\`)`,
-      advice: `a stonith_host line for ${localNode} in ha.cf, with the device of ${peer} (docs/configure/fencing.md)`,
+      reason: `ha.cf names no fence device with which ${localNode} can fence ${peer}: if ${peer} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${peer}\`)`,
+      advice: `add a stonith_host line for ${localNode} to ha.cf, with the device of ${peer} (docs/configure/fencing.md)`,
     };
   }
   if (!peerCanFence) {
     return {
       state: 'CANNOT FAIL OVER',
-      reason: `ha.cf names no fence device with which ${peer} can switch ${localNode} off: when ${localNode} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${localNode}\`)`,
-      advice: `a stonith_host line for ${peer} in ha.cf, with the device of ${localNode} (docs/configure/fencing.md)`,
+      reason: `ha.cf names no fence device with which ${peer} can fence ${localNode}: if ${localNode} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${localNode}\`)`,
+      advice: `add a stonith_host line for ${peer} to ha.cf, with the device of ${localNode} (docs/configure/fencing.md)`,
     };
   }
   const names = devices.map(({ name }) => name).join(', then ');
@@ -68,6 +70,6 @@ function withFencing(
     advice:
       devices.length > 1
         ? 'nothing'
-        : `a second device in case this one does not answer (it shares power and network with ${peer}?)`,
+        : `add a second device in case this one does not answer, for example if it shares its power or network with ${peer}`,
   };
 }

@@ -1,4 +1,7 @@
-/** The reference pages docs/reference/ha.cf.md, pairbeat.conf.md and findings.md, made from the tables. */
+/**
+ * Generates three pages of docs/reference: ha.cf.md and pairbeat.conf.md from the directive table, and findings.md from
+ * the table of findings. A test keeps the pages up to date.
+ */
 import type { Directive } from '../directives.ts';
 import { directives } from '../directives.ts';
 import { type FindingText, findingCodes, findingText } from './finding-texts.ts';
@@ -59,14 +62,14 @@ function entry(directive: Directive): string[] {
   ];
 }
 
-/** The summaries also appear on the terminal, so they name pages by their path. */
+/** Turns page paths into links. The summaries use plain paths because they also appear on the terminal. */
 const withLinks = (text: string): string => text.replace(/\bdocs\/([\w/-]+\.md)/g, 'See [$1](../$1)');
 
 function withoutEffectRow({ name, reason }: Directive, index: number, all: readonly Directive[]): string {
   return `| \`${name}\` | ${all[index - 1]?.reason === reason ? 'The same.' : reason} |`;
 }
 
-/** Placeholders stand for what the finding fills in. */
+/** Returns the page of all findings, with placeholders instead of the values of their fields. */
 export function findingsReference(): string {
   const lines = [
     '# Findings',
@@ -82,7 +85,7 @@ export function findingsReference(): string {
     const { severity, problem, advice, heartbeat } = findingText(code);
     lines.push(`| \`${code}\` | ${severity} | ${findingCell(problem)} | ${findingCell(advice)} | ${heartbeat} |`);
   }
-  lines.push('', 'Generated from `src/core/config/finding-texts`.');
+  lines.push('', 'Generated from `src/core/config/messages/findings`.');
   return `${lines.join('\n')}\n`;
 }
 

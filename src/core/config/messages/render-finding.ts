@@ -1,5 +1,7 @@
 /**
- * A finding as a person reads it: where, what, the line with a caret under the spot, what to do.
+ * Formats a finding about a configuration file for `pairbeat check` and the daemon's log. As in a compiler's
+ * diagnostics, the output has the position and the problem, then the source line with carets under the faulty word,
+ * then the advice.
  */
 
 import type { Finding } from '../findings.ts';
@@ -7,7 +9,7 @@ import { findingText } from './finding-texts.ts';
 
 const widestSource = 100;
 
-/** Several lines without a line end at the last. `label` stands for the severity. */
+/** Returns several lines, without a final line break. `label` replaces the severity. */
 export function renderFinding(finding: Finding, label: string = finding.severity): string {
   const text = findingText(finding.code);
   const lines = [`${placeOf(finding)}: ${label}: ${text.problem(finding.fields)}`];
@@ -17,19 +19,22 @@ export function renderFinding(finding: Finding, label: string = finding.severity
   return lines.join('\n');
 }
 
-/** In a sentence among others, where a caret would point at nothing. */
+/** Returns the finding as running text without the source line, for use inside another message. */
 export function findingSentence(finding: Finding): string {
   const text = findingText(finding.code);
   const advice = text.advice?.(finding.fields).trim() ?? '';
   return `${placeOf(finding)}: ${text.problem(finding.fields)}. ${advice}`.trim();
 }
 
-/** `ha.cf:3:11`, or only the file when it is about the file as a whole. */
+/** Returns a position such as `ha.cf:3:11`, or only the file name for a finding about the whole file. */
 function placeOf({ file, line, column }: Finding): string {
   return line > 0 ? `${file}:${line}:${column}` : file;
 }
 
-/** A long line is cut to a window round the spot, so that the caret stays under it on any terminal. */
+/**
+ * Returns the source line and the caret line. A long line is cut around the position, so that it does not wrap away
+ * from the carets.
+ */
 function caretLines({ line, column, length, source }: Finding): string[] {
   const start = Math.max(0, Math.min(column - 1 - 40, source.length - widestSource));
   const before = start > 0 ? '...' : '';

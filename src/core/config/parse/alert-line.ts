@@ -1,10 +1,13 @@
-/** `alert_mail`, `alert_webhook`, `alert_agent` of pairbeat.conf: who is told when something happens. */
+/**
+ * Parses the lines of pairbeat.conf that name recipients of alerts: `alert_mail`, `alert_webhook` and `alert_agent`. A
+ * malformed recipient gets a warning and is left out.
+ */
 import type { AlertTarget } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import type { Word } from '../syntax/lexer.ts';
 import type { ParserContext } from './parsed-directives.ts';
 
-/** One @ between two parts without blanks; what a mail server makes of it is its business. */
+/** Matches two parts without spaces around one `@`. Further validation is left to the mail server. */
 const address = /^[^\s@<>()[\],;:"\\]+@[^\s@<>()[\],;:"\\]+$/;
 const parameter = /^([A-Za-z_][A-Za-z0-9_]*)=(.*)$/s;
 

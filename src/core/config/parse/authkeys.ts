@@ -1,7 +1,11 @@
 /**
- * authkeys: which key signs what this node sends, and which keys it accepts. Everything that 3.0.6 accepts is accepted,
- * weak keys are named; sha256, sha512 and the sealed
- * methods are added. No finding carries a key: the lines it shows are masked.
+ * Parses authkeys, which lists the keys that this node accepts and selects the one that signs its packets:
+ *
+ *  auth 1
+ *  1 sha256 SECRET
+ *
+ * The syntax is that of Heartbeat 3.0.6, with the additional methods sha256, sha512, aes256gcm and chacha20poly1305.
+ * Weak keys get a warning. Lines are masked before they appear in a finding, so no finding contains a key.
  */
 import { assert } from '../../base/assert.ts';
 import type { Authentication, AuthenticationKey, AuthenticationMethod } from '../configuration.ts';
@@ -30,7 +34,7 @@ const minSecretLength = 16;
 interface ParseState {
   readonly keys: Map<number, { key: AuthenticationKey; place: Place }>;
   auth: { index: number; place: Place } | undefined;
-  /** The auth line in force named a key that came below it: what Heartbeat asks for. */
+  /** True if a key was defined below an `auth` line that selects it. Heartbeat requires this order. */
   hasSendKey: boolean;
   failed: boolean;
 }
@@ -61,18 +65,21 @@ export function parseAuthkeys(text: string, reporter: Reporter): Authentication 
   return { sendIndex: auth.index, keys: keys.map(({ key }) => key), weaknesses };
 }
 
-/** As the C library's scanf goes over a line: a NUL ends it, a carriage return is a blank. */
+/** Returns the line as C's scanf sees it: a NUL ends the line, and a carriage return is a space. */
 function asScanned(line: Line): Line {
   return { ...line, text: (line.text.split('\0', 1)[0] ?? '').replaceAll('\r', ' ') };
 }
 
-/** Plain file, owner root or this process's user, nothing at all for group and others, at most 4 KiB (security.md 3.3). */
+/**
+ * Checks that authkeys is a regular file of at most 4 KiB, belongs to root or to this process's user, and grants
+ * nothing to group and others.
+ */
 export function checkAuthkeysFile(file: AuthkeysFile, path: string, reporter: Reporter): void {
   const whole = wholeFile('authkeys');
   if (file.kind !== 'regular') {
     reporter.report('authkeys-not-regular', whole, {
       path,
-      kind: file.kind === 'symlink' ? 'a symbolic link' : 'something else',
+      kind: file.kind === 'symlink' ? 'a symbolic link' : 'a special file or a directory',
     });
     return;
   }
@@ -88,8 +95,8 @@ export function checkAuthkeysFile(file: AuthkeysFile, path: string, reporter: Re
 }
 
 /**
- * The line as it may be shown: numbers, `auth`, and what is or looks like a method. Whatever else stands there may be
- * a key, also where no key belongs, and its length is nobody's business either.
+ * Returns the line for display, keeping only numbers, `auth` and words that resemble a method. Any other word may be a
+ * key, even in the wrong position, so it is replaced by a mask of fixed length.
  */
 function masked(line: Line): Line {
   const words = line.text
@@ -116,7 +123,7 @@ function parseLine(line: Line, shown: Line, parsed: ParseState, reporter: Report
   }
 }
 
-/** `auth1` and `auth 1x` are read as `auth 1`, as the C library's scanf does. */
+/** Parses an `auth` line. As with C's scanf, `auth1` and `auth 1x` mean `auth 1`. */
 function parseAuthLine(line: Line, place: Word, parsed: ParseState, reporter: Reporter): void {
   const match = /^[ \t\v\f\r]*auth[ \t\v\f\r]*([-+]?\d{1,9})/.exec(line.text);
   if (match === null) {
@@ -139,12 +146,15 @@ function parseAuthLine(line: Line, place: Word, parsed: ParseState, reporter: Re
   parsed.auth = { index, place };
 }
 
-/** Blanks are those of the C library: any other character belongs to the key, as Heartbeat has it. */
+/**
+ * Matches number, method, key and the rest. As in Heartbeat, only ASCII white space separates them; any other character
+ * belongs to the key.
+ */
 const keyLine = /^[ \t\v\f\r]*([-+]?\d{1,9})[ \t\v\f\r]*([^ \t\v\f\r]*)[ \t\v\f\r]*([^ \t\v\f\r]*)[ \t\v\f\r]*(.*)$/s;
 
 function parseKeyLine(line: Line, shown: Line, parsed: ParseState, reporter: Reporter): void {
   const match = keyLine.exec(line.text);
-  assert(match !== null, 'the caller has seen a number at the start of the key line');
+  assert(match !== null, 'a key line begins with a number');
   const index = Number(match[1]);
   const [method, secret, rest] = [match[2]!, match[3]!, match[4]!];
   const words = splitWords(shown, 'blank');

@@ -1,11 +1,14 @@
-/** A `respawn` line whose program is built into this daemon: switches it on, with the options that it was given. */
+/**
+ * Parses a `respawn` line of ha.cf that names ipfail, pingd or dopd. The daemon has these programs of Heartbeat built
+ * in, so the line only enables the built-in version and sets its options.
+ */
 import type { PingdConfiguration } from '../configuration.ts';
 import { readBuiltInProgram } from '../runtime/built-in-programs.ts';
 import type { Word } from '../syntax/lexer.ts';
 import type { ParserContext } from './parsed-directives.ts';
 import { pingAddress } from './ping-line.ts';
 
-/** `words`: user, program, arguments. The program itself need not exist here, as it must for Heartbeat. */
+/** Parses the user, the program and its arguments. Unlike with Heartbeat, the program's file need not exist. */
 export function parseBuiltInProgram(context: ParserContext, words: readonly Word[]): void {
   const { host, reporter, result } = context;
   const [user, program, ...args] = words;
@@ -30,7 +33,10 @@ export function parseBuiltInProgram(context: ParserContext, words: readonly Word
   }
 }
 
-/** Names of hosts are looked up once, here. Undefined when none is known: it would ask the ping nodes of ha.cf instead. */
+/**
+ * Resolves the hosts of pingd's `-h` option. Returns undefined if none can be resolved, because an empty list would
+ * make pingd use the ping nodes of ha.cf instead.
+ */
 function withAddresses(
   context: ParserContext,
   helper: PingdConfiguration,

@@ -1,7 +1,7 @@
 /**
- * The file of a `stonith TYPE FILE` line. 3.0.6 takes the first line that is neither empty nor a comment, with the
- * parameters in the order of the type. Besides that a file of `name=value` lines is read, one parameter a line, so that
- * a value may have blanks in it.
+ * Parses the parameter file of a `stonith TYPE FILE` line in ha.cf, and checks its owner and mode. Heartbeat 3.0.6
+ * reads the first line that is neither empty nor a comment, with the parameters in the order that the type defines.
+ * Pairbeat also accepts one `name=value` per line, which allows spaces in values.
  */
 
 import { type FenceParameters, readParameters } from '../fencing/fence-device.ts';
@@ -9,7 +9,10 @@ import type { Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import type { Word } from '../syntax/lexer.ts';
 
-/** What the machine says of the file; `text` only of a regular file of at most `maxFenceFileBytes`. */
+/**
+ * The file as the daemon has read it. `text` is present only for a regular file of at most `maxFenceFileBytes`;
+ * otherwise `problem` gives the reason.
+ */
 export interface FenceFile {
   readonly text?: string;
   readonly problem?: string;
@@ -20,7 +23,10 @@ export interface FenceFile {
 
 export const maxFenceFileBytes = 65_536;
 
-/** Undefined when the device cannot be used; the reason is reported. Unknown (another machine's file) is empty. */
+/**
+ * Returns the parameters, or reports a finding and returns undefined. When checking for another machine, the file
+ * cannot be read and the parameters are empty.
+ */
 export function readFenceFile(path: Word, host: HostFacts, reporter: Reporter): FenceParameters | undefined {
   if (host.fenceFile === undefined) return { form: 'positional', text: '' };
   const file = host.fenceFile(path.text);
@@ -42,7 +48,10 @@ export function readFenceFile(path: Word, host: HostFacts, reporter: Reporter): 
   return named;
 }
 
-/** Whoever may write it could take the pair's protection away: refused. Readable by others: said. */
+/**
+ * Returns false if another user could change the file, and so disable fencing. A file that others can only read gets a
+ * warning.
+ */
 function checkModes(path: Word, file: FenceFile, reporter: Reporter): boolean {
   const mode = (file.mode & 0o777).toString(8).padStart(4, '0');
   const fields = { path: path.text, mode };

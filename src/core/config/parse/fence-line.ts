@@ -1,4 +1,7 @@
-/** `stonith` and `stonith_host`: who may use which device. Whatever follows the type never gets into a finding. */
+/**
+ * Parses the `stonith` and `stonith_host` lines of ha.cf, which define fence devices and the node that uses each. The
+ * parameters after the type may contain passwords, so this file also masks them before a line is shown in a finding.
+ */
 import { type Directive, findDirective } from '../directives.ts';
 import { type FenceParameters, fenceKindOf, readParameters } from '../fencing/fence-device.ts';
 import type { Line, Word } from '../syntax/lexer.ts';
@@ -6,20 +9,20 @@ import { maxLineLength, sourceOf } from '../syntax/lexer.ts';
 import { readFenceFile } from './fence-file.ts';
 import type { ParserContext } from './parsed-directives.ts';
 
-/** One line, as far as it could be read. */
+/** One fencing line, as far as it could be parsed. */
 export interface FenceLine {
-  /** `*`, or a name in lower case; of `stonith` lines `*`. */
+  /** The node that uses the device, in lower case, or `*` for both. It is always `*` for a `stonith` line. */
   readonly host: string;
   readonly directive: 'stonith' | 'stonith_host';
   readonly type: string;
   readonly place: Word;
-  /** The word that names the host. */
+  /** The position of the host name. */
   readonly hostPlace: Word;
-  /** Undefined when the line is for another machine, or wrong. */
+  /** Undefined if the line is for another node or has an error. */
   readonly parameters: FenceParameters | undefined;
 }
 
-/** A line of a real file is one of a few; each device is asked in turn when a node must be fenced. */
+/** Limits the number of devices, which are tried one after another. Real files have only a few. */
 export const fenceLinesMax = 16;
 
 export function parseFenceLine(context: ParserContext, directive: Directive, words: readonly Word[]): void {
@@ -77,16 +80,16 @@ function parametersOf(
     reporter.report('fence-parameters-unnamed', type, { type: type.text });
     return undefined;
   }
-  // Nothing at all is said of a file that could not be looked at.
+  // The parameters are empty if the file belongs to another machine and could not be read. That is not an error.
   return kind === 'agent' && parameters.form === 'positional' ? { form: 'named', values: {} } : parameters;
 }
 
 /**
- * A line of ha.cf as it may be shown. The parameters of `stonith_host` are masked, and so is whatever follows a word that is
- * no directive: it may be a misspelt one.
+ * Masks the secrets in the displayed form of a line: the parameters of `stonith_host`, and the arguments of an unknown
+ * directive, which may be a misspelt `stonith_host`.
  */
 export function withoutFenceSecrets(line: Line): Line {
-  // A longer line is refused whole, and only its beginning is shown.
+  // A longer line is rejected, and only its beginning is shown.
   const source = sourceOf(line).slice(0, maxLineLength + 1);
   const match = /^(\s*stonith\S*\s+\S+\s+\S+\s+)\S.*$/.exec(source);
   if (match !== null) return { ...line, source: `${match[1]}********` };
@@ -100,5 +103,5 @@ export function withoutFenceSecrets(line: Line): Line {
   };
 }
 
-/** Numbers, times, yes and no: what most directives take, and no password. */
+/** Returns true for numbers, times and booleans, which most directives take and which are unlikely to be passwords. */
 const isPlain = (word: string): boolean => /^(?:\d{1,6}(?:\.\d+)?(?:ms|us|s)?|on|off|yes|no|true|false)$/i.test(word);

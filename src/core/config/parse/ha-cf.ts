@@ -1,6 +1,8 @@
 /**
- * Reads ha.cf as Heartbeat 3.0.6 reads it: line by line, in order, `#` starts a comment anywhere, names are
- * case-sensitive, option values are a list of which the last one holds. Never stops at the first error.
+ * Parses ha.cf and pairbeat.conf line by line, as Heartbeat 3.0.6 parses ha.cf: `#` starts a comment anywhere, names
+ * are case-sensitive, and of several values the last one applies. Each line is looked up in the directive table, and
+ * passed to the parser for its shape (scalar, list or line). Parsing continues after an error, so that all findings are
+ * reported at once.
  */
 import type { Directive } from '../directives.ts';
 import { directiveNames, findDirective, isScalar } from '../directives.ts';
@@ -28,7 +30,7 @@ export function parseHaCf(text: string, host: HostFacts, reporter: Reporter): Pa
   return parseDirectives('ha.cf', text, host, reporter);
 }
 
-/** pairbeat.conf has the same syntax and other words. */
+/** Parses pairbeat.conf, which has the same syntax as ha.cf but other directives. */
 export function parsePairbeatConf(text: string, host: HostFacts, reporter: Reporter): ParsedDirectives {
   return parseDirectives('pairbeat.conf', text, host, reporter);
 }
@@ -42,7 +44,7 @@ function parseDirectives(file: Directive['file'], text: string, host: HostFacts,
   return context.result;
 }
 
-/** Of a damaged line 3.0.6 reads what stands before a NUL or a carriage return; all else counts as written. */
+/** Returns a damaged line as Heartbeat 3.0.6 reads it, which is up to the first NUL or carriage return. */
 function asHeartbeatReads(line: Line): Line {
   const text = line.text.split(/[\0\r]/, 1)[0] ?? '';
   return { ...line, text: cleanText(text), source: cleanText(sourceOf(line)) };
@@ -63,12 +65,15 @@ export function isReadable(line: Line, reporter: Reporter): boolean {
   return false;
 }
 
-/** A line that goes to a terminal must not bring control sequences with it. */
+/** Replaces control characters, so that a line can be shown safely on a terminal. */
 function cleanText(text: string): string {
   return Array.from(text, (character) => (controlCharacterIndex(character) < 0 ? character : '?')).join('');
 }
 
-/** Of the others Heartbeat takes the last word, and never minds a sign before it. */
+/**
+ * For these shapes, `name = value` is an error. For the others, Heartbeat uses the last word and ignores a `=` or `:`
+ * before it.
+ */
 const kindsRejectingSeparator: readonly string[] = ['time', 'boolean', 'failback', 'choice'];
 
 function parseLine(context: ParserContext, line: Line, file: Directive['file']): void {

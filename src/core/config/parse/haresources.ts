@@ -1,6 +1,11 @@
 /**
- * haresources: `node resource resource ...`, one group a line. A line ends in a blank and `\` to go on below; `#`
- * starts a comment that runs to the end of the whole logical line (tried out on 3.0.6, whose shell script joins first).
+ * Parses haresources, in which each line defines one group: the preferred node, then the resources in start order.
+ *
+ *  node1 192.168.1.100/24/eth0 nginx
+ *
+ * A line that ends in a space and `\` continues on the next line. A `#` starts a comment that extends to the end of the
+ * whole continued line, as was observed with Heartbeat 3.0.6. The first resource is the group's key, by which commands
+ * and the peer identify it.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';
@@ -23,7 +28,7 @@ export interface ParsedGroup {
   readonly words: readonly Word[];
 }
 
-/** `nodes` is empty when ha.cf named none: then the names are not compared. */
+/** Returns the groups of the file. If `nodes` is empty because ha.cf names none, node names are not checked. */
 export function parseHaresources(
   text: string,
   nodes: readonly NodeName[],
@@ -35,13 +40,13 @@ export function parseHaresources(
     const group = parseGroup(parts, groups, nodes, host, reporter);
     if (group !== undefined) groups.push(...splitClusterAddress(group, groups, nodes, reporter));
   }
-  // A file whose only groups were refused is not empty.
+  // A file whose groups all have errors is not reported as empty as well.
   const hasErrors = reporter.findings.some(({ file, severity }) => file === 'haresources' && severity === 'error');
   if (groups.length === 0 && !hasErrors) reporter.report('groups-missing', wholeFile('haresources'));
   return groups;
 }
 
-/** The physical lines of each logical one. A line that is all comment neither goes on nor is part of another. */
+/** Yields the physical lines of each logical line. A comment line between groups is skipped, even if it ends in `\`. */
 function* logicalLines(text: string, reporter: Reporter): Generator<Line[]> {
   let parts: Line[] = [];
   for (const line of splitLines('haresources', text)) {
@@ -59,13 +64,13 @@ function tooLong(parts: readonly Line[]): boolean {
   return parts.reduce((sum, part) => sum + part.text.length, 0) > maxLineLength;
 }
 
-/** Words of all parts with the places of the physical lines; nothing behind the first `#`. */
+/** Returns the words of a logical line up to the first `#`, each with its position in its physical line. */
 function groupWords(parts: readonly Line[], reporter: Reporter): Word[] {
   const words: Word[] = [];
   for (const [position, part] of parts.entries()) {
     const isContinued = position < parts.length - 1 || part.text.endsWith('\\');
     const text = isContinued ? part.text.slice(0, -1) : part.text;
-    // The first word is a node's name in the eyes of Heartbeat's daemon, a backslash or # in it included.
+    // Heartbeat's daemon takes the whole first word as the node name, including any backslash or `#` in it.
     const isBackslashInNodeName = words.length === 0 && /^[ \t\f\v]*[^ \t\f\v]*\\$/.test(part.text);
     const line = { ...part, text: isBackslashInNodeName ? part.text : text };
     const nodeNameWithHash = words.length === 0 ? /^[ \t\f\v]*[^ \t\f\v#]+#[^ \t\f\v]*/.exec(part.text) : null;
@@ -121,12 +126,14 @@ function parseGroup(
     .filter((resource) => resource !== undefined);
   checkSourceAddresses(words, resources, reporter);
   if (!duplicate) checkShared(words, owner, groups, reporter);
-  // Each word of the line has been reported as an error.
+  // Every resource of the line has been reported as an error.
   if (!isNonEmpty(resources)) return undefined;
   return { group: { key: groupKey(key.text), index: groups.length, owner, resources }, words };
 }
 
-/** An address that both nodes answer is as many groups as it has parts. */
+/**
+ * Replaces the group of a `CLUSTERIP` address by one group for each of its parts. Other groups are returned unchanged.
+ */
 function splitClusterAddress(
   parsed: ParsedGroup,
   before: readonly ParsedGroup[],
@@ -153,7 +160,7 @@ function splitClusterAddress(
   return groups.map((part) => ({ group: part, words: [word] }));
 }
 
-/** True when the group is there already. */
+/** Reports duplicate and ambiguous group keys. Returns true if a group with this key already exists. */
 function checkKey(key: Word, words: readonly Word[], groups: readonly ParsedGroup[], reporter: Reporter): boolean {
   for (const other of groups) {
     const otherKey = other.words[0]!;
@@ -161,7 +168,7 @@ function checkKey(key: Word, words: readonly Word[], groups: readonly ParsedGrou
       reporter.report('group-twice', key, { key: key.text, line: otherKey.line });
       return true;
     }
-    // Heartbeat greps for ` key ` with every dot standing for any character.
+    // Heartbeat finds a group by searching the file for its key with grep, so each dot matches any character.
     if (other.words.some((word) => matchesAsPattern(key.text, word.text))) {
       reporter.report('group-ambiguous', key, { key: key.text, line: otherKey.line });
     }
@@ -177,7 +184,10 @@ function matchesAsPattern(key: string, text: string): boolean {
   );
 }
 
-/** The same resource in two groups; for an address with different owners that is a split written down. */
+/**
+ * Reports resources that also occur in an earlier group. An address in groups of different nodes is an error, because
+ * both nodes would configure it.
+ */
 function checkShared(
   words: readonly Word[],
   owner: NodeName,
@@ -185,7 +195,7 @@ function checkShared(
   reporter: Reporter,
 ): void {
   for (const word of words) {
-    // The groups that were made from one line are one thing to whoever wrote it.
+    // One `CLUSTERIP` line yields several groups, but gets only one finding.
     const lines = new Set<number>();
     for (const other of groups) {
       const place = findShared(word, other);
@@ -202,7 +212,7 @@ function checkShared(
 }
 
 function findShared(word: Word, other: ParsedGroup): Place | undefined {
-  // Mail may be sent for every group.
+  // The same MailTo resource may appear in every group.
   if (word.text.startsWith('MailTo::')) return undefined;
   const address = addressOf(word.text);
   return other.words.find((candidate) =>
@@ -210,7 +220,10 @@ function findShared(word: Word, other: ParsedGroup): Place | undefined {
   );
 }
 
-/** The bare address of `10.0.0.1/24/eth0`, `IPaddr::10.0.0.1/24`, `IPaddr2::10.0.0.1`, `CLUSTERIP::10.0.0.1/24`. */
+/**
+ * Returns the IPv4 address in `10.0.0.1/24/eth0`, `IPaddr::10.0.0.1/24`, `IPaddr2::10.0.0.1` or
+ * `CLUSTERIP::10.0.0.1/24`.
+ */
 function addressOf(written: string): string | undefined {
   const match = /^(?:(?:IPaddr2?|CLUSTERIP)::)?(\d+\.\d+\.\d+\.\d+)(?:\/|::|$)/.exec(written);
   return match?.[1];

@@ -1,4 +1,7 @@
-/** Directives whose words belong together: mcast, ucast, respawn, apiauth, the fence devices. */
+/**
+ * Handles the directives whose arguments belong together, such as `ucast`, `mcast`, `respawn`, `apiauth` and `stonith`.
+ * It checks that the required arguments are present, and passes the line to the parser for that directive.
+ */
 import { unsupportedMedia } from '../directives/links.ts';
 import type { Directive } from '../directives.ts';
 import type { Line, Word } from '../syntax/lexer.ts';

@@ -1,4 +1,7 @@
-/** The lines of the media over UDP whose words belong together: ucast, mcast, and both for IPv6. */
+/**
+ * Parses the link lines of ha.cf that have several arguments: `ucast`, `mcast`, `ucast6` and `mcast6`. A link is one
+ * path for keepalives between the two nodes. `bcast` and `serial` are in `list-directive.ts`.
+ */
 import { linkId } from '../../base/types.ts';
 import { printIPv6, readIPv6 } from '../syntax/ipv6.ts';
 import type { Word } from '../syntax/lexer.ts';
@@ -6,7 +9,7 @@ import { isAbbreviatedIPv4, isIPv4Address, isMulticastIPv4Address, readInteger }
 import { addLink, checkDevice, currentPort } from './list-directive.ts';
 import type { ParserContext } from './parsed-directives.ts';
 
-/** The words that must be there, by directive. */
+/** The required arguments of each directive. */
 export const linkArguments: Readonly<Record<string, readonly string[]>> = {
   ucast: ['device', 'address'],
   ucast6: ['device', 'address'],
@@ -14,7 +17,10 @@ export const linkArguments: Readonly<Record<string, readonly string[]>> = {
   mcast6: ['device', 'group', 'port', 'hops', 'loop'],
 };
 
-/** `words` are as many as `linkMessages` names, or more. `usage` is the whole line as it should look. */
+/**
+ * Parses one line. `words` has at least the arguments that `linkArguments` lists, and `usage` is the correct form of
+ * the line, for messages.
+ */
 export function parseLink(context: ParserContext, name: string, words: readonly Word[], usage: string): void {
   reportIgnored(context, words.slice(linkArguments[name]!.length), usage);
   if (name === 'ucast') parseUnicast(context, words);
@@ -79,7 +85,7 @@ function parseMulticast(context: ParserContext, words: readonly Word[]): void {
   addLink(context, { id, kind: 'mcast', device: device.text, port, group: group.text, ttl, loop }, device);
 }
 
-/** A group of scope 0 or 1 never leaves this machine: whoever relied on it would be deaf. */
+/** Parses an `mcast6` line. A group of scope 0 or 1 is rejected, because its packets never leave this machine. */
 function parseMulticast6(context: ParserContext, words: readonly Word[]): void {
   const [device, target] = [words[0]!, words[1]!];
   const numbers = readNumbers(context, words, 'mcast6');
@@ -99,7 +105,9 @@ function parseMulticast6(context: ParserContext, words: readonly Word[]): void {
 
 const isMulticast6 = (address: readonly number[]): boolean => address[0]! >> 8 === 0xff;
 
-/** Undefined after a finding. What stands behind `%` must be the device of the line. */
+/**
+ * Parses an IPv6 address, or reports a finding and returns undefined. A zone after `%` must be the device of the line.
+ */
 function readAddress6({ reporter }: ParserContext, device: Word, word: Word): readonly number[] | undefined {
   const [text, ...scopes] = word.text.split('%');
   const address = readIPv6(text!);

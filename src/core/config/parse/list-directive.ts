@@ -1,4 +1,7 @@
-/** Directives that collect: node, bcast, serial, env, ping. */
+/**
+ * Parses the directives of ha.cf that take a list, to which every line adds: `node`, `bcast`, `serial`, `env` and
+ * `ping`. It also has the functions that all link parsers use to check a device and add a link.
+ */
 
 import { linkId, nodeName } from '../../base/types.ts';
 import type { LinkConfiguration } from '../configuration.ts';
@@ -89,13 +92,13 @@ function isAwaited({ host: { awaitedDevices = [] } }: ParserContext, device: str
   return awaitedDevices === 'any' || awaitedDevices.includes(device);
 }
 
-/** Order matters: a link is opened on the port that the lines above it name. */
+/** Returns the port for a link at this point of the file, because `udpport` applies only to the lines below it. */
 export function currentPort({ result, host }: ParserContext): number {
   const written = result.scalars.get('udpport')?.value;
   return typeof written === 'number' ? written : (host.servicePort ?? defaultPort);
 }
 
-/** The speed is the one that stands above the line, as in Heartbeat. */
+/** Parses one serial device. As in Heartbeat, it uses the speed of the `baud` line above it. */
 function parseSerial(context: ParserContext, word: Word): void {
   const { result, reporter, host } = context;
   const device = word.text;

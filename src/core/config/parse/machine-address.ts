@@ -1,4 +1,8 @@
-/** A service address that is the machine's own: the first handover would take the machine off its network. */
+/**
+ * Warns if an address resource in haresources is one of this machine's permanent addresses. The first handover would
+ * remove that address and cut the machine off its network. The parser of resources (`resource.ts`) calls this for every
+ * address.
+ */
 
 import type { Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';

@@ -1,4 +1,7 @@
-/** `monitor_interval_of WORD TIME`: how often one resource, one group or one type is asked for its status. */
+/**
+ * Parses and checks `monitor_interval_of NAME TIME` in pairbeat.conf, which sets the monitor interval of one resource,
+ * group or resource type of haresources.
+ */
 import type { Directive } from '../directives.ts';
 import type { Reporter } from '../findings.ts';
 import type { Word } from '../syntax/lexer.ts';
@@ -19,7 +22,10 @@ export function parseMonitorInterval(context: ParserContext, directive: Directiv
   if (intervalMs !== undefined) result.monitorIntervals.push({ name: name.text, intervalMs, place: name });
 }
 
-/** A word that names nothing is a misspelt one, most likely: the resource would be asked at the usual interval. */
+/**
+ * Warns about names that match nothing in haresources. They are probably misspelt, and the resource would be monitored
+ * at the default interval.
+ */
 export function checkMonitorIntervals(
   { monitorIntervals }: ParsedDirectives,
   groups: readonly ParsedGroup[],

@@ -1,6 +1,7 @@
 /**
- * What ha.cf (or pairbeat.conf) says, line by line, before anything is compared with anything else: the last value of
- * every scalar, the nodes and links in their order. build-configuration.ts makes a meaning of it.
+ * The intermediate result of parsing ha.cf or pairbeat.conf, which the line parsers in this folder fill in: the last
+ * value of every single-valued directive, and the nodes, links and other lists in file order. It has no defaults yet.
+ * The checks in `check/` and `build-configuration.ts` read it.
  */
 import type {
   AlertTarget,
@@ -16,7 +17,7 @@ import type { HostFacts } from '../host-facts.ts';
 import type { FenceLine } from './fence-line.ts';
 
 export interface Scalar {
-  /** Milliseconds for times; 0 for `auto`. */
+  /** A time is in milliseconds, and `auto` is 0. */
   readonly value: string | number | boolean;
   readonly written: string;
   readonly place: Place;
@@ -29,32 +30,32 @@ export interface NamedPlace {
 
 export interface ParsedDirectives {
   readonly scalars: Map<string, Scalar>;
-  /** Directives with a value that was not understood: what hangs on them is not judged. */
+  /** The directives whose value was invalid. The checks that depend on them are skipped. */
   readonly invalid: Set<string>;
   readonly nodes: NamedPlace[];
   readonly links: { readonly link: LinkConfiguration; readonly place: Place }[];
-  /** Media that this version cannot open. */
+  /** The link lines of a type that Pairbeat cannot open. */
   readonly unsupported: NamedPlace[];
-  /** Heartbeat counts ping nodes as media; nodes cannot hear each other through them. */
+  /** The ping nodes. Heartbeat counts them as links, but the nodes cannot communicate through them. */
   readonly pingNodes: PingNodeConfiguration[];
-  /** Where they are written. */
+  /** The positions of the ping nodes in the file. */
   readonly pingPlaces: { readonly place: Place; readonly targets: readonly PingTarget[] }[];
   readonly builtInPrograms: { readonly helper: BuiltInProgramConfiguration; readonly place: Place }[];
   readonly respawnPrograms: RespawnConfiguration[];
   readonly clients: ClientRule[];
-  /** `stonith` and `stonith_host`, also those for other machines. */
+  /** The `stonith` and `stonith_host` lines, including those for the peer. */
   readonly fenceLines: FenceLine[];
   watchdog: string | undefined;
-  /** `monitor_interval_of` lines of pairbeat.conf. */
+  /** The `monitor_interval_of` lines of pairbeat.conf. */
   readonly monitorIntervals: { readonly name: string; readonly intervalMs: number; readonly place: Place }[];
-  /** `alert_*` lines of pairbeat.conf that name somebody. */
+  /** The recipients from the `alert_*` lines of pairbeat.conf. */
   readonly alerts: AlertTarget[];
-  /** ucast lines that name an address of this machine. */
+  /** The number of `ucast` lines that name an address of this machine. */
   ownAddressLinks: number;
-  /** A link was refused: that there is none is then no finding of its own. */
+  /** The number of link lines with an error. If there is one, the lack of links is not reported as well. */
   linkErrors: number;
   readonly environment: Map<string, string>;
-  /** First line of directives that may come once, and of API clients. */
+  /** The first occurrence of each directive that may appear only once, and of each `apiauth` client. */
   readonly firstPlaces: Map<string, Place>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The lines `ping`, `ping6` and `ping_group`. A ping node is called what the line calls it; its address is looked up
- * once, here, in /etc/hosts: no name server decides whether this node starts.
+ * Parses the `ping`, `ping6` and `ping_group` lines of ha.cf. A ping node is an address outside the cluster that shows
+ * whether this node can still reach the network. Host names are resolved once, here, and only from /etc/hosts, so that
+ * the daemon's start does not depend on a name server.
  */
 import type { PingTarget } from '../configuration.ts';
 import { isIPv6Address } from '../syntax/ipv6.ts';
@@ -8,7 +9,7 @@ import type { Word } from '../syntax/lexer.ts';
 import { isAbbreviatedIPv4, isIPv4Address } from '../syntax/values.ts';
 import type { ParserContext } from './parsed-directives.ts';
 
-/** More than any cluster has; each is asked at every keepalive. */
+/** Limits the number of addresses, each of which is pinged at every keepalive. */
 export const maxPingTargets = 64;
 
 export function parsePing(context: ParserContext, word: Word, family: 4 | 6): void {
@@ -21,7 +22,10 @@ export function parsePing(context: ParserContext, word: Word, family: 4 | 6): vo
   else context.reporter.report('ping-name', word, { address: word.text, family });
 }
 
-/** Heartbeat leaves out a member that it cannot resolve and starts; the group lives on the others. */
+/**
+ * Parses a `ping_group` line. As in Heartbeat, a member that cannot be resolved is left out, and the group uses the
+ * others.
+ */
 export function parsePingGroup(context: ParserContext, words: readonly Word[]): void {
   const [name, ...members] = words;
   if (name === undefined) return;
@@ -51,12 +55,12 @@ function addPingNode(
   }
 }
 
-/** For hosts that pingd asks by itself: whichever family the address is of. */
+/** Resolves a host from the options of pingd, which may be IPv4 or IPv6. */
 export function pingAddress(context: ParserContext, text: string): string | undefined {
   return resolve(context, text, isIPv6Address(withoutZone(text)) ? 6 : 4)?.address;
 }
 
-/** `fe80::1%eth0`: an address that exists on every device, and the device that is meant. */
+/** Removes the zone, which selects the device of a link-local address, as in `fe80::1%eth0`. */
 const withoutZone = (text: string): string => text.replace(/%[\w.@-]{1,15}$/, '');
 
 function checkZone({ reporter, host }: ParserContext, word: Word, { address }: PingTarget): void {
@@ -68,7 +72,10 @@ function checkZone({ reporter, host }: ParserContext, word: Word, { address }: P
   if (address.includes('%')) reporter.report('ping-device-unknown-to-heartbeat', word, { address });
 }
 
-/** Undefined: no address, and no name that is known here. A check for another machine takes a name's word for it. */
+/**
+ * Returns undefined if the text is neither an address nor a name in /etc/hosts. When checking for another machine, any
+ * name is accepted.
+ */
 function resolve({ host }: ParserContext, text: string, family: 4 | 6): PingTarget | undefined {
   if (family === 6) {
     const address = withoutZone(text).toLowerCase();

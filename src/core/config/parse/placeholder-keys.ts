@@ -1,6 +1,6 @@
 /**
- * Keys that stand in manuals, sample files and tutorials and were never meant to be used: an attacker tries them first.
- * Compared in lower case.
+ * The example keys from manuals, sample files and tutorials, in lower case. The parser of authkeys reports them as
+ * weak, because an attacker would try them first.
  */
 export const placeholderKeys: readonly string[] = [
   'hi!',

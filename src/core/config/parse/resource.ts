@@ -1,4 +1,8 @@
-/** One word of a group: `script::arg::arg`, `OCF::type::instance`, or an address standing for IPaddr. */
+/**
+ * Parses one resource of a haresources line: `script::arg::arg`, `OCF::type::instance`, `systemd::unit`, or a bare
+ * address, which means IPaddr. It also warns if the resource could not start on this machine, for example because its
+ * script is missing.
+ */
 
 import type { ResourceConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
@@ -10,14 +14,14 @@ import { isIPv4Address } from '../syntax/values.ts';
 import { checkOwnAddress } from './machine-address.ts';
 import { suggestResource } from './suggest-resource.ts';
 
-/** Resource types that the own address agent serves. */
+/** The resource types that the built-in address agent implements. */
 export const addressTypes: readonly string[] = ['IPaddr', 'IPaddr2', 'IPv6addr'];
 
-/** All types that have an own agent: they are there on every machine, and no script of their name is ever called. */
+/** The types that have a built-in agent. They exist on every machine, and a script of the same name is never called. */
 export const builtInAgentTypes: readonly string[] = [...addressTypes, 'IPsrcaddr', clusterAddressType];
 
 export function parseResource(word: Word, host: HostFacts, reporter: Reporter): ResourceConfiguration | undefined {
-  // Empty arguments vanish: `a::1::::2` calls `a 1 2` (tried out on 3.0.6).
+  // Empty arguments are dropped, as was observed with Heartbeat 3.0.6: `a::1::::2` runs `a 1 2`.
   const [type = '', ...args] = expandShorthand(word.text)
     .split('::')
     .filter((part) => part !== '');
@@ -29,7 +33,7 @@ export function parseResource(word: Word, host: HostFacts, reporter: Reporter): 
     return undefined;
   }
   if (type === 'OCF') return parseOcf(word, args, host, reporter);
-  // An IPv6 address has `::` inside, so its parts are put together again, as the agent does.
+  // An IPv6 address contains `::`, so the checks join the arguments again, as the agent does.
   if (addressTypes.includes(type)) checkAddress(word, args, host, reporter);
   else if (type === clusterAddressType) checkClusterAddress(word, args, host, reporter);
   else if (type === 'systemd') checkUnit(word, args, host, reporter);
@@ -68,7 +72,7 @@ function checkScript(word: Word, resource: ResourceConfiguration, host: HostFact
   if (file !== undefined) reporter.report('resource-script-lacks', word, { type, file });
 }
 
-/** A script of that name in resource.d goes before: then the word means what it meant to Heartbeat. */
+/** Checks `systemd::NAME`. If a script named `systemd` exists, it takes precedence, as it would with Heartbeat. */
 function checkUnit(word: Word, args: readonly string[], host: HostFacts, reporter: Reporter): void {
   if (host.scriptExists?.('systemd') === true) reporter.report('resource-unit-script', word, { resource: word.text });
   else if (args.length !== 1 || !isUnitName(args[0]!))
@@ -76,10 +80,13 @@ function checkUnit(word: Word, args: readonly string[], host: HostFacts, reporte
   else reporter.report('resource-unit-heartbeat', word, { unit: args[0]! });
 }
 
-/** As the agent host will have it: a name that can be no option and no path. */
+/**
+ * Returns true for a unit name that systemctl cannot mistake for an option or a path. The agent host applies the same
+ * rule.
+ */
 export const isUnitName = (name: string): boolean => /^[A-Za-z0-9_][A-Za-z0-9:_.@\\-]{0,240}$/.test(name);
 
-/** The glob `[0-9]*.[0-9]*.[0-9]*.[0-9]*` of Heartbeat's scripts. */
+/** Adds `IPaddr::` to a bare address, which Heartbeat's scripts recognise by the glob `[0-9]*.[0-9]*.[0-9]*.[0-9]*`. */
 function expandShorthand(written: string): string {
   return /^\d.*\.\d.*\.\d.*\.\d/.test(written) ? `IPaddr::${written}` : written;
 }
@@ -119,9 +126,12 @@ function checkClusterAddress(word: Word, args: readonly string[], host: HostFact
   const part = address.ok ? address.value.part : undefined;
   const reason = address.ok
     ? addressFault(address.value.place)
-    : `${address.problem.fields['word']} is not possible there`;
+    : `${address.problem.fields['word']} is not valid at this position`;
   if (reason !== undefined || part !== undefined) {
-    const fields = { resource: word.text.slice(0, 120), reason: reason ?? `${part} is not for you to write` };
+    const fields = {
+      resource: word.text.slice(0, 120),
+      reason: reason ?? `the part ${part} is assigned automatically and must not be written`,
+    };
     reporter.report('cluster-address-invalid', word, fields);
   } else if (address.ok) {
     reporter.report('cluster-address-heartbeat', word, { address: address.value.ip });
@@ -130,24 +140,30 @@ function checkClusterAddress(word: Word, args: readonly string[], host: HostFact
   }
 }
 
-/** The parts of an address. Several slashes count as one, as for Heartbeat's scripts; what is no netmask is the device. */
+/**
+ * Splits an address into IP address, prefix length, device and broadcast address. As in Heartbeat's scripts, repeated
+ * slashes count as one, and a second part that does not begin with a digit is the device.
+ */
 export function addressParts(argument: string): string[] {
   const [address = '', ...words] = argument.split(/\/+/);
   const second = words[0] ?? '';
   return second === '' || /^\d/.test(second) ? [address, ...words] : [address, '', ...words];
 }
 
-/** `ip[/prefix[/device[:label][/broadcast]]]`; a third part that begins with a digit is a broadcast address. */
+/**
+ * Returns what is wrong with `ip[/prefix[/device[:label][/broadcast]]]`, or undefined. A third part that begins with a
+ * digit is a broadcast address.
+ */
 export function addressFault(argument: string | undefined): string | undefined {
   if (argument === undefined) return 'the address is missing';
   const [address = '', prefix, third, fourth, ...rest] = addressParts(argument);
   const version6 = address.includes(':');
-  if (!version6 && !isIPv4Address(address)) return `${address} is no IP address`;
-  if (version6 && !/^[0-9a-f:.]+$/i.test(address)) return `${address} is no IP address`;
+  if (!version6 && !isIPv4Address(address)) return `${address} is not an IP address`;
+  if (version6 && !/^[0-9a-f:.]+$/i.test(address)) return `${address} is not an IP address`;
   if (prefix !== undefined && prefix !== '' && !isPrefix(prefix, version6 ? 128 : 32))
-    return `${prefix} is no prefix length`;
-  if (third !== undefined && /^\d/.test(third) && !isIPv4Address(third)) return `${third} is no broadcast address`;
-  if (fourth !== undefined && fourth !== '' && !isIPv4Address(fourth)) return `${fourth} is no broadcast address`;
+    return `${prefix} is not a prefix length`;
+  if (third !== undefined && /^\d/.test(third) && !isIPv4Address(third)) return `${third} is not a broadcast address`;
+  if (fourth !== undefined && fourth !== '' && !isIPv4Address(fourth)) return `${fourth} is not a broadcast address`;
   return rest.length > 0 ? 'it has too many parts' : undefined;
 }
 

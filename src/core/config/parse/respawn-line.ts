@@ -1,14 +1,17 @@
-/** `respawn` and `failfast`: a user, a program, its words. Heartbeat gave them to a shell; here no shell is asked. */
+/**
+ * Parses the `respawn` and `failfast` lines of ha.cf, which name a user, a program and its arguments. Heartbeat passed
+ * the line to a shell. Pairbeat runs the program directly, and so warns about shell syntax in the arguments.
+ */
 import type { Directive } from '../directives.ts';
 import { isBuiltInProgram, isHeartbeatProgram } from '../runtime/built-in-programs.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { parseBuiltInProgram } from './built-in-program-line.ts';
 import type { ParserContext } from './parsed-directives.ts';
 
-/** Each is a process that is watched and a line in status. */
+/** Limits the number of programs, each of which is a supervised process and a line in the status. */
 const programsMax = 64;
 
-/** Characters that a shell would not have handed on as they stand. */
+/** The characters that a shell would have interpreted. */
 const shellCharacters = /["'`$|&;<>()*?[\]{}~\\]/;
 
 export function parseRespawnLine(context: ParserContext, directive: Directive, words: readonly Word[]): void {

@@ -1,4 +1,8 @@
-/** One directive, one value: checks it against the shape that the directive table gives, and keeps the last one. */
+/**
+ * Parses a directive of ha.cf or pairbeat.conf that takes a single value, such as a time, a number, a boolean or a
+ * choice. The value is validated against the shape in the directive table. As in Heartbeat, the last of several values
+ * applies.
+ */
 
 import { baudRates } from '../directives/links.ts';
 import type { Directive } from '../directives.ts';
@@ -27,20 +31,23 @@ export function parseScalar(context: ParserContext, directive: Directive, name: 
     const meant = directive.shape.kind === 'time' ? fractionOf(values) : '';
     reporter.report('values-several', values[1]!, { directive: directive.name, value: values.at(-1)!.text, meant });
   }
-  // A value that was not understood is reported as such; what it would mean is not known.
+  // An invalid value has been reported already, and its consequences cannot be judged.
   if (valid) reportDirectiveStatus(reporter, directive, name, values.at(-1)!.text);
   if (valid && directive.name === 'udpport') reportLatePort(context, values.at(-1)!);
   if (valid && directive.name === 'baud') reportLateBaud(context, values.at(-1)!);
 }
 
-/** `0,5` is written where a comma begins the fraction. */
+/**
+ * Returns `0.5` for `0,5`, where a decimal comma has split one number into two values. Otherwise returns an empty
+ * string.
+ */
 function fractionOf([whole, part, ...others]: readonly Word[]): string {
   if (whole === undefined || part === undefined || others.length > 0) return '';
   const joined = part.source?.slice(whole.column - 1, part.column - 1 + part.length) ?? '';
   return /^\d+,\d+$/.test(joined) ? joined.replace(',', '.') : '';
 }
 
-/** crm and pacemaker are one directive with two names. */
+/** Returns the name under which the value is stored. `pacemaker` is an alias of `crm`. */
 function directiveKey(directive: Directive): string {
   return directive.name === 'pacemaker' ? 'crm' : directive.name;
 }
@@ -94,7 +101,7 @@ function readValue(context: ParserContext, directive: Directive, word: Word): Sc
   }
 }
 
-/** Milliseconds, or `undefined` with a finding. */
+/** Returns a time in milliseconds. If it is invalid, a finding is reported. */
 export function readTimeValue(context: ParserContext, directive: Directive, word: Word): number | undefined {
   const { shape } = directive;
   if (shape.kind !== 'time') return undefined;
@@ -105,7 +112,7 @@ export function readTimeValue(context: ParserContext, directive: Directive, word
   if (!reading.ok) {
     const code = reading.reason === 'range' ? 'value-time-long' : 'value-time';
     reporter.report(code, word, { ...fields, suggestion: suggestTime(word.text) });
-    // Too long a time is still compared with the others: what depends on it is reported in the same run.
+    // A time that is too long is still compared with the others, so that dependent findings appear in the same run.
     return reading.reason === 'range' ? maxTimeMs : undefined;
   }
   if (reading.value < shape.minimumMs) {
@@ -116,7 +123,7 @@ export function readTimeValue(context: ParserContext, directive: Directive, word
   return reading.value;
 }
 
-/** Turns the spellings of other programs into ours: 30s, 2min, 1h. */
+/** Converts a time in the syntax of other programs, such as `30s`, `2min` or `1h`, to the syntax of ha.cf. */
 function suggestTime(text: string): string {
   const match = /^(\d{1,6}(?:\.\d{1,3})?)(s|sec|secs|seconds?|m|min|mins|minutes?|h|hours?|milliseconds?)$/i.exec(text);
   if (match === null) return '';
@@ -150,7 +157,10 @@ function readIntegerValue(context: ParserContext, directive: Directive, word: Wo
   return reading.value;
 }
 
-/** Each link takes the port in force at its line (tried out on 3.0.6), so a later udpport surprises. */
+/**
+ * Warns about a `udpport` line below links. As observed with Heartbeat 3.0.6, it does not apply to them, which
+ * surprises users.
+ */
 function reportLatePort({ result, reporter }: ParserContext, word: Word): void {
   const port = result.scalars.get('udpport')?.value;
   for (const { link } of result.links) {
@@ -160,7 +170,7 @@ function reportLatePort({ result, reporter }: ParserContext, word: Word): void {
   }
 }
 
-/** So it is with the speed of serial lines (tried out on 3.0.6 as well). */
+/** Warns about a `baud` line below serial links, to which it does not apply either. */
 function reportLateBaud({ result, reporter }: ParserContext, word: Word): void {
   const baud = result.scalars.get('baud')?.value;
   for (const { link } of result.links) {

@@ -1,4 +1,7 @@
-/** `IPsrcaddr::ADDRESS`: connections can leave only from an address that the line has brought here before. */
+/**
+ * Checks the `IPsrcaddr::ADDRESS` resources of one haresources line. IPsrcaddr makes outgoing connections use ADDRESS
+ * as their source, so an earlier resource on the same line must have configured that address.
+ */
 
 import type { ResourceConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
@@ -21,7 +24,7 @@ export function checkSourceAddresses(
     }
     const address = addressInArguments(args);
     const before = resources.slice(0, index);
-    // What an agent of somebody else configures is not known here.
+    // An OCF agent may configure any address, so an earlier OCF resource suppresses the warning.
     if (
       before.some(
         (earlier) =>

@@ -1,13 +1,17 @@
-/** The word of haresources that somebody meant who wrote what other programs and other files would take. */
+/**
+ * Suggests the correct spelling of a resource in haresources that was written in the syntax of another program. For
+ * example, `/etc/init.d/nginx` gives `nginx`, and `10.0.0.1:24` gives `10.0.0.1/24`. Findings show the result as "Did
+ * you mean ...?".
+ */
 import { readIPv6 } from '../syntax/ipv6.ts';
 import { isIPv4Address } from '../syntax/values.ts';
 
 const scriptPath = /^\/etc\/(?:init\.d|rc\.d\/init\.d|ha\.d\/resource\.d)\/([\w.-]+)((?:::.*)?)$/;
 const unitPath = /^\/(?:etc|lib|usr\/lib)\/systemd\/system\/([\w@.-]+)$/;
 
-/** Empty when nothing is known that would be right. */
+/** Returns the suggestion, or an empty string if there is none. */
 export function suggestResource(written: string): string {
-  // Half of a text that was cut at its blank.
+  // An unbalanced quote means that this word is part of a quoted text that was split at a space.
   if ((written.match(/["']/g)?.length ?? 0) % 2 === 1) return '';
   const word = written.replace(/^["',;]+|["',;]+$/g, '');
   const [address = '', ...rest] = word.split('/');

@@ -1,8 +1,11 @@
 /**
- * `CLUSTERIP::ADDRESS/PREFIX/DEVICE[::SHARES][::HASH][::mac[=HARDWARE ADDRESS]]`: one address that both nodes answer. Its clients are
- * divided into shares. What may exist once only is each share, and who is asked for the address on the network (the
- * director): so each of them becomes a group of its own, with one owner, evidence for its start, and a way to the other node
- * like any other. The address itself is on both nodes.
+ * Parses a cluster address, which is one IP address that both nodes serve at once:
+ *
+ *  CLUSTERIP::ADDRESS/PREFIX/DEVICE[::SHARES][::HASH][::mac[=HARDWARE ADDRESS]]
+ *
+ * The clients are divided by a hash into shares. The address itself is on both nodes, but each share must be on only
+ * one, and so must the director, which is the node that the network resolves the address to. The haresources parser
+ * therefore turns the line into one group per share and one for the director. These groups fail over like any other.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { groupKey, type NodeName } from '../../base/types.ts';
@@ -15,30 +18,33 @@ export const clusterAddressHashes = ['sourceip', 'sourceip-sourceport', 'sourcei
 export type ClusterAddressHash = (typeof clusterAddressHashes)[number];
 
 export interface ClusterAddress {
-  /** `192.168.1.100/24/eth0` */
+  /** The address with its prefix length and device, such as `192.168.1.100/24/eth0`. */
   readonly place: string;
   readonly ip: string;
   readonly shares: number;
   readonly hash: ClusterAddressHash;
-  /** Both nodes hear every packet, sent to this hardware address; `auto`: one made from the address. Absent: a director. */
+  /**
+   * The hardware address at which both nodes receive every packet; `auto` derives one from the IP address. If absent, a
+   * director is used.
+   */
   readonly mac?: string;
-  /** In a group made from the line. */
+  /** The part that this resource stands for. Present only in the groups that were generated from the line. */
   readonly part?: ClusterAddressPart;
-  /** With a share: whoever has it is the director as well. */
+  /** Present on a share whose node is also the director. */
   readonly leads?: true;
 }
 
-/** The number of a share counts from 1. */
+/** The director, or the number of a share, counted from 1. */
 export type ClusterAddressPart = 'director' | number;
 
-/** As many as the kernel's CLUSTERIP had. */
+/** The same limit as that of the kernel's former CLUSTERIP target. */
 const sharesMax = 16;
 const defaultShares = 8;
 
 export function readClusterAddress(args: readonly string[]): Result<ClusterAddress> {
   const text = args.join('::');
   const slash = text.indexOf('/');
-  // An IPv6 address has `::` inside: only behind its prefix length does it begin something else.
+  // An IPv6 address contains `::`, so the options can begin only after the prefix length.
   const end = text.indexOf('::', Math.max(0, slash));
   const place = end < 0 ? text : text.slice(0, end);
   const words = end < 0 ? [] : text.slice(end + 2).split('::');
@@ -69,7 +75,10 @@ function readOption(word: string): Partial<ClusterAddress> | undefined {
   return { part: Number(share), ...(leads === undefined ? {} : { leads: true }) };
 }
 
-/** The line's node is the director and has the odd shares, the other node the even ones. */
+/**
+ * Returns one group for each part. The node named in the line gets the director and the odd shares, and its peer gets
+ * the even shares.
+ */
 export function clusterAddressGroups(
   resource: ResourceConfiguration,
   address: ClusterAddress,
@@ -88,7 +97,7 @@ export function clusterAddressGroups(
   }));
 }
 
-/** `192.168.1.100#director`, `192.168.1.100#3` */
+/** Returns the group key of a part, such as `192.168.1.100#director` or `192.168.1.100#3`. */
 export const clusterAddressKey = (ip: string, part: ClusterAddressPart): string => `${ip}#${part}`;
 
 export function clusterAddressPartOf(

@@ -1,10 +1,13 @@
 /**
- * How long a start or a stop may take where pairbeat.conf says nothing: as long as under Heartbeat, which killed none. A
- * database that recovers after a crash takes its time, and killing it makes it begin anew.
+ * The default of `start_timeout` and `stop_timeout` in pairbeat.conf. It is an hour because Heartbeat never killed a
+ * start or a stop: a database may take long to recover after a crash, and killing it would only make it start over.
  */
 export const defaultOperationTimeoutMs = 3_600_000;
 
-/** What is told to agents that plan by their limit: after most of it they kill what does not stop by itself. */
+/**
+ * The timeout that agents are given instead of the default. Some agents wait for most of their timeout before they kill
+ * a process that does not stop.
+ */
 const reportedDefaultMs = 60_000;
 
 export const timeoutForAgents = (timeoutMs: number): number =>

@@ -1,14 +1,15 @@
 /**
- * What runs for a word of haresources whose script this machine does not have. Heartbeat brought scripts of its own, each of
- * which called an OCF agent, and distributions had init scripts where units are now. An old line goes on meaning what it meant.
+ * Chooses a fallback for a resource in haresources whose script is not installed, so that old files keep working.
+ * Heartbeat shipped wrapper scripts that each called an OCF agent, and distributions have replaced init scripts with
+ * systemd units. The fallback is that OCF agent or that unit. The agent host runs it, and `pairbeat check` reports it.
  */
 import type { ResourceConfiguration } from '../configuration.ts';
 
-/** What is there. Names only: nothing is run to find out. */
+/** Tests what is installed on this machine, by file name and without running anything. */
 export interface Installed {
-  /** In `<ocf-root>/resource.d/heartbeat`. */
+  /** Returns true if the agent exists in `<ocf-root>/resource.d/heartbeat`. */
   agent(type: string): boolean;
-  /** `NAME.service` */
+  /** Returns true if the unit `NAME.service` exists. */
   unit(name: string): boolean;
 }
 
@@ -16,7 +17,10 @@ export type FallbackAgent =
   | { readonly kind: 'agent'; readonly type: string; readonly parameters: Readonly<Record<string, string>> }
   | { readonly kind: 'unit'; readonly unit: string };
 
-/** Parameters of the agent of the same name, in the order of the script's arguments (tried out with those of 3.0.6). */
+/**
+ * For each wrapper script of Heartbeat 3.0.6, the OCF parameters to which it was observed to map its arguments, in
+ * order.
+ */
 const wrapperParameterNames: Readonly<Record<string, readonly string[]>> = {
   apache: ['configfile'],
   AudibleAlarm: ['nodelist'],
@@ -37,7 +41,7 @@ const wrapperParameterNames: Readonly<Record<string, readonly string[]>> = {
   Xinetd: ['service'],
 };
 
-/** One service under the names that distributions give it. */
+/** The names that different distributions use for the same service. */
 const serviceAliases: readonly (readonly string[])[] = [
   ['httpd', 'apache2', 'apache'],
   ['mysqld', 'mysql', 'mariadb'],
@@ -48,7 +52,7 @@ const serviceAliases: readonly (readonly string[])[] = [
   ['crond', 'cron'],
 ];
 
-/** Undefined: nothing here does it. */
+/** Returns the fallback for a resource, or undefined if nothing suitable is installed. */
 export function fallbackAgentFor(resource: ResourceConfiguration, installed: Installed): FallbackAgent | undefined {
   const { type, args } = resource;
   const parameters = wrappedParameters(resource);
@@ -56,7 +60,7 @@ export function fallbackAgentFor(resource: ResourceConfiguration, installed: Ins
   const named = args.map((argument) => /^([A-Za-z_][\w-]*)=(.*)$/.exec(argument));
   if (args.length > 0 && installed.agent(type) && named.every((pair) => pair !== null))
     return { kind: 'agent', type, parameters: Object.fromEntries(named.map((pair) => [pair![1]!, pair![2]!])) };
-  // Init scripts and units have no arguments, and what was said to one would be lost.
+  // Init scripts and units take no arguments, so the resource's arguments would be lost.
   if (args.length > 0) return undefined;
   const family = serviceAliases.find((aliases) => aliases.includes(type)) ?? [];
   const unit = [type, ...family].find(installed.unit);
@@ -65,7 +69,10 @@ export function fallbackAgentFor(resource: ResourceConfiguration, installed: Ins
   return agent === undefined ? undefined : { kind: 'agent', type: agent, parameters: {} };
 }
 
-/** What a script of Heartbeat's own told the agent of its name; undefined for any other word. */
+/**
+ * Returns the parameters that Heartbeat's wrapper script passed to the OCF agent, or undefined if there was no such
+ * script or there are too many arguments.
+ */
 export function wrappedParameters({ type, args: written }: ResourceConfiguration): Record<string, string> | undefined {
   const args = argumentsOf(type, written);
   const names = Object.hasOwn(wrapperParameterNames, type) ? wrapperParameterNames[type] : undefined;
@@ -73,13 +80,13 @@ export function wrappedParameters({ type, args: written }: ResourceConfiguration
   return Object.fromEntries(args.map((argument, at) => [names[at]!, argument]));
 }
 
-/** Most arguments are one parameter each. */
+/** Returns one value per parameter. Only SendArp and AudibleAlarm do not map their arguments one to one. */
 function argumentsOf(type: string, args: readonly string[]): readonly string[] {
   if (type === 'SendArp') return args.join('/').split(/\/+/);
   return type === 'AudibleAlarm' && args.length > 0 ? [args.join(' ')] : args;
 }
 
-/** For people: `the agent Filesystem with device=/dev/sdb1 directory=/srv`. */
+/** Describes a fallback for messages, such as `the OCF agent Filesystem with device=/dev/sdb1 directory=/srv`. */
 export function fallbackAgentText(found: FallbackAgent): string {
   if (found.kind === 'unit') return `the unit ${found.unit} of systemd`;
   const pairs = Object.entries(found.parameters).map(([name, value]) => `${name}=${value}`);

@@ -1,10 +1,15 @@
-/** How often running resources are asked for their status, and what follows from failures. */
+/**
+ * The monitoring settings from pairbeat.conf: how often the node machine checks the status of running resources, and
+ * after how many failures a group moves to the peer.
+ */
 export interface MonitoringOptions {
-  /** How often each running resource is asked; 0: never, except by `manage`. */
+  /** The default monitor interval. With 0, a resource is checked only by `pairbeat manage`. */
   readonly intervalMs: number;
-  /** Other intervals: by resource word as written, by group key, or by resource type. */
+  /**
+   * The intervals that override the default, by resource as written in haresources, by group key or by resource type.
+   */
   readonly intervalsMs: Readonly<Record<string, number>>;
-  /** Failures within the window after which this node gives the group up. */
+  /** The number of failures within `failureWindowMs` at which this node hands the group over. */
   readonly failuresMax: number;
   readonly failureWindowMs: number;
 }

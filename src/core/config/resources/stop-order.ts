@@ -1,12 +1,13 @@
 /**
- * In which order the things of a cluster are let go of where no plan says so: by the guardian of a daemon that is gone, and by a
- * node that leaves alone. What belongs to different chains does not wait for one another.
+ * The order in which the resources of crm mode are stopped when there is no plan from the scheduler: by the guardian
+ * after the daemon has died, and by a node that shuts down alone. The planner derives the table from the CIB's groups
+ * and mandatory orders. Resources that do not depend on each other stop in parallel.
  */
 export interface StopOrderEntry {
-  /** These stop first. */
+  /** The resources that must stop before this one. */
   readonly after: readonly string[];
   readonly timeoutMs: number;
-  /** These must run on the same node before it does. */
+  /** The resources that must run on the same node before this one starts. */
   readonly restsOn?: readonly string[];
   /** The resource is in maintenance or has `is-managed=false`, so it is left running. */
   readonly isUnmanaged?: true;
@@ -14,7 +15,10 @@ export interface StopOrderEntry {
 
 export type StopOrderTable = Readonly<Record<string, StopOrderEntry>>;
 
-/** `next`, and how `gone` was to be stopped: by a former table, which names it still. */
+/**
+ * Returns the table `next`, extended by the entries that `former` had for the `removed` resources, so that these still
+ * stop in the right order.
+ */
 export function withRemovedResources(
   next: StopOrderTable,
   former: StopOrderTable | undefined,
@@ -34,7 +38,10 @@ export function withRemovedResources(
   return table;
 }
 
-/** Of those that are held, what has to stop before `key`. Through what is not held it still counts. */
+/**
+ * Returns the resources in `held` that must stop before `key`. A dependency also counts if it leads through resources
+ * that are not held.
+ */
 export function heldStoppingBefore(
   key: string,
   held: ReadonlySet<string>,
@@ -54,7 +61,7 @@ export function heldStoppingBefore(
   return found;
 }
 
-/** Whatever stops first comes first; in a circle somebody has to begin. */
+/** Returns the resources in `held` in stop order. A cycle is broken at the resource where it is entered. */
 export function inStopOrder(held: ReadonlySet<string>, table: StopOrderTable | undefined): string[] {
   const order = new Set<string>();
   const begun = new Set<string>();

@@ -1,42 +1,49 @@
 /**
- * The helper programs of Heartbeat that are built into this daemon. A `respawn` line that names one of them, wherever
- * its distribution put it, switches the built-in one on; no process is started for it.
+ * Recognises Heartbeat's own programs in `respawn` lines of ha.cf. The daemon has ipfail, pingd and dopd built in: a
+ * line that names one of them, under any path, enables the built-in version, and no process is started. Heartbeat's
+ * other programs are not started at all. This file also parses the options of pingd.
  */
 import type { BuiltInProgramConfiguration, PingdConfiguration } from '../configuration.ts';
 
 const builtIn: ReadonlySet<string> = new Set(['ipfail', 'pingd', 'dopd']);
 
-/** True for `/usr/lib/heartbeat/ipfail` and its like: the daemon does this work itself. */
+/** Returns true for a path such as `/usr/lib/heartbeat/ipfail`. */
 export function isBuiltInProgram(path: string): boolean {
   return builtIn.has(baseNameOf(path));
 }
 
-/** The daemons that Heartbeat started for crm mode, by its own paths or by name: they speak a protocol of its library. */
+/**
+ * The daemons that Heartbeat started for crm mode. They need the protocol of Heartbeat's client library, which Pairbeat
+ * does not offer.
+ */
 const managerPrograms: ReadonlySet<string> = new Set(
   'ccm cib attrd crmd lrmd stonithd stonith-ng pengine mgmtd'.split(' '),
 );
 
-/** What else Heartbeat brought into its own directory, and started by lines of ha.cf. */
+/** The other programs that Heartbeat installed in its own directory and started from ha.cf. */
 const otherPrograms: ReadonlySet<string> = new Set(
   'apphbd cibmon haclient hbagent lha-snmpagent logd ha_logd quorumd recoverymgrd tengine'.split(' '),
 );
 
-/** True for a path like `/usr/lib/heartbeat/hbagent`: it asks a daemon that is not there any more. */
+/**
+ * Returns true for a path such as `/usr/lib/heartbeat/hbagent`, whose program works only with the original Heartbeat
+ * daemon.
+ */
 export const isHeartbeatProgram = (path: string): boolean =>
   isManagerProgram(path) || (otherPrograms.has(baseNameOf(path)) && path.includes('/heartbeat/'));
 
-/** True for a path like `/usr/lib/heartbeat/ccm`, or for the bare name as `apiauth` has it. */
+/** Returns true for a path such as `/usr/lib/heartbeat/ccm`, or for the bare name as it appears in `apiauth`. */
 export function isManagerProgram(path: string): boolean {
   return managerPrograms.has(baseNameOf(path)) && (!path.includes('/') || /\/(heartbeat|pacemaker)\//.test(path));
 }
 
 export interface BuiltInProgramReading {
   readonly helper: BuiltInProgramConfiguration;
-  /** Words that mean nothing to the built-in helper. */
+  /** The arguments that the built-in program does not understand. */
   readonly ignored: readonly string[];
 }
 
-/** Undefined when the program is not one of ours. */
+/** Returns the configuration of a built-in program, or undefined if `path` does not name one. */
 export function readBuiltInProgram(path: string, args: readonly string[]): BuiltInProgramReading | undefined {
   const name = baseNameOf(path);
   if (name === 'ipfail') return { helper: { kind: 'ipfail' }, ignored: [] };
@@ -46,7 +53,10 @@ export function readBuiltInProgram(path: string, args: readonly string[]): Built
 
 const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-/** What pingd does without the option: one point a node, no dampening, the attribute `pingd`, two attempts a second apart. */
+/**
+ * The defaults of pingd: a score of 1 per ping node, no dampening, the attribute `pingd`, and two attempts one second
+ * apart.
+ */
 const pingdDefaults: PingdConfiguration = {
   kind: 'pingd',
   multiplier: 1,
@@ -66,9 +76,12 @@ const longNames: Readonly<Record<string, string>> = {
   '--ping-attempts': '-n',
 };
 
-/** Options with a value that make no difference here: pid file, attribute set and section, user, uuid, timeout. */
+/**
+ * The options of pingd that take a value and have no effect here: pid file, attribute set and section, user, UUID and
+ * timeout.
+ */
 const ignoredOptions: ReadonlySet<string> = new Set(['-p', '-s', '-S', '-u', '-U', '-t', '-r']);
-/** `-D` (go into the background) and `-V` (say more) are given by habit. */
+/** `-D` (run as a daemon) and `-V` (verbose) are common in old files, and have no effect here. */
 const ignoredFlags: ReadonlySet<string> = new Set(['-D', '-V']);
 
 function readPingd(args: readonly string[]): BuiltInProgramReading {
@@ -125,7 +138,7 @@ const unitsMs: Readonly<Record<string, number>> = {
   h: 3_600_000,
 };
 
-/** The times of the resource manager's tools, unlike those of ha.cf: `5`, `5s`, `500ms`, `2min`. */
+/** Parses a time in Pacemaker's syntax (`5`, `5s`, `500ms`, `2min`), which differs from that of ha.cf. */
 function readInterval(text: string): number | undefined {
   const match = /^(\d{1,9})([a-z]*)$/.exec(text);
   const unit = match === null ? undefined : unitsMs[match[2]!];

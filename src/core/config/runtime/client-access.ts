@@ -1,11 +1,12 @@
 /**
- * `apiauth`: whether a user is served under a client name. A tool says its own name (`cl_status`, `hb_standby`,
- * `pairbeat`, ...); one that says none is `anon`. Who the user is says the kernel.
+ * Applies the `apiauth` rules of ha.cf, which decide whether a user may send requests under a client name. The daemon
+ * and the planner call it for each request on their sockets. A command sends its own name (`cl_status`, `hb_standby`,
+ * `pairbeat`), a client without a name is `anon`, and the kernel identifies the user.
  *
- * This only ever takes away: the modes of the sockets come first, and decide who gets as far as here at all. A line of
- * ha.cf holds for everything that is asked under its name. What Heartbeat has built in (`anon` for root and haclient,
- * and so on) holds for operating only: reading the status is open to everybody on the machine unless a line says
- * otherwise. Root, and the user who runs the daemon, are never locked out: they could stop it anyway.
+ * The rules can only restrict access, because the file modes of the sockets are checked first. A rule in ha.cf applies
+ * to every request under its name. Heartbeat's built-in rules (such as `anon` for root and the group haclient) apply
+ * only to requests that change something. Root and the daemon's own user are always admitted, since they could stop the
+ * daemon anyway.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 
@@ -16,31 +17,31 @@ export interface AccessRule {
 }
 
 export interface ClientAccess {
-  /** Of ha.cf. */
+  /** The rules from ha.cf. */
   readonly rules: readonly AccessRule[];
   readonly builtIn: readonly AccessRule[];
-  /** The user who runs the daemon. */
+  /** The user that the daemon runs as. */
   readonly ownerUid: number;
 }
 
 export interface ClientUser {
   readonly uid: number;
-  /** Primary and supplementary. */
+  /** The primary and supplementary group IDs. */
   readonly gids: readonly number[];
 }
 
 export interface ClientRequest {
   readonly client: string;
   readonly verb: string;
-  /** Changes nothing. */
+  /** True if the request changes nothing. */
   readonly reads: boolean;
 }
 
-/** The name of a client that says none, and the rule for names without one of their own. */
+/** The name under which a client without a name is checked. */
 export const anonymousClient = 'anon';
 const fallback = 'default';
 
-/** Rules by name, as 3.0.6 has them built in (heartbeat.md 1.3). */
+/** The rules that are built into Heartbeat 3.0.6. */
 export const builtInClients: readonly { client: string; users: readonly string[]; groups: readonly string[] }[] = [
   { client: 'ipfail', users: ['hacluster'], groups: [] },
   { client: 'ccm', users: ['hacluster'], groups: [] },

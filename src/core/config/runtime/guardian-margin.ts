@@ -1,9 +1,15 @@
-/** How long before the peer's deadtime for this node runs out the guardian lets go, when the configuration does not say. */
+/**
+ * Computes the default of `guardian_margin`. When the daemon has died or hangs, the guardian in the agent host releases
+ * this node's resources that long before the peer's deadtime for this node expires.
+ */
 
 const smallestMs = 2;
 const largestMs = 2000;
 
-/** A tenth of the deadtime: room for a late timer and for the release itself, and still most of the time to come back. */
+/**
+ * Returns a tenth of the deadtime, within limits. That allows for a late timer and for the release itself, and leaves
+ * the daemon most of the deadtime to restart.
+ */
 export function guardianMarginMs(deadtimeMs: number): number {
   return Math.min(largestMs, Math.max(smallestMs, Math.trunc(deadtimeMs / 10)));
 }

@@ -1,8 +1,11 @@
-/** Names in rc.d. Shared by the daemon, which runs hooks, and by the check, which says what is not run. */
+/**
+ * The rules for file names in /etc/ha.d/rc.d, the directory of hook scripts. The daemon uses them to find the hooks to
+ * run, and the checks use them to report the files that are not run.
+ */
 
 /**
- * Installed by the package of Heartbeat 3.0.6: together with mach_down and ResourceManager these scripts are its
- * resource manager. Beside the built-in one they would start resources without asking the ownership gate.
+ * The scripts that Heartbeat 3.0.6 installs as part of its resource manager. They are never run, because they would
+ * start resources without passing Pairbeat's ownership gate.
  */
 export const builtInHooks: readonly string[] = [
   'ask_resources',
@@ -12,5 +15,5 @@ export const builtInHooks: readonly string[] = [
   'status',
 ];
 
-/** No dot but that of `TYPE.d`: editors and package managers leave files like `status.bak` and `status.dpkg-old`. */
+/** A hook name has no dot except in `TYPE.d`. This excludes files such as `status.bak` and `status.dpkg-old`. */
 export const hookNamePattern = /^[A-Za-z0-9_-]{1,64}(?:\.d)?$/;

@@ -1,4 +1,7 @@
-/** What tools are told of the watchdog device that `watchdog` of ha.cf names, and how long it waits. */
+/**
+ * The settings and the status of the hardware watchdog that the `watchdog` line of ha.cf names. The daemon sends the
+ * settings to the agent host, which feeds the device and reports its state for `pairbeat status`.
+ */
 
 export interface WatchdogSettings {
   readonly device: string;
@@ -9,16 +12,17 @@ export interface WatchdogSettings {
 export interface WatchdogView {
   readonly device: string;
   /**
-   * waiting: opened with the first keepalive. armed: this machine is reset when keepalives stop. unavailable: nothing
-   * guards it; tried again. condemned: something could not be let go, so the device is left to do its work.
+   * `waiting`: the device will be opened at the first keepalive. `armed`: the machine is reset if keepalives stop.
+   * `unavailable`: the device cannot be used, and is retried. `condemned`: a resource could not be released, so the
+   * device is no longer fed and will reset the machine.
    */
   readonly state: 'waiting' | 'armed' | 'unavailable' | 'condemned';
-  /** What the device says that it waits; undefined when it cannot be asked. */
+  /** The timeout that the device reports. Absent if it cannot be queried. */
   readonly timeoutSeconds?: number;
   readonly reason?: string;
 }
 
-/** As 3.0.6 sets it: deadtime and 10 ms, in whole seconds, rounded up. */
+/** Returns the timeout that Heartbeat 3.0.6 uses: the deadtime plus 10 ms, rounded up to whole seconds. */
 export function watchdogTimeoutSeconds(deadtimeMs: number): number {
   return Math.ceil((deadtimeMs + 10) / 1000);
 }

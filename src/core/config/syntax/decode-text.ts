@@ -1,10 +1,10 @@
 /**
- * Bytes of a configuration file as text, however an editor saved them: UTF-8, UTF-16, or any single-byte encoding of old.
- * Never fails. What this could not read as UTF-8 stays recognisable, so that a comment in Latin-1 harms nobody, and a
- * value in it can be pointed at.
+ * Decodes the bytes of a configuration file, whether the editor saved it as UTF-8, UTF-16 or a legacy single-byte
+ * encoding. Decoding never fails. A byte that is not valid UTF-8 is escaped as a lone surrogate (U+DC80 to U+DCFF), so
+ * that `normalize-text.ts` can ignore it in a comment and point at it in a value.
  */
 
-/** Keeps a byte-order mark: the parsers know what Heartbeat makes of one. */
+/** This decoder keeps a byte-order mark, because the parsers report how Heartbeat would react to one. */
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const oneByte = new TextDecoder('windows-1252');
 
@@ -16,7 +16,7 @@ export function decodeText(bytes: Uint8Array): string {
   return readUtf8(bytes) ?? linesOf(bytes).map(decodeLine).join('\n');
 }
 
-/** By its mark, or because every other byte of the first characters is zero. */
+/** Detects UTF-16 by its byte-order mark, or by zero bytes in every second position of the first two characters. */
 function wideEncoding(bytes: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
   const [first, second, third, fourth] = bytes;
   if ((first === 0xff && second === 0xfe) || (second === 0 && fourth === 0 && first !== 0 && third !== 0))
@@ -45,7 +45,10 @@ function linesOf(bytes: Uint8Array): Uint8Array[] {
   return lines;
 }
 
-/** Several people edit a file with several editors: each line, and where they share one each character, is read for itself. */
+/**
+ * Decodes one line. Different editors may have changed the same file, so each line, and if necessary each character, is
+ * decoded separately.
+ */
 function decodeLine(bytes: Uint8Array): string {
   const whole = readUtf8(bytes);
   if (whole !== undefined) return whole;
@@ -59,19 +62,23 @@ function decodeLine(bytes: Uint8Array): string {
   return text;
 }
 
-/** In UTF-8, by its first byte. What cannot be a first byte does not decode alone either. */
+/**
+ * Returns the length of a UTF-8 sequence from its first byte. An invalid first byte gives 1, and then fails to decode.
+ */
 function lengthOfCharacter(first: number): number {
   if (first >= 0xf0) return 4;
   if (first >= 0xe0) return 3;
   return first >= 0xc0 ? 2 : 1;
 }
 
-/** Half of a surrogate pair, which no text has: stands for the byte that is left of it when this is taken away. */
+/**
+ * An invalid byte is escaped as this code plus the byte. The result is a lone surrogate, which no valid text contains.
+ */
 const escapedByteBase = 0xdc00;
 
 export const escapedByte = /[\udc80-\udcff]/;
 
-/** What the bytes most likely meant. */
+/** Replaces the escaped bytes by their characters in Windows-1252, which is the most likely encoding. */
 export function decodeEscapedBytes(text: string): string {
   return text.replace(/[\udc80-\udcff]/g, (character) =>
     oneByte.decode(Uint8Array.of(character.charCodeAt(0) - escapedByteBase)),
@@ -79,8 +86,8 @@ export function decodeEscapedBytes(text: string): string {
 }
 
 /**
- * For files that are read whole by somebody else than the parsers here: without a mark, every character a real one, and
- * in lines also where an old Mac has saved them.
+ * Decodes a file for readers other than the parsers in this folder. The result has no byte-order mark and no escaped
+ * bytes, and the line endings of classic Mac OS are converted.
  */
 export function readText(bytes: Uint8Array): string {
   const marked = decodeEscapedBytes(decodeText(bytes));

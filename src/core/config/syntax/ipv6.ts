@@ -1,6 +1,9 @@
-/** IPv6 addresses as text (RFC 4291 section 2.2), without a zone: the core asks no library and no resolver. */
+/**
+ * Parses and prints IPv6 addresses (RFC 4291, section 2.2) without a zone, so that addresses in the configuration can
+ * be compared whatever their spelling. It is written by hand because the core imports no libraries.
+ */
 
-/** The eight groups of the address, or undefined when the text is none. */
+/** Returns the eight 16-bit groups of an address, or undefined if the text is not an IPv6 address. */
 export function readIPv6(text: string): readonly number[] | undefined {
   const halves = text.split('::');
   if (halves.length > 2) return undefined;
@@ -12,7 +15,10 @@ export function readIPv6(text: string): readonly number[] | undefined {
   return missing < 1 ? undefined : [...head, ...new Array<number>(missing).fill(0), ...tail];
 }
 
-/** RFC 5952: lower case, no leading zeros, the longest run of zero groups (the first of equal ones) as `::`. */
+/**
+ * Returns the canonical form of RFC 5952: lower case, no leading zeros, and `::` for the first longest run of zero
+ * groups.
+ */
 export function printIPv6(groups: readonly number[]): string {
   let [from, length] = [0, 1];
   for (let start = 0; start < groups.length; start++) {
@@ -26,7 +32,7 @@ export function printIPv6(groups: readonly number[]): string {
 
 export const isIPv6Address = (text: string): boolean => readIPv6(text) !== undefined;
 
-/** The last group may be an IPv4 address, which stands for two. */
+/** Parses groups separated by colons. At the end of an address, an IPv4 address may stand for two groups. */
 function groupsOf(text: string, isLast: boolean): number[] | undefined {
   if (text === '') return [];
   const groups: number[] = [];

@@ -1,21 +1,21 @@
 /**
- * Cuts the text of a configuration file into lines and words that know where they stand, so that every finding can
- * point at a column. The files are line based; no quoting exists in any of them.
+ * Splits the text of a configuration file into lines and words, for all parsers in `parse/`. Each word carries its
+ * position, so that a finding can point at a column. All the files are line-based, and none of them has quoting.
  */
 import type { ConfigurationFile, Place } from '../findings.ts';
 
 /**
- * Heartbeat 3.0.6 reads ha.cf into a buffer of 5120 bytes: of a line of more than 5119 characters it takes the rest
- * for a line of its own (tried out: 5119 is read, 5120 is not).
+ * Heartbeat 3.0.6 reads ha.cf into a buffer of 5120 bytes, and was observed to treat the rest of a longer line as a new
+ * line.
  */
 export const maxLineLength = 5119;
 
 export interface Line {
   readonly file: ConfigurationFile;
-  /** Counted from 1; of a continued line the number of its first part. */
+  /** The line number, counted from 1. A continued line has the number of its first part. */
   readonly number: number;
   readonly text: string;
-  /** The whole line for display, when `text` is only a part of it. */
+  /** The whole line for display, if it differs from `text`. */
   readonly source?: string;
 }
 
@@ -23,14 +23,14 @@ export interface Word extends Place {
   readonly text: string;
 }
 
-/** CR before the line end is dropped, as Heartbeat does. */
+/** Splits a text into lines. As in Heartbeat, carriage returns at the end of a line are dropped. */
 export function splitLines(file: ConfigurationFile, text: string): Line[] {
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
   return lines.map((line, index) => ({ file, number: index + 1, text: line.replace(/\r+$/, '') }));
 }
 
-/** The line without its comment: `#` starts one anywhere, also inside a word. */
+/** Removes the comment. A `#` starts one anywhere, even inside a word. */
 export function withoutComment(line: Line): Line {
   const hash = line.text.indexOf('#');
   return hash < 0 ? line : { ...line, text: line.text.slice(0, hash), source: sourceOf(line) };
@@ -39,7 +39,10 @@ export function withoutComment(line: Line): Line {
 const spaceSeparatedWord = /[^ \t\f\v]+/g;
 const spaceOrCommaSeparatedWord = /[^ \t\f\v,]+/g;
 
-/** `blankOrComma` is the separator of option values: `node a,b c` names three nodes. */
+/**
+ * Splits a line into words. `blank` splits at spaces and tabs. `blankOrComma` is for values, where `node a,b c` names
+ * three nodes.
+ */
 export function splitWords(line: Line, separator: 'blank' | 'blankOrComma', fromIndex = 0): Word[] {
   const words: Word[] = [];
   for (const match of line.text
@@ -54,18 +57,21 @@ function wordAt(line: Line, text: string, index: number): Word {
   return { file: line.file, line: line.number, column: index + 1, length: text.length, source: sourceOf(line), text };
 }
 
-/** The line as it may be shown. */
+/** Returns the line for display. */
 export function sourceOf(line: Line): string {
   return line.source ?? line.text;
 }
 
-/** The place just behind the last word: where something is missing. */
+/** Returns the position after the last word, for a finding about a missing argument. */
 export function endOfLine(line: Line): Place {
   const length = line.text.trimEnd().length;
   return { file: line.file, line: line.number, column: length + 2, length: 1, source: sourceOf(line) };
 }
 
-/** A NUL or another control character: the file is damaged or in a foreign encoding. Returns its index, -1 when clean. */
+/**
+ * Returns the index of the first NUL or other control character, or -1. Such a character means that the file is damaged
+ * or in another encoding.
+ */
 export function controlCharacterIndex(text: string): number {
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index);

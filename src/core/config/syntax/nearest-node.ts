@@ -1,9 +1,9 @@
-/** Which named node a name may mean. */
+/** Suggests which configured node was intended by an unknown node name, for the "Did you mean ...?" of findings. */
 import { nearestWord } from './nearest.ts';
 
 /**
- * The same machine with or without its domain, else a misspelling. `node1` is none of `node2`, nor `db-a` of `db-b`:
- * such names are given to different machines on purpose.
+ * Returns the node that has the same name apart from its domain, or else a node with a similar name. `node1` is not
+ * taken for a misspelling of `node2`, nor `db-a` of `db-b`, because such names denote different machines.
  */
 export function nearestNode(written: string, names: readonly string[]): string | undefined {
   const name = written.toLowerCase().replace(/[:;]+$/, '');

@@ -1,6 +1,6 @@
-/** "Did you mean": the known word that takes the fewest single-letter corrections to reach. */
+/** Finds the known word that is closest to a misspelt one by edit distance, for the "Did you mean ...?" of messages. */
 
-/** Undefined when nothing is near enough to be helpful. The first of equally near words wins, so the answer is stable. */
+/** Returns undefined if no word is close enough to be helpful. Of equally close words, the first is returned. */
 export function nearestWord(written: string, known: readonly string[]): string | undefined {
   const word = written.toLowerCase().slice(0, 64);
   const limit = Math.max(1, Math.floor(word.length / 3));
@@ -16,7 +16,10 @@ export function nearestWord(written: string, known: readonly string[]): string |
   return best;
 }
 
-/** Insertions, deletions, replacements and swaps of neighbours (optimal string alignment). */
+/**
+ * Returns the number of insertions, deletions, substitutions and swaps of adjacent characters between two strings
+ * (optimal string alignment).
+ */
 export function editDistance(left: string, right: string): number {
   let beforePrevious: number[] = [];
   let previous = Array.from({ length: right.length + 1 }, (_, index) => index);

@@ -1,7 +1,11 @@
 /**
- * What editors, web pages and word processors leave in a file without showing it: marks, blanks that are none, line ends
- * of other systems, bytes of old encodings. In comments all of it is nobody's business. Elsewhere the text is read as its
- * author sees it, and each place is named; in authkeys nothing is guessed, since a key must be the same on both nodes.
+ * Removes the invisible characters that editors, web pages and word processors leave in a configuration file:
+ * byte-order marks, non-breaking and zero-width spaces, foreign line endings, and bytes of legacy encodings. It runs
+ * before each file is parsed.
+ *
+ * In comments such characters are ignored silently. Elsewhere the text is read as it looks on the screen, and each
+ * affected line gets a warning. In authkeys they are an error instead, because a key must be identical on both nodes
+ * and must not be guessed.
  */
 
 import type { ConfigurationFile, Reporter } from '../findings.ts';
@@ -9,9 +13,9 @@ import { byteOrderMark, decodeEscapedBytes, escapedByte } from './decode-text.ts
 import { maxLineLength } from './lexer.ts';
 
 export interface NormalizedText {
-  /** As its author sees it. */
+  /** The text as it looks on the screen. Pairbeat parses this. */
   readonly text: string;
-  /** As Heartbeat sees it: the same but for what it stumbles over. */
+  /** The text as Heartbeat would read it, which still contains the characters that Heartbeat cannot handle. */
   readonly heartbeatText: string;
 }
 
@@ -32,9 +36,9 @@ export function normalizeText(file: ConfigurationFile, saved: string, reporter: 
   };
 }
 
-/** The line for us, and the line for Heartbeat. */
+/** Returns the line as Pairbeat reads it, and the line as Heartbeat reads it. */
 function normalizeLine(file: ConfigurationFile, line: string, number: number, reporter: Reporter): [string, string] {
-  // The parser refuses it whole.
+  // The parser rejects an overlong line anyway.
   if (line.length > maxLineLength) return [line, line];
   const [content, comment] = splitOffComment(file, line);
   const cleanComment = decodeEscapedBytes(comment).replace(control, '?');
@@ -67,7 +71,10 @@ function firstUnusualCharacter(content: string): UnusualCharacter | undefined {
   return { index: byteIndex, isNotUtf8: true, name: `byte 0x${(content.charCodeAt(byteIndex) - 0xdc00).toString(16)}` };
 }
 
-/** In authkeys a # begins a comment only at the beginning: behind it may be a key. */
+/**
+ * Splits a line into content and comment. In authkeys, `#` starts a comment only at the beginning of a line, because a
+ * key may contain it.
+ */
 function splitOffComment(file: ConfigurationFile, line: string): [content: string, comment: string] {
   if (file === 'authkeys') return /^[ \t\ufeff]*#/.test(line) ? ['', line] : [line, ''];
   const at = line.indexOf('#');

@@ -1,18 +1,19 @@
 /**
- * The value syntaxes of ha.cf, as Heartbeat 3.0.6 was seen to read them (test/core/config/heartbeat-verdicts.ts holds
- * its answers). It is lenient in odd places; where it is, the value is read alike and `odd` says so.
+ * Parses the values in ha.cf and pairbeat.conf: times, booleans, integers and IPv4 addresses. The syntax is what
+ * Heartbeat 3.0.6 was observed to accept (`test/core/config/heartbeat-verdicts.json`). Where Heartbeat accepts a
+ * malformed value, such as `10x` for 10, it is read the same way and marked `isIrregular`, so that the caller can warn.
  */
 
 export type Reading<Value> =
   | { readonly ok: true; readonly value: Value; readonly isIrregular: boolean }
   | { readonly ok: false; readonly reason: 'syntax' | 'range' };
 
-/** Larger than any sensible dead time, and what timers of 31 bits can count. */
+/** The longest delay that a 31-bit timer can count, about 24 days. */
 export const maxTimeMs = 2_147_483_647;
 
 /**
- * Seconds without unit, or a unit attached: anything that begins with `ms` or `us` in any case. Rounded to
- * milliseconds, halves up. `1s` and `2min` are no times; `1e1`, signs and hexadecimal neither.
+ * Parses a time: seconds without a unit, or a number followed by a unit that begins with `ms` or `us` in any case. The
+ * result is rounded to milliseconds, halves up. `1s`, `2min`, `1e1`, signs and hexadecimal numbers are invalid.
  */
 export function readTime(text: string): Reading<number> {
   const match = /^([0-9.]+)(.*)$/.exec(text);
@@ -21,7 +22,7 @@ export function readTime(text: string): Reading<number> {
   const unit = match[2]!.toLowerCase();
   const factor = millisecondsPerUnit(unit);
   if (factor === undefined) return { ok: false, reason: 'syntax' };
-  // The second dot ends the number, as it does for C's atof.
+  // A second dot ends the number, as in C's atof.
   const number = /^(\d*)(?:\.(\d*))?/.exec(digits)!;
   const amount = Number(`${number[1] || '0'}.${number[2] || '0'}`);
   const milliseconds = Math.floor(amount * factor + 0.5);
@@ -36,7 +37,7 @@ function millisecondsPerUnit(unit: string): number | undefined {
   return unit.startsWith('us') ? 0.001 : undefined;
 }
 
-/** The shortest spelling that reads back as the same number of milliseconds. */
+/** Returns a time in the syntax of ha.cf: whole seconds if possible, and otherwise milliseconds. */
 export function printTime(milliseconds: number): string {
   return milliseconds % 1000 === 0 ? String(milliseconds / 1000) : `${milliseconds}ms`;
 }
@@ -52,8 +53,8 @@ export function readBoolean(text: string): boolean | undefined {
 }
 
 /**
- * Heartbeat reads the leading digits and ignores the rest; without digits the value is 0. A value read that way is
- * `odd`; whether 0 is acceptable the range decides.
+ * Parses an integer as Heartbeat does: the leading digits count, the rest is ignored, and a text without digits is 0.
+ * Such a value is marked `isIrregular`. The range decides whether 0 is acceptable.
  */
 export function readInteger(text: string, minimum: number, maximum: number): Reading<number> {
   const value = Number(/^[+-]?\d{1,15}/.exec(text)?.[0] ?? '0');
@@ -61,15 +62,15 @@ export function readInteger(text: string, minimum: number, maximum: number): Rea
   return { ok: true, value, isIrregular: !/^\d+$/.test(text) };
 }
 
-/** Four decimal numbers up to 255; the only address form that Heartbeat's IPv4 media take without a name service. */
+/** Returns true for four decimal numbers up to 255, separated by dots. */
 export function isIPv4Address(text: string): boolean {
   const parts = text.split('.');
   return parts.length === 4 && parts.every((part) => /^\d{1,3}$/.test(part) && Number(part) <= 255);
 }
 
 /**
- * A number that the C library takes for an address although it is not written as one: `10` is 0.0.0.10, `192.16` is
- * 192.0.0.16, a part with a leading zero is octal. Heartbeat starts with such an address (but not with a hexadecimal one).
+ * Returns true for an abbreviated address that the C library accepts: `10` is 0.0.0.10, `192.16` is 192.0.0.16, and a
+ * part with a leading zero is octal. Heartbeat starts with such an address, but not with a hexadecimal one.
  */
 export function isAbbreviatedIPv4(text: string): boolean {
   const parts = text.split('.');
@@ -82,7 +83,7 @@ export function isAbbreviatedIPv4(text: string): boolean {
   return last < 256 ** (5 - parts.length) && numbers.every((number) => number <= 255);
 }
 
-/** Class D, without the reserved class E above it. */
+/** Returns true for an address from 224.0.0.0 to 239.255.255.255. */
 export function isMulticastIPv4Address(text: string): boolean {
   const first = Number(text.split('.')[0]);
   return isIPv4Address(text) && first >= 224 && first <= 239;

@@ -1,29 +1,32 @@
-/** Findings about authkeys. No text ever repeats a key. */
+/**
+ * The texts of the findings about authkeys, which are part of the table in `../finding-texts.ts`. No text ever contains
+ * a key.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
-const keygenAdvice = 'Make a good one with `pairbeat keygen` and copy the file to the other node.';
+const keygenAdvice = 'Generate a strong key with `pairbeat keygen`, and copy the file to the peer.';
 
 export const authkeysTexts = {
   'authkeys-character': {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ character }) =>
-      `there is a character in this line that is invisible or of an old encoding (${character}); whether it belongs to the key, each machine would answer for itself`,
+      `this line contains a character that is invisible or in a legacy encoding (${character}), so the nodes might read different keys`,
     advice: () =>
-      'Retype the line, or make a new key with `pairbeat keygen --write`, and copy the file to the other node.',
+      'Retype the line or generate a new key with `pairbeat keygen --write`, and copy the file to the peer.',
   },
   'authkeys-mode': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ mode }) => `mode ${mode}: others than the owner can read the keys`,
-    advice: ({ path }) => `chmod 600 ${path} - and make new keys if somebody may have read them.`,
+    problem: ({ mode }) => `mode ${mode}: users other than the owner can read the keys`,
+    advice: ({ path }) => `Run \`chmod 600 ${path}\`, and generate new keys if others may have read them.`,
   },
   'authkeys-mode-writable': {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ mode }) =>
-      `mode ${mode}: others than the owner may change or run this file, and with it who can speak for a node`,
-    advice: ({ path }) => `chmod 600 ${path}. (Heartbeat only asks who can read it.)`,
+      `mode ${mode}: users other than the owner can write or execute this file, and whoever can change the keys can impersonate a node`,
+    advice: ({ path }) => `Run \`chmod 600 ${path}\`. Heartbeat checks only the read permissions.`,
   },
   'authkeys-owner': {
     severity: 'error',
@@ -35,14 +38,14 @@ export const authkeysTexts = {
   'authkeys-not-regular': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ path, kind }) => `${path} is ${kind}, not a plain file: what it points to could be exchanged`,
-    advice: () => 'Put the file itself there.',
+    problem: ({ path, kind }) => `${path} is ${kind}, not a regular file, so its contents could be swapped`,
+    advice: () => 'Replace it with a regular file.',
   },
   'authkeys-auth-missing': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: () => 'no `auth` line says which key signs what this node sends',
-    advice: () => `The file needs \`auth 1\` and below it \`1 sha256 KEY\`. ${keygenAdvice}`,
+    problem: () => 'there is no `auth` line to select the key that signs outgoing packets',
+    advice: () => `The file needs \`auth 1\`, and below it \`1 sha256 KEY\`. ${keygenAdvice}`,
   },
   'authkeys-key-missing': {
     severity: 'error',
@@ -50,20 +53,20 @@ export const authkeysTexts = {
     problem: ({ index }) => `no line below \`auth ${index}\` defines key ${index}`,
     advice: ({ above }) =>
       above
-        ? 'There is one above it, but the auth line must come before the key that it names. Swap them.'
-        : `Add \`KEY-NUMBER sha256 KEY\`, or name another key behind auth.`,
+        ? 'The key is defined above the auth line, but must come below it. Swap the two lines.'
+        : 'Add `KEY-NUMBER sha256 KEY`, or select another key in the auth line.',
   },
   'authkeys-auth-late': {
     severity: 'warning',
     heartbeat: 'misreads',
     problem: ({ index, line }) =>
-      `this line changes the sending key to ${index} after its key in line ${line}; Heartbeat reads that differently`,
+      `this line selects key ${index}, which is defined above it in line ${line}; Heartbeat interprets that differently`,
     advice: () => 'Keep one auth line, at the top.',
   },
   'authkeys-auth-again': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ line }) => `line ${line} has an auth line already; the last one holds`,
+    problem: ({ line }) => `there is already an auth line in line ${line}; the last one applies`,
     advice: () => 'Keep one auth line, at the top.',
   },
   'authkeys-auth-line': {
@@ -86,28 +89,28 @@ export const authkeysTexts = {
   'authkeys-index-zero': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: () => 'key number 0 is outside what the documentation of Heartbeat allows (1 to 15), though it works',
+    problem: () => 'key number 0 works, but is outside the range that Heartbeat documents (1 to 15)',
     advice: () => 'Renumber it on both nodes.',
   },
   'authkeys-index-again': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ index, line }) => `key ${index} is in line ${line} already; this one holds`,
-    advice: () => 'Remove one. To exchange keys without a gap give the new one a number of its own.',
+    problem: ({ index, line }) => `key ${index} is already defined in line ${line}; this definition applies`,
+    advice: () => 'Remove one of them. To rotate keys without an interruption, give the new key its own number.',
   },
   'authkeys-method': {
     severity: 'error',
     heartbeat: 'refuses',
     problem: ({ method }) => `there is no method "${method}"`,
     advice: ({ nearest }) =>
-      `Methods are sha256, sha512, the sealed aes256gcm and chacha20poly1305, and for a Heartbeat peer sha1, md5, crc.${nearest ? ` Did you mean ${nearest}?` : ''}`,
+      `The methods are sha256 and sha512, aes256gcm and chacha20poly1305 with encryption, and sha1, md5 and crc for a Heartbeat peer.${nearest ? ` Did you mean ${nearest}?` : ''}`,
   },
   'authkeys-crc-key': {
     severity: 'error',
     heartbeat: 'refuses',
     problem: () => 'crc is a checksum and takes no key',
     advice: () =>
-      'To be protected against forged packets change crc to sha256 (sha1 with a Heartbeat peer) on both nodes.',
+      'To protect against forged packets, change crc to sha256 (or sha1 with a Heartbeat peer) on both nodes.',
   },
   'authkeys-secret-missing': {
     severity: 'error',
@@ -118,8 +121,8 @@ export const authkeysTexts = {
   'authkeys-words-ignored': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: () => 'a key is one word; what follows it is ignored, and quotes count as part of the key',
-    advice: () => 'Remove the rest of the line, or the blanks.',
+    problem: () => 'a key is a single word: the text after it is ignored, and quotes count as part of the key',
+    advice: () => 'Remove the rest of the line, or the spaces in the key.',
   },
   'authkeys-weak': {
     severity: 'warning',
@@ -131,23 +134,24 @@ export const authkeysTexts = {
     severity: 'note',
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
-    problem: ({ method }) => `Heartbeat 3.0.6 does not know ${method} and would not read a packet under it`,
-    advice: () => 'For the way back, or for a Heartbeat peer, use sha1.',
+    problem: ({ method }) => `Heartbeat 3.0.6 does not support ${method}, and could not read packets that use it`,
+    advice: () => 'Use sha1 with a Heartbeat peer, or before you return to Heartbeat.',
   },
   'authkeys-rotation': {
     severity: 'note',
     heartbeat: 'misreads',
     onlyAsHeartbeat: true,
-    problem: () => 'with several keys Heartbeat 3.0.6 checks what it hears with its own sending key only',
+    problem: () => 'with several keys, Heartbeat 3.0.6 verifies incoming packets only with its own sending key',
     advice: () =>
-      'Nodes that send with different keys would not hear each other. Exchange keys with both nodes stopped.',
+      "Nodes that send with different keys would reject each other's packets. With Heartbeat, change keys while both nodes are stopped.",
   },
 } as const satisfies Record<string, FindingText>;
 
-/** Entries of `Authentication.weaknesses`, shown by check, status and the log behind the words WEAK AUTH. */
+/** The entries of `Authentication.weaknesses`, which `check`, `status` and the log show after the label WEAK AUTH. */
 export const weaknessTexts = {
   crc: (index: number) => `key ${index} uses crc, a checksum without a key: anyone on the network can forge packets`,
-  oldHash: (index: number, method: string) => `key ${index} uses ${method}, outdated, for Heartbeat peers only`,
+  oldHash: (index: number, method: string) =>
+    `key ${index} uses ${method}, which is outdated and only for Heartbeat peers`,
   short: (index: number) => `key ${index} is shorter than 16 characters and can be guessed from a recorded packet`,
-  placeholder: (index: number) => `key ${index} is an example from documentation that everybody knows`,
+  placeholder: (index: number) => `key ${index} is a well-known example from documentation`,
 };

@@ -1,11 +1,14 @@
-/** Findings about fence devices. No text carries a parameter of a device. */
+/**
+ * The texts of the findings about fence devices, which are part of the table in `../finding-texts.ts`. No text contains
+ * a device's parameters, because they may be passwords.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const fencingTexts = {
   'fence-type': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ type }) => `"${type}" cannot be the type of a fence device`,
+    problem: ({ type }) => `"${type}" is not a valid fence device type`,
     advice: () =>
       'A type is fence_NAME (a fence agent), external/NAME (a script of cluster-glue) or a plugin that `stonith -L` lists.',
   },
@@ -21,24 +24,24 @@ export const fencingTexts = {
   'fence-file-unreadable': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ path, reason }) => `the file of the fence device, ${path}, cannot be read: ${reason}`,
+    problem: ({ path, reason }) => `the parameter file of the fence device, ${path}, cannot be read: ${reason}`,
     advice: () =>
-      'It holds the parameters of the device: one line in the order that `stonith -t TYPE -n` prints, or a name=value line for each.',
+      "The file must contain the device's parameters: one line in the order that `stonith -t TYPE -n` prints, or one name=value line for each.",
   },
   'fence-file-empty': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ path }) => `${path} says nothing about the fence device`,
+    problem: ({ path }) => `${path} contains no parameters for the fence device`,
     advice: () =>
-      'It holds the parameters of the device: one line in the order that `stonith -t TYPE -n` prints, or a name=value line for each.',
+      "The file must contain the device's parameters: one line in the order that `stonith -t TYPE -n` prints, or one name=value line for each.",
   },
   'fence-file-unsafe': {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ path, mode, owner }) =>
       owner
-        ? `${path} does not belong to root: its owner could take the protection of the pair away`
-        : `${path} (mode ${mode}) can be written by others: whoever does could take the protection of the pair away`,
+        ? `${path} does not belong to root, so its owner could disable fencing`
+        : `${path} (mode ${mode}) can be written by other users, who could disable fencing`,
     advice: ({ path }) => `chown root:root ${path}; chmod 600 ${path}`,
   },
   'fence-file-mode': {
@@ -51,7 +54,7 @@ export const fencingTexts = {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ type, mode }) =>
-      `ha.cf (mode ${mode}) can be read by every user of this machine, and this line has the parameters of ${type}`,
+      `ha.cf (mode ${mode}) can be read by every user of this machine, and this line contains the parameters of ${type}`,
     advice: ({ type }) =>
       `Put the parameters into a file of mode 0600 and write \`stonith ${type} /etc/ha.d/FILE\`, or chmod 600 ha.cf.`,
   },
@@ -72,83 +75,83 @@ export const fencingTexts = {
     severity: 'note',
     heartbeat: 'misreads',
     onlyAsHeartbeat: true,
-    problem: ({ type }) => `Heartbeat 3.0.6 takes the parameters of ${type} by their position, not by name`,
-    advice: ({ type }) => `Write the values alone, in the order that \`stonith -t ${type} -n\` prints.`,
+    problem: ({ type }) => `Heartbeat 3.0.6 reads the parameters of ${type} by position, not by name`,
+    advice: ({ type }) => `Write only the values, in the order that \`stonith -t ${type} -n\` prints.`,
   },
   'fence-file-named': {
     severity: 'note',
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
-    problem: ({ path }) => `Heartbeat 3.0.6 takes the first line of ${path} for all parameters, by their position`,
-    advice: () => 'For it the values must stand on one line, in the order that `stonith -t TYPE -n` prints.',
+    problem: ({ path }) => `Heartbeat 3.0.6 reads all parameters from the first line of ${path}, by position`,
+    advice: () => 'For Heartbeat, write the values on one line, in the order that `stonith -t TYPE -n` prints.',
   },
   'fence-file-unnamed': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ type }) => `the file with the parameters of ${type} is not named`,
-    advice: () => 'The form is `stonith type configfile`. Heartbeat starts without one, and could not fence.',
+    problem: ({ type }) => `the line does not name the parameter file of ${type}`,
+    advice: () => 'The form is `stonith type configfile`. Heartbeat starts without the file, but cannot fence.',
   },
   'fence-parameters-missing': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ type }) => `${type} needs parameters: whom it can switch off, and how it is reached`,
-    advice: ({ type }) => `\`stonith -t ${type} -n\` prints which, in order.`,
+    problem: ({ type }) => `${type} needs parameters, such as the nodes that it can fence and its address`,
+    advice: ({ type }) => `\`stonith -t ${type} -n\` lists them in order.`,
   },
   'fence-several': {
     severity: 'note',
     heartbeat: 'misreads',
     onlyAsHeartbeat: true,
     problem: ({ type }) =>
-      `Heartbeat uses only the last fence device that it may use here (${type}); Pairbeat tries them in order`,
+      `Heartbeat uses only the last fence device for this node (${type}); Pairbeat tries all of them in order`,
   },
   'fence-too-many': {
     severity: 'error',
     heartbeat: 'misreads',
     problem: ({ limit }) => `more than ${limit} stonith and stonith_host lines`,
-    advice: () => 'Two devices for each node are enough: its management board, and its power strip.',
+    advice: () => 'Two devices per node are enough: its BMC and its power strip.',
   },
   'fence-host-unknown': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ host }) => `no node is called ${host}: nobody uses this fence device`,
+    problem: ({ host }) => `there is no node named ${host}, so no node uses this fence device`,
     advice: ({ nearest }) =>
-      `${nearest ? `Did you mean ${nearest}? ` : ''}The first word names the machine that can reach the device, not the one that it switches off; * is every one.`,
+      `${nearest ? `Did you mean ${nearest}? ` : ''}The first argument is the node that uses the device, not the node that is fenced; * means both nodes.`,
   },
   'fence-none-for-this-node': {
     severity: 'warning',
     heartbeat: 'misreads',
     problem: ({ node }) =>
-      `no fence device is for ${node}: when the other node falls silent, nothing is taken over before an operator says that it is off`,
+      `${node} has no fence device: if its peer falls silent, nothing is taken over until an operator confirms that the peer is off`,
     advice: ({ node }) =>
-      `Add a \`stonith_host ${node} TYPE ...\` line with a device that switches the other node off. Heartbeat takes over without fencing here.`,
+      `Add a \`stonith_host ${node} TYPE ...\` line with a device that fences the peer. In this case Heartbeat takes over without fencing.`,
   },
   'fence-not-for-peer': {
     severity: 'warning',
     heartbeat: 'misreads',
     problem: ({ type, peer, node }) =>
-      `${type} switches ${node} off and not ${peer}: when ${peer} falls silent, nothing is taken over before an operator says that it is off`,
+      `${type} fences ${node}, not ${peer}: if ${peer} falls silent, nothing is taken over until an operator confirms that it is off`,
     advice: ({ peer, node }) =>
-      `The first word of stonith_host is the machine that uses the device. ${node} needs a line with the device of ${peer}.`,
+      `The first argument of stonith_host is the node that uses the device. ${node} needs a line with the device of ${peer}.`,
   },
   'fence-no-proof': {
     severity: 'warning',
     heartbeat: 'misreads',
     problem: ({ type, why, alone }) =>
-      `${type} proves nothing: ${why}. It is not used${alone ? ', and there is no other device here: when the other node falls silent, nothing is taken over before an operator says that it is off' : ''}`,
+      `${type} does not prove that the peer is off: ${why}. It is not used${alone ? ', and this node has no other device: if the peer falls silent, nothing is taken over until an operator confirms that it is off' : ''}`,
     advice: ({ alone, agent }) =>
       `${
         alone
-          ? 'Name a device that cuts the power of the other machine. To go on without one, remove the line: then silence alone is enough for a takeover, and the pair is UNPROTECTED.'
+          ? "Configure a device that cuts the peer's power. To run without fencing, remove the line: silence alone then causes a takeover, and the pair is UNPROTECTED."
           : 'Remove the line.'
-      }${agent ? '' : ' Heartbeat believes this device.'}`,
+      }${agent ? '' : ' Heartbeat trusts this device.'}`,
   },
   'fence-timeout-short': {
     severity: 'warning',
     heartbeat: 'ignores',
     problem: ({ timeout, type, needed }) =>
-      `fence_timeout ${timeout} ends an attempt before ${type} itself may be ready (${needed} s by its login_timeout and power_timeout, the agent's own where none is written)`,
+      `fence_timeout ${timeout} may end an attempt before ${type} has finished (it may take ${needed} s, by its configured or default login_timeout and power_timeout)`,
     advice: () =>
-      'Raise fence_timeout, or lower login_timeout and power_timeout of the device: that is the cheapest way to a faster failover.',
+      "Raise fence_timeout, or lower the device's login_timeout and power_timeout, which also makes failover faster.",
   },
   'fence-delay-short': {
     severity: 'warning',
@@ -158,25 +161,26 @@ export const fencingTexts = {
         ? `fence_delay ${delay} is shorter than ${type} may take: its power_timeout is ${needed} s`
         : `fence_delay ${delay} is not longer than ${type} takes: its power_wait and delay alone are ${needed} s`,
     advice: () =>
-      'When only the links are cut, both nodes may switch each other off. On both nodes write a fence_delay longer than the device takes: `pairbeat timeline` says how long after a test, `pairbeat fence-status` how long it takes for an answer.',
+      "If only the links fail, the nodes may fence each other. On both nodes, set fence_delay longer than the device takes. `pairbeat timeline` shows that time after a test, and `pairbeat fence-status` shows the device's response time.",
   },
   'fence-no-delay': {
     severity: 'warning',
     heartbeat: 'ignores',
-    problem: () => 'without fence_delay both nodes fence each other at the same moment when only the links are cut',
-    advice: () => 'Write `fence_delay 2` or more: the node that held less waits that long before it fences.',
+    problem: () => 'without fence_delay, both nodes fence each other at the same moment if only the links fail',
+    advice: () =>
+      'Write `fence_delay 2` or more. The node that runs fewer resources then waits that long before it fences.',
   },
   'fence-boot-loop': {
     severity: 'warning',
     heartbeat: 'ignores',
     problem: () =>
-      'wait_for_all off: a node that was fenced and boots alone fences the other one, which may boot and do the same',
-    advice: () => 'Leave it on unless a pair must start with one node and nobody there to say so.',
+      'with wait_for_all off, a fenced node that boots and does not see its peer fences it, and the peer may then boot and do the same',
+    advice: () => 'Leave it on, unless one node must be able to start alone without an operator.',
   },
   'fence-options-idle': {
     severity: 'note',
     heartbeat: 'ignores',
-    problem: () => 'there is no stonith or stonith_host line in ha.cf, so this says nothing',
-    advice: () => 'docs/configure/fencing.md tells how a fence device is configured.',
+    problem: () => 'this line has no effect, because ha.cf has no stonith or stonith_host line',
+    advice: () => 'docs/configure/fencing.md explains how to configure a fence device.',
   },
 } as const satisfies Record<string, FindingText>;

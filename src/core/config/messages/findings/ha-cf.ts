@@ -1,4 +1,7 @@
-/** Findings about ha.cf as a whole: directives, nodes, times, helper programs. */
+/**
+ * The texts of the findings about directives in general, nodes, timeouts, failback and logging in ha.cf. They are part
+ * of the table in `../finding-texts.ts`.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const haCfTexts = {
@@ -9,12 +12,12 @@ export const haCfTexts = {
     advice: ({ nearest, directive }) =>
       nearest
         ? `Did you mean ${nearest}?${String(nearest).toLowerCase() === String(directive).toLowerCase() ? ' Upper and lower case matter.' : ''}`
-        : 'Remove the line or correct the word; docs/reference lists all of them.',
+        : 'Correct or remove the line. docs/reference lists all directives.',
   },
   'directive-sign': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive }) => `${directive} and its value are separated by a blank, not by a sign`,
+    problem: ({ directive }) => `${directive} and its value must be separated by a space, not by = or :`,
     advice: ({ directive, value }) => `Write \`${directive} ${value || 'VALUE'}\`.`,
   },
   'file-writable-by-others': {
@@ -34,13 +37,13 @@ export const haCfTexts = {
   'directive-in-other-file': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, other }) => `${directive} belongs into ${other}`,
+    problem: ({ directive, other }) => `${directive} belongs in ${other}`,
     advice: ({ other }) => `Move the line to ${other} in the same directory.`,
   },
   'directive-once': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, line }) => `${directive} may be given once; line ${line} has it already`,
+    problem: ({ directive, line }) => `${directive} may be given only once, and is already in line ${line}`,
     advice: () => 'Remove one of the two.',
   },
   'directive-no-effect': {
@@ -53,7 +56,7 @@ export const haCfTexts = {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ directive, value }) =>
-      `${directive}${value ? ` ${value}` : ''} cannot be honoured, and running without it would not be safe`,
+      `${directive}${value ? ` ${value}` : ''} is not supported, and ignoring it would not be safe`,
     advice: ({ reason }) => String(reason),
   },
   'directive-unknown-to-heartbeat': {
@@ -65,53 +68,53 @@ export const haCfTexts = {
   'arguments-missing': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, missing }) => `${directive} needs more words: ${missing} is missing`,
+    problem: ({ directive, missing }) => `${directive} needs more arguments: ${missing} is missing`,
     advice: ({ directive, usage }) => `The form is \`${directive} ${usage}\`.`,
   },
   'nodes-missing': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: () => 'no node is named',
+    problem: () => 'there is no node line',
     advice: ({ node }) => `Add \`node ${node} OTHER\`, with the names that \`uname -n\` prints on the two machines.`,
   },
   'nodes-missing-but-pinged': {
     severity: 'error',
     heartbeat: 'misreads',
-    problem: ({ node }) => `no node is named, but a ping node or group is called ${node}, as this machine is`,
+    problem: ({ node }) => `there is no node line, but a ping node or ping group has this machine's name, ${node}`,
     advice: ({ node }) =>
-      `Add \`node ${node} OTHER\` and give the ping group another name. Heartbeat takes it for the node line and starts.`,
+      `Add \`node ${node} OTHER\`, and rename the ping group. Heartbeat mistakes it for a node line and starts.`,
   },
   'node-self-missing': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ node, nodes }) => `this machine is called ${node}, and the node lines name only ${nodes}`,
+    problem: ({ node, nodes }) => `this machine is named ${node}, but the node lines list only ${nodes}`,
     advice: ({ nearest, node, nodes }) => {
       if (nearest)
-        return `Write ${node} in place of ${nearest}, in haresources too, or put ${nearest} into the first line of nodeinfo. \`uname -n\` prints the name that counts.`;
+        return `Write ${node} instead of ${nearest}, also in haresources, or put ${nearest} into the first line of nodeinfo. \`uname -n\` prints this machine's name.`;
       const isFull = `${nodes}`.includes(',');
-      const correction = isFull ? `Write ${node} in place of the name that means this machine` : `Add ${node}`;
-      return `${correction}, or put the name under which this machine is listed into the first line of nodeinfo. To check as if on another machine: --node NAME.`;
+      const correction = isFull ? `Write ${node} instead of the name that is meant for this machine` : `Add ${node}`;
+      return `${correction}, or put the name under which this machine is listed into the first line of nodeinfo. To check the files for another machine, use --node NAME.`;
     },
   },
   'node-twice': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ node }) => `${node} is named twice`,
-    advice: () => 'Remove one.',
+    advice: () => 'Remove one of them.',
   },
   'node-name': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ node }) => `"${node}" cannot be the name of a machine`,
+    problem: ({ node }) => `"${node}" is not a valid node name`,
     advice: () =>
-      'Names have at most 100 letters, digits, dots, hyphens and underscores. A separator is a blank or a comma.',
+      'A name has at most 100 letters, digits, dots, hyphens and underscores. Separate names with spaces or commas.',
   },
   'nodes-too-many': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ count }) => `${count} nodes are named; this is a manager for pairs`,
+    problem: ({ count }) => `${count} nodes are named, but Pairbeat supports only two`,
     advice: () =>
-      'Name two. (Heartbeat starts with three, but its haresources accounting cannot tell a third node from the second.)',
+      'Name two nodes. Heartbeat starts with three, but in haresources mode it cannot distinguish the third from the second.',
   },
   'node-alone': {
     severity: 'warning',
@@ -123,7 +126,7 @@ export const haCfTexts = {
     severity: 'error',
     heartbeat: 'refuses',
     problem: ({ deadtime, keepalive }) =>
-      `deadtime ${deadtime} is not more than twice keepalive ${keepalive}: one lost packet would be taken for a dead node`,
+      `deadtime ${deadtime} is not more than twice keepalive ${keepalive}: one lost packet would make the node look dead`,
     advice: ({ smallest }) => `Use at least ${smallest}, or a shorter keepalive.`,
   },
   'deadping-too-small': {
@@ -142,14 +145,14 @@ export const haCfTexts = {
     severity: 'warning',
     heartbeat: 'warns',
     problem: ({ initdead }) =>
-      `initdead ${initdead} is short: a switch port that takes longer to come up makes this node believe, at boot, that it is alone, and both run everything`,
-    advice: () => 'Use 30 or more unless the nodes are joined by a plain cable.',
+      `initdead ${initdead} is short: if a switch port takes longer to come up at boot, this node assumes that it is alone, and both nodes run all resources`,
+    advice: () => 'Use 30 or more, unless the nodes are connected by a direct cable.',
   },
   'warntime-above-deadtime': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ warntime, deadtime }) =>
-      `warntime ${warntime} is not shorter than deadtime ${deadtime}: the node is declared dead before anybody is warned`,
+      `warntime ${warntime} is not shorter than deadtime ${deadtime}: the node is declared dead before any warning is logged`,
     advice: () => 'Use about half of deadtime.',
   },
   'warntime-below-keepalive': {
@@ -163,15 +166,15 @@ export const haCfTexts = {
     severity: 'warning',
     heartbeat: 'ignores',
     problem: ({ room, deadtime }) =>
-      `with deadtime ${deadtime} a daemon that died has ${room} to be restarted before its resources are released: a crash or an upgrade of the daemon moves them to the peer`,
+      `with deadtime ${deadtime}, a daemon that has died must be restarted within ${room} or its resources are released: a crash or an upgrade of the daemon moves them to the peer`,
     advice: () =>
-      'That is safe, and the price of a short deadtime. Before an upgrade give the resources away with hb_standby.',
+      'This is safe, and follows from the short deadtime. Before an upgrade, hand the resources over with hb_standby.',
   },
   'guardian-scripts': {
     severity: 'warning',
     heartbeat: 'ignores',
     problem: ({ resource, margin }) =>
-      `when the daemon dies beside a node that runs Heartbeat 3, its guardian begins to stop everything ${margin} before that node may start it: addresses are gone by then, ${resource} may still be stopping. A node that runs this version waits`,
+      `if the daemon dies while the peer runs Heartbeat 3, the guardian (a part of the agent host) begins to stop the resources only ${margin} before the peer may start them: addresses are released in time, but ${resource} may still be stopping. A Pairbeat peer waits for the stop`,
     advice: ({ deadtime }) =>
       `Set guardian_margin in pairbeat.conf to the time that the slowest stop takes (deadtime is ${deadtime}), or use a longer deadtime.`,
   },
@@ -179,16 +182,16 @@ export const haCfTexts = {
     severity: 'error',
     heartbeat: 'ignores',
     problem: ({ margin, deadtime, keepalive }) =>
-      `guardian_margin ${margin} leaves less than a keepalive interval (${keepalive}) of deadtime ${deadtime}: a healthy daemon would be taken for a dead one`,
+      `guardian_margin ${margin} leaves no more than one keepalive interval (${keepalive}) of deadtime ${deadtime}: a healthy daemon would be mistaken for a dead one`,
     advice: ({ largest }) => `Use at most ${largest}, or auto.`,
   },
   'auto-failback-legacy': {
     severity: 'warning',
     heartbeat: 'warns',
     problem: ({ written }) =>
-      `${written}: between two nodes of this version groups return to their node as with \`auto_failback on\`; beside a Heartbeat 3 node the old protocol is spoken, without hb_standby; ipfail does nothing`,
+      `${written}: between two Pairbeat nodes, groups return to their preferred node as with \`auto_failback on\`; with a Heartbeat 3 peer, the old protocol is used, which has no hb_standby; ipfail has no effect`,
     advice: () =>
-      'Write `auto_failback on` (groups go back to their node) or `auto_failback off` (they stay where they are). It must be the same on both nodes: while one of them runs Heartbeat 3, leave it as it is there.',
+      'Write `auto_failback on` (groups return to their preferred node) or `auto_failback off` (they stay where they are). Both nodes need the same value, so do not change it while one of them runs Heartbeat 3.',
   },
   'nice-failback': {
     severity: 'warning',
@@ -217,7 +220,7 @@ export const haCfTexts = {
   'env-name': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ name }) => `"${name}" cannot be the name of an environment variable; scripts could not read it`,
+    problem: ({ name }) => `"${name}" is not a valid name for an environment variable, so scripts could not read it`,
     advice: () => 'Use letters, digits and underscores.',
   },
 } as const satisfies Record<string, FindingText>;

@@ -1,13 +1,16 @@
-/** Findings about haresources. */
+/**
+ * The texts of the findings about groups and resources in haresources, which are part of the table in
+ * `../finding-texts.ts`.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const haresourcesTexts = {
   'resource-node-unknown': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ node }) => `a line begins with the node that should run the group; "${node}" is not a node of ha.cf`,
+    problem: ({ node }) => `a line must begin with the group's preferred node, but "${node}" is not a node in ha.cf`,
     advice: ({ nodes, nearest }) =>
-      `Nodes are: ${nodes}.${nearest ? ` Did you mean ${nearest}?` : ' To go on with the line above end that one with a blank and \\, with nothing behind.'}`,
+      `The nodes are: ${nodes}.${nearest ? ` Did you mean ${nearest}?` : ' To continue the previous line, end it with a space and \\, with nothing after that.'}`,
   },
   'group-empty': {
     severity: 'warning',
@@ -17,35 +20,36 @@ export const haresourcesTexts = {
   'groups-missing': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: () => 'no group is defined: the nodes watch each other, and there is nothing to take over',
+    problem: () => 'no group is defined: the nodes monitor each other, but there is nothing to take over',
     advice: () => 'A line looks like this: `node1 192.168.1.100/24/eth0 nginx`.',
   },
   'group-twice': {
     severity: 'error',
     heartbeat: 'misreads',
     problem: ({ key, line }) =>
-      `the group ${key} is defined in line ${line} already: Heartbeat would start and stop only one of the two`,
-    advice: () => 'A group is known by its first resource. Join the lines, or begin one with another resource.',
+      `the group ${key} is already defined in line ${line}: Heartbeat would start and stop only one of the two`,
+    advice: () =>
+      'A group is identified by its first resource. Join the lines, or begin one of them with another resource.',
   },
   'group-ambiguous': {
     severity: 'warning',
     heartbeat: 'misreads',
     problem: ({ key, line }) =>
-      `Heartbeat looks for the group ${key} as a pattern anywhere in the file and also finds line ${line}`,
-    advice: () => 'This version is not misled. For the way back begin the group with another resource.',
+      `Heartbeat searches the whole file for the group ${key} as a pattern, and also matches line ${line}`,
+    advice: () => 'Pairbeat is not affected. Before you return to Heartbeat, begin the group with another resource.',
   },
   'resource-twice': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ resource, line }) =>
-      `${resource} is part of the group in line ${line} too: stopping one group stops it for the other`,
-    advice: () => 'Put what belongs together into one group.',
+      `${resource} is also in the group in line ${line}: stopping either group stops it for both`,
+    advice: () => 'Put resources that depend on each other into one group.',
   },
   'address-in-two-groups': {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ address, line }) =>
-      `${address} is also in the group of line ${line}, which has another node: both nodes would have the same address`,
+      `${address} is also in the group in line ${line}, which prefers the other node: both nodes would have the same address`,
     advice: () => 'Remove one of them.',
   },
   'address-invalid': {
@@ -58,37 +62,37 @@ export const haresourcesTexts = {
   'cluster-address-invalid': {
     severity: 'error',
     heartbeat: 'misreads',
-    problem: ({ resource, reason }) => `${resource} names no address for both nodes: ${reason}`,
+    problem: ({ resource, reason }) => `${resource} is not a valid cluster address: ${reason}`,
     advice: () =>
-      'The form is `CLUSTERIP::ADDRESS/PREFIX/DEVICE`; behind it may follow `::8` (shares, 2 to 16), `::sourceip-sourceport` and `::mac`.',
+      'The form is `CLUSTERIP::ADDRESS/PREFIX/DEVICE`, optionally followed by `::8` (the number of shares, 2 to 16), `::sourceip-sourceport` and `::mac`.',
   },
   'cluster-address-heartbeat': {
     severity: 'warning',
     heartbeat: 'misreads',
     onlyAsHeartbeat: true,
     problem: ({ address }) =>
-      `Heartbeat knows no address that both nodes answer: it would look for a script CLUSTERIP for ${address}`,
-    advice: () => 'Give the address to one node before you go back: `node1 ADDRESS/PREFIX/DEVICE`.',
+      `Heartbeat does not support cluster addresses: it would look for a script CLUSTERIP to start ${address}`,
+    advice: () => 'Before you return to Heartbeat, assign the address to one node: `node1 ADDRESS/PREFIX/DEVICE`.',
   },
   'cluster-address-alone': {
     severity: 'error',
     heartbeat: 'misreads',
     problem: ({ resource }) =>
-      `${resource} stands beside an address that both nodes answer: it would run on one of them only, and the other one's clients would be refused`,
+      `${resource} is in the same line as a cluster address, which both nodes serve: it would run on only one node, and the clients of the other node would be refused`,
     advice: () =>
-      'Let what answers the clients run on both nodes, started at boot. What runs once goes into a line of its own.',
+      'Start the service for that address at boot on both nodes. Put resources that run on only one node into a separate line.',
   },
   'source-address-invalid': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address, reason }) => `${address}: ${reason}; the group could not start`,
-    advice: () => 'The form is `IPsrcaddr::ADDRESS`, behind the address itself.',
+    advice: () => 'The form is `IPsrcaddr::ADDRESS`, after the resource that configures the address.',
   },
   'source-address-before': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address }) =>
-      `connections are to leave from ${address}, which no resource before this one brings to the node: the group could not start`,
+      `the source address ${address} is not configured by an earlier resource of this group, so the group could not start`,
     advice: ({ address }) => {
       const before = `${address}`.includes(':') ? `IPv6addr::${address}/64/eth0` : `${address}/24/eth0`;
       return `Write the address first: \`${before} IPsrcaddr::${address}\`.`;
@@ -98,15 +102,15 @@ export const haresourcesTexts = {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address, device }) =>
-      `${address} is the address of this machine itself (${device}): when the group leaves, the machine is off its network`,
-    advice: () => 'A service address is one that no machine has, in the same network. Clients use that one.',
+      `${address} is this machine's own address (${device}): when the group moves away, the machine loses its network connection`,
+    advice: () => 'Use an unused address in the same network as the service address, and point the clients at it.',
   },
   'resource-type': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ type }) => `"${type}" cannot be the name of a script`,
+    problem: ({ type }) => `"${type}" is not a valid script name`,
     advice: ({ meant }) =>
-      `${meant ? `Did you mean ${meant}? ` : ''}Scripts lie in resource.d or /etc/init.d and are named without a path; arguments follow behind \`::\`. Blanks separate resources, and nothing is quoted.`,
+      `${meant ? `Did you mean ${meant}? ` : ''}Name a script in resource.d or /etc/init.d without its path, and append arguments with \`::\`. Separate resources with spaces, and do not use quotes.`,
   },
   'resource-ocf': {
     severity: 'error',
@@ -118,7 +122,7 @@ export const haresourcesTexts = {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ type, instance, name }) => `conf/OCF/${type}/${instance}: ${type} has no parameter ${name}`,
-    advice: ({ nearest }) => (nearest ? `Did you mean ${nearest}?` : 'It changes nothing: leave it out.'),
+    advice: ({ nearest }) => (nearest ? `Did you mean ${nearest}?` : 'It has no effect, so remove it.'),
   },
   'resource-parameter-no-effect': {
     severity: 'note',
@@ -139,17 +143,17 @@ export const haresourcesTexts = {
     advice: ({ type, nearest, meant, address }) => {
       if (meant) return `Did you mean ${meant}?`;
       if (/^(start|stop|restart|status|monitor)$/.test(`${type}`))
-        return `Remove the word: each resource is called with start, stop and status by itself.`;
-      if (address) return `${type} is the name of a machine: write its address, ${address}.`;
+        return 'Remove this word: Pairbeat passes start, stop and status to each resource itself.';
+      if (address) return `${type} is a host name: write its address, ${address}.`;
       return nearest
-        ? `Did you mean ${nearest}? For a service of systemd write systemd::${type}.`
-        : `For a service of systemd write systemd::${type}. Otherwise install the script on both nodes.`;
+        ? `Did you mean ${nearest}? For a systemd service, write systemd::${type}.`
+        : `For a systemd service, write systemd::${type}. Otherwise install the script on both nodes.`;
     },
   },
   'resource-stand-in': {
     severity: 'note',
     heartbeat: 'accepts',
-    problem: ({ type, runs }) => `there is no script ${type} on this machine: ${runs} runs in its place`,
+    problem: ({ type, runs }) => `there is no script ${type} on this machine, so ${runs} is used instead`,
   },
   'resource-stand-in-refuses': {
     severity: 'warning',
@@ -162,19 +166,18 @@ export const haresourcesTexts = {
     heartbeat: 'accepts',
     problem: ({ type, runs, program }) =>
       `there is no script ${type} on this machine, and ${runs} needs ${program}, which is not installed: the group could not start here`,
-    advice: ({ program }) => `Install on both nodes the package that brings ${program}.`,
+    advice: ({ program }) => `Install the package that provides ${program} on both nodes.`,
   },
   'resource-script-not-executable': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ file }) => `${file} is there, but not executable: the group could not start here`,
+    problem: ({ file }) => `${file} exists but is not executable: the group could not start here`,
     advice: ({ file }) => `On both nodes: chmod 755 ${file}`,
   },
   'resource-script-line-ends': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ file }) =>
-      `${file} was saved with the line ends of Windows, so it cannot run: the group could not start here`,
+    problem: ({ file }) => `${file} has Windows line endings, so it cannot run: the group could not start here`,
     advice: ({ file }) => `On both nodes: sed -i 's/\\r$//' ${file}`,
   },
   'resource-script-lacks': {
@@ -185,7 +188,7 @@ export const haresourcesTexts = {
     advice: ({ file }) =>
       /ocf|heartbeat/.test(String(file))
         ? 'It comes with the package resource-agents: install it on both nodes, and keep it with `apt-mark manual resource-agents`.'
-        : 'Install on both nodes what brings it.',
+        : 'Install the package that provides it on both nodes.',
   },
   'address-cannot-start': {
     severity: 'warning',
@@ -197,34 +200,34 @@ export const haresourcesTexts = {
   'continuation-broken': {
     severity: 'warning',
     heartbeat: 'misreads',
-    problem: () => 'a blank behind the \\ keeps the line from going on; the \\ counts as a resource',
-    advice: () => 'Remove the blanks behind it.',
+    problem: () => 'a space after the \\ prevents the line from being continued, and the \\ counts as a resource',
+    advice: () => 'Remove the spaces after it.',
   },
   'continuation-in-comment': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: () => 'a comment in a line that goes on below swallows the lines below',
-    advice: () => 'Put the comment on a line of its own, above.',
+    problem: () => 'a comment in a continued line also comments out the lines that continue it',
+    advice: () => 'Put the comment on a separate line above the group.',
   },
   'resource-unit-name': {
     severity: 'error',
     heartbeat: 'misreads',
-    problem: ({ resource }) => `"${resource}" does not name a unit of systemd`,
+    problem: ({ resource }) => `"${resource}" does not name a systemd unit`,
     advice: () => 'The form is systemd::NAME, with one name: systemd::nginx, systemd::backup@daily.service.',
   },
   'resource-unit-script': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ resource }) =>
-      `resource.d or init.d has a script named systemd, so "${resource}" runs that script, as under Heartbeat, and not the unit itself`,
-    advice: () => 'Remove the script to have the unit started directly: docs/configure/systemd-units.md.',
+      `resource.d or init.d has a script named systemd, so "${resource}" runs that script, as with Heartbeat, instead of the unit`,
+    advice: () => 'To start the unit directly, remove the script: docs/configure/systemd-units.md.',
   },
   'resource-unit-heartbeat': {
     severity: 'warning',
     heartbeat: 'misreads',
     onlyAsHeartbeat: true,
     problem: ({ unit }) =>
-      `Heartbeat knows no units of systemd: it would look for a script resource.d/systemd to start ${unit}`,
-    advice: () => 'Put such a script there before you go back; docs/configure/systemd-units.md has one.',
+      `Heartbeat does not support systemd units: it would look for a script resource.d/systemd to start ${unit}`,
+    advice: () => 'Before you return to Heartbeat, install such a script; docs/configure/systemd-units.md has one.',
   },
 } as const satisfies Record<string, FindingText>;

@@ -1,4 +1,7 @@
-/** Findings about how resources are monitored. */
+/**
+ * The texts of the findings about monitor intervals and alert recipients in pairbeat.conf. They are part of the table
+ * in `../finding-texts.ts`.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const monitoringTexts = {
@@ -7,31 +10,30 @@ export const monitoringTexts = {
     heartbeat: 'ignores',
     problem: ({ name }) => `haresources has no resource, group or resource type "${name}": the line has no effect`,
     advice: ({ nearest }) =>
-      nearest ? `Did you mean ${nearest}?` : 'Write the word as haresources has it, or remove the line.',
+      nearest ? `Did you mean ${nearest}?` : 'Write the name as it appears in haresources, or remove the line.',
   },
   'alert-address': {
     severity: 'warning',
     heartbeat: 'ignores',
-    problem: ({ address }) => `"${address}" is no mail address: nobody gets a mail there`,
-    advice: () => 'Write it as name@example.com, without a name before it or brackets around it.',
+    problem: ({ address }) => `"${address}" is not a mail address, so no alerts are sent to it`,
+    advice: () => 'Write it as name@example.com, without a display name or angle brackets.',
   },
   'alert-url': {
     severity: 'warning',
     heartbeat: 'ignores',
-    problem: () =>
-      'a webhook is called at an address that begins with https:// or http://: nobody is told by this line',
-    advice: () => 'Write the whole address.',
+    problem: () => 'a webhook URL must begin with https:// or http://, so this line sends no alerts',
+    advice: () => 'Write the complete URL.',
   },
   'alert-agent-path': {
     severity: 'warning',
     heartbeat: 'ignores',
-    problem: ({ file }) => `"${file}" is no whole path: nobody is told by it`,
-    advice: () => 'Write where the agent lies, from / on.',
+    problem: ({ file }) => `"${file}" is not an absolute path, so this agent gets no alerts`,
+    advice: () => "Write the agent's path, beginning with /.",
   },
   'alert-agent-missing': {
     severity: 'warning',
     heartbeat: 'ignores',
-    problem: ({ file }) => `there is no executable ${file} on this machine: nobody is told by it`,
-    advice: ({ file }) => `Put it there on both nodes, and \`chmod 755 ${file}\`.`,
+    problem: ({ file }) => `there is no executable ${file} on this machine, so this agent gets no alerts`,
+    advice: ({ file }) => `Install it on both nodes, and run \`chmod 755 ${file}\`.`,
   },
 } as const satisfies Record<string, FindingText>;

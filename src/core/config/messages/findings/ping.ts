@@ -1,4 +1,7 @@
-/** Findings about ping nodes and the helper programs that are built in. */
+/**
+ * The texts of the findings about ping nodes and about the built-in versions of ipfail, pingd and dopd, which the codes
+ * call helpers. They are part of the table in `../finding-texts.ts`.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const pingTexts = {
@@ -7,69 +10,68 @@ export const pingTexts = {
     heartbeat: 'refuses',
     problem: ({ address, family }) =>
       family === 6
-        ? `"${address}" is no IPv6 address`
+        ? `"${address}" is not an IPv6 address`
         : `"${address}" is neither an IPv4 address nor a name in /etc/hosts`,
     advice: () =>
-      'Write the address itself, or put the name into /etc/hosts. Heartbeat asks the name server at this point and does not start when it gets no answer; here no name server is asked.',
+      'Write the address itself, or add the name to /etc/hosts. Pairbeat never queries a name server; Heartbeat does, and fails to start if it gets no answer.',
   },
   'ping-device-missing': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ address }) =>
-      `${address} may exist on each network device of this machine, so nobody is asked, and the node counts as dead`,
-    advice: ({ address, device }) => `Name the device that is meant: ${address}%${device}`,
+    problem: ({ address }) => `${address} is link-local and names no device, so it is not pinged and counts as dead`,
+    advice: ({ address, device }) => `Add the device: ${address}%${device}`,
   },
   'ping-device-unknown-to-heartbeat': {
     severity: 'note',
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
-    problem: ({ address }) => `Heartbeat reads no device behind an address (${address})`,
+    problem: ({ address }) => `Heartbeat does not accept a device after an address (${address})`,
   },
   'ping-is-this-node': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address }) =>
-      `${address} is this machine itself: it always answers, and says nothing about the way to the clients`,
-    advice: () => 'Name what every client goes through: the router, or the address of the switch.',
+      `${address} is this machine itself: it always answers, so it does not show whether clients are reachable`,
+    advice: () => 'Use an address on the path to the clients, such as the router or the switch.',
   },
   'ping-is-the-other-node': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address, node }) =>
-      `${address} is ${node}, the other node: when it dies, this one seems to have lost its way to the clients`,
-    advice: () => 'Name what every client goes through: the router, or the address of the switch.',
+      `${address} is the peer, ${node}: if the peer dies, this node appears to have lost its network`,
+    advice: () => 'Use an address on the path to the clients, such as the router or the switch.',
   },
   'ping-is-a-service-address': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address }) =>
-      `${address} is an address of haresources: the node that runs it answers itself, and says nothing about the way to the clients`,
-    advice: () => 'Name what every client goes through: the router, or the address of the switch.',
+      `${address} is a service address from haresources: the node that runs it pings itself, which does not show whether clients are reachable`,
+    advice: () => 'Use an address on the path to the clients, such as the router or the switch.',
   },
   'ping-member': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ address, group }) =>
-      `"${address}" is neither an address nor a name in /etc/hosts: ping group ${group} does without it`,
+      `"${address}" is neither an address nor a name in /etc/hosts, so ping group ${group} ignores it`,
     advice: () => 'Write the address itself, or put the name into /etc/hosts.',
   },
   'pingd-host': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ host }) => `"${host}" is neither an address nor a name in /etc/hosts: pingd does without it`,
+    problem: ({ host }) => `"${host}" is neither an address nor a name in /etc/hosts, so pingd ignores it`,
     advice: () => 'Write the address itself, or put the name into /etc/hosts.',
   },
   'ping-twice': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ name }) => `there is a ping node ${name} already: this one does not count`,
+    problem: ({ name }) => `the ping node ${name} is already defined, so this one is ignored`,
     advice: () => 'Remove one of the two.',
   },
   'ping-too-many': {
     severity: 'error',
     heartbeat: 'accepts',
-    problem: ({ limit }) => `more than ${limit} addresses to ping: each of them is asked at every keepalive`,
-    advice: () => 'A few addresses that matter say more than many; put equal ones into a ping_group.',
+    problem: ({ limit }) => `more than ${limit} ping addresses; each is pinged at every keepalive`,
+    advice: () => 'Keep only the addresses that matter, and put equivalent ones into a ping_group.',
   },
   'helper-not-installed': {
     severity: 'note',
@@ -83,31 +85,31 @@ export const pingTexts = {
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
     problem: ({ user }) => `there is no user ${user} on this machine`,
-    advice: () => 'The built-in helper needs none; Heartbeat would not start with this line.',
+    advice: () => 'The built-in program does not need the user; Heartbeat would not start with this line.',
   },
   'helper-option': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ helper, options }) => `the built-in ${helper} does not know "${options}"`,
-    advice: () => 'It knows -m multiplier, -d dampening, -a attribute, -h host, -i interval and -n attempts.',
+    problem: ({ helper, options }) => `the built-in ${helper} does not support "${options}"`,
+    advice: () => 'Its options are -m multiplier, -d dampening, -a attribute, -h host, -i interval and -n attempts.',
   },
   'helper-twice': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ helper }) => `${helper} is switched on by an earlier line already`,
+    problem: ({ helper }) => `${helper} is already enabled by an earlier line`,
     advice: () => 'Remove one of the two.',
   },
   'helper-without-ping': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ helper }) => `${helper} has nobody to ask: ha.cf has no ping node`,
+    problem: ({ helper }) => `${helper} has nothing to ping, because ha.cf has no ping node`,
     advice: () => 'Add a `ping` line with the address of a router that every client goes through.',
   },
   'ipfail-legacy': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: () => 'ipfail does nothing with auto_failback legacy: there is no standby to ask for',
+    problem: () => 'ipfail has no effect with auto_failback legacy, which does not support standby requests',
     advice: () =>
-      'Write `auto_failback on` or `auto_failback off`. Heartbeat starts its ipfail all the same, which then ends.',
+      'Write `auto_failback on` or `auto_failback off`. With legacy, Heartbeat starts ipfail, which then exits.',
   },
 } as const satisfies Record<string, FindingText>;

@@ -1,4 +1,7 @@
-/** Findings about what the daemon does beside its own work: programs, clients, the watchdog, crm mode. */
+/**
+ * The texts of the findings about respawn programs, `apiauth`, the watchdog and crm mode in ha.cf. They are part of the
+ * table in `../finding-texts.ts`.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const programTexts = {
@@ -12,7 +15,7 @@ export const programTexts = {
     severity: 'error',
     heartbeat: 'refuses',
     problem: ({ user }) => `there is no user ${user} on this machine: the program cannot be run as that user`,
-    advice: () => 'Correct the name, or create the user. A number is not taken for a user.',
+    advice: () => 'Correct the name, or create the user. A numeric user ID is not accepted.',
   },
   'program-missing': {
     severity: 'error',
@@ -24,25 +27,25 @@ export const programTexts = {
     severity: 'note',
     heartbeat: 'accepts',
     problem: ({ path }) => `${path} is not started`,
-    advice: () => 'It is a part of Heartbeat or Pacemaker that speaks to the daemon of that time only.',
+    advice: () => 'It is a part of Heartbeat or Pacemaker that works only with the original Heartbeat daemon.',
   },
   'program-shell': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ word }) => `"${word}" has characters that mean something to a shell, and no shell reads this line`,
+    problem: ({ word }) => `"${word}" contains shell syntax, but this line is not run by a shell`,
     advice: () =>
-      'Heartbeat gave the line to /bin/sh. Here each word is handed to the program as it stands: put quotes, variables and redirections into a script of your own and name that.',
+      'Heartbeat passed the line to /bin/sh, but Pairbeat passes each argument literally. Move quotes, variables and redirections into a script, and name that script here.',
   },
   'program-too-many': {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ limit }) => `more than ${limit} respawn and failfast lines`,
-    advice: () => 'Run the others under the service manager of the machine.',
+    advice: () => "Run the other programs under the machine's service manager.",
   },
   'apiauth-invalid': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ reason }) => `the apiauth line does not hold: ${reason}`,
+    problem: ({ reason }) => `the apiauth line is invalid: ${reason}`,
     advice: () => 'The form is `apiauth client uid=user,user gid=group,group`, with at least one of the two.',
   },
   'apiauth-of-manager': {
@@ -50,8 +53,8 @@ export const programTexts = {
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
     problem: ({ client }) =>
-      `with crm mode Heartbeat writes the rule of ${client} itself, and takes this one for a second`,
-    advice: () => 'Remove the line before you go back.',
+      `in crm mode, Heartbeat adds a rule for ${client} itself, and rejects this one as a duplicate`,
+    advice: () => 'Remove the line before you return to Heartbeat.',
   },
   'apiauth-unknown': {
     severity: 'error',
@@ -64,35 +67,33 @@ export const programTexts = {
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
     problem: ({ what, name }) => `there is no ${what} ${name} on this machine`,
-    advice: ({ client }) => `Nobody comes as ${client} here, so it does not matter; Heartbeat would not start.`,
+    advice: ({ client }) => `Pairbeat has no client named ${client}, so this is harmless; Heartbeat would not start.`,
   },
   'watchdog-device': {
     severity: 'warning',
     heartbeat: 'misreads',
-    problem: ({ device }) =>
-      `${device} does not exist on this machine: as long as it does not, nothing is guarded by it`,
+    problem: ({ device }) => `${device} does not exist on this machine, so no watchdog is active until it appears`,
     advice: () =>
-      'Load the driver of the watchdog (softdog where there is no hardware). Heartbeat logs an error and starts all the same; so does this daemon, and it goes on trying.',
+      'Load the watchdog driver (softdog if there is no hardware watchdog). Like Heartbeat, the daemon logs an error and starts anyway; it also keeps trying the device.',
   },
   'crm-mode': {
     severity: 'note',
     heartbeat: 'accepts',
-    problem: ({ written }) =>
-      `crm mode (${written}): haresources is not read; what runs is in the configuration of the cluster`,
+    problem: ({ written }) => `crm mode (${written}): the resources come from the CIB, and haresources is not read`,
     advice: () =>
-      '"crm configure show" prints it, "pairbeat import haresources" makes it of the groups of haresources. To run these as they are, remove this line on both nodes.',
+      '"crm configure show" prints the CIB, and "pairbeat import haresources" creates one from haresources. To use haresources directly, remove this line on both nodes.',
   },
   'autojoin-with-haresources': {
     severity: 'error',
     heartbeat: 'refuses',
     problem: ({ value }) =>
-      `autojoin ${value} cannot be used with haresources: a stranger that joins would be asked to take resources`,
+      `autojoin ${value} cannot be used with haresources, because an unknown node that joined would be asked to run resources`,
     advice: () => 'Name both nodes on a node line and write `autojoin none`, or remove this line.',
   },
   'autojoin-named-only': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ value }) => `autojoin ${value}: only the two nodes that node lines name take part; no other is let in`,
+    problem: ({ value }) => `autojoin ${value} has no effect: only the two nodes in the node lines can join`,
     advice: () => 'Name both nodes on a node line.',
   },
 } as const satisfies Record<string, FindingText>;

@@ -1,12 +1,15 @@
-/** Findings about the form of a file and of single values, common to ha.cf and pairbeat.conf. */
+/**
+ * The texts of the findings about unreadable files, encodings, and the syntax of single values in ha.cf and
+ * pairbeat.conf. They are part of the table in `../finding-texts.ts`.
+ */
 import type { FindingText } from '../finding-texts.ts';
 
 export const valueTexts = {
   'too-many-findings': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ limit }) => `more than ${limit} findings; the rest is not shown`,
-    advice: () => 'Is this the right file? Correct the first ones and check again.',
+    problem: ({ limit }) => `more than ${limit} findings; the rest are not shown`,
+    advice: () => 'Check that this is the right file, correct the first findings, and check again.',
   },
   'file-missing': {
     severity: 'error',
@@ -14,7 +17,7 @@ export const valueTexts = {
     problem: ({ path }) => `${path} does not exist`,
     advice: ({ file, examples }) =>
       file === 'authkeys'
-        ? 'Create it with `pairbeat keygen --write` and copy it to the other node.'
+        ? 'Create it with `pairbeat keygen --write`, and copy it to the peer.'
         : `Create it${examples ? ` (an example is ${examples}/${file})` : ''}, or name the directory with --ha-dir.`,
   },
   'file-unreadable': {
@@ -30,60 +33,61 @@ export const valueTexts = {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ size, limit }) => `the file has ${size} bytes; at most ${limit} are read`,
-    advice: () => 'A file of that size is hardly the configuration. Look at what is in it.',
+    advice: () => 'A file of this size is probably not a configuration file. Check its contents.',
   },
   'line-too-long': {
     severity: 'error',
     heartbeat: 'refuses',
     problem: ({ length, limit }) => `the line has ${length} characters; at most ${limit} are read`,
-    advice: () => 'Split it. Long comments count as well: Heartbeat takes their rest for a directive.',
+    advice: () =>
+      'Split the line. This also applies to comments, because Heartbeat reads the rest of a long comment as a directive.',
   },
   'control-character': {
     severity: 'error',
     heartbeat: 'misreads',
     problem: ({ code }) =>
-      `there is a character here that no text has (code ${code}): the file is damaged or in another encoding`,
+      `this line contains a control character (code ${code}): the file is damaged or in another encoding`,
     advice: () => 'Retype the line and save the file as plain UTF-8 text.',
   },
   'text-strange-blank': {
     severity: 'warning',
     heartbeat: 'misreads',
     problem: ({ character }) =>
-      `there is a character here that looks like a blank or like nothing (${character}), as web pages and word processors leave it; it is read as its author saw it`,
-    advice: () => 'Retype the words around it: Heartbeat takes it for a letter.',
+      `this line contains an invisible character or an unusual space (${character}), probably copied from a web page or a word processor; the line is read as it looks`,
+    advice: () => 'Retype this part of the line, because Heartbeat treats the character as a letter.',
   },
   'text-not-utf8': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ character }) => `the file is in an old encoding; this is read as "${character}"`,
-    advice: () =>
-      'Save the file as UTF-8. A path or an argument with such a letter may be written in other bytes on the disk.',
+    problem: ({ character }) => `the file is not in UTF-8; this character is read as "${character}"`,
+    advice: () => 'Save the file as UTF-8. A path or argument with such a character may not match the bytes on disk.',
   },
   'saved-form-unknown-to-heartbeat': {
     severity: 'warning',
     heartbeat: 'refuses',
     onlyAsHeartbeat: true,
-    problem: ({ reason }) => `the form in which the file was saved keeps Heartbeat from reading this line: ${reason}`,
-    advice: () => 'Save the file as plain UTF-8 text without a byte-order mark, with line ends of Unix.',
+    problem: ({ reason }) => `the file's encoding or line endings prevent Heartbeat from reading this line: ${reason}`,
+    advice: () => 'Save the file as plain UTF-8 text with Unix line endings and without a byte-order mark.',
   },
   'value-missing': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ directive }) => `${directive} stands alone, without a value: the line has no effect`,
+    problem: ({ directive }) => `${directive} has no value, so the line has no effect`,
     advice: ({ usage, directive }) => `Write \`${directive} ${usage}\`, or remove the line.`,
   },
   'value-time': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, value }) => `"${value}" is not a time that ${directive} can take`,
+    problem: ({ directive, value }) => `"${value}" is not a valid time for ${directive}`,
     advice: ({ suggestion }) =>
-      `Times are seconds without a unit (2, 0.5), or end in ms or us, without a blank before it (500ms).${suggestion ? ` Did you mean ${suggestion}?` : ''}`,
+      `Write seconds without a unit (2, 0.5), or append ms or us without a space (500ms).${suggestion ? ` Did you mean ${suggestion}?` : ''}`,
   },
   'value-time-zero': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, value }) => `${directive} ${value} is no time at all: it rounds to 0 ms`,
-    advice: () => 'The smallest time is 1ms.',
+    problem: ({ directive, value }) =>
+      `${directive} ${value} is too short: it rounds to 0 ms, or is below the directive's minimum`,
+    advice: () => 'Use a longer time. The smallest unit is 1ms.',
   },
   'value-time-long': {
     severity: 'error',
@@ -94,7 +98,7 @@ export const valueTexts = {
   'value-boolean': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, value }) => `"${value}" is neither yes nor no for ${directive}`,
+    problem: ({ directive, value }) => `"${value}" is not a valid boolean for ${directive}`,
     advice: ({ nearest }) =>
       `Write on or off (yes, no, true, false, y, n, 1, 0 are understood too).${nearest ? ` Did you mean ${nearest}?` : ''}`,
   },
@@ -107,33 +111,33 @@ export const valueTexts = {
   'value-port': {
     severity: 'error',
     heartbeat: 'misreads',
-    problem: ({ value }) => `${value} is no port: ports end at 65535`,
-    advice: () => 'Heartbeat takes such a number and uses another port than the one written.',
+    problem: ({ value }) => `${value} is not a valid port: the highest is 65535`,
+    advice: () => 'Heartbeat accepts such a number, but then uses a different port.',
   },
   'value-choice': {
     severity: 'error',
     heartbeat: 'refuses',
-    problem: ({ directive, value }) => `${directive} does not know "${value}"`,
-    advice: ({ choices, nearest }) => `It knows: ${choices}.${nearest ? ` Did you mean ${nearest}?` : ''}`,
+    problem: ({ directive, value }) => `"${value}" is not a valid value for ${directive}`,
+    advice: ({ choices, nearest }) => `The valid values are: ${choices}.${nearest ? ` Did you mean ${nearest}?` : ''}`,
   },
   'value-odd': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ directive, value, readAs }) => `${directive} "${value}" is read as ${readAs}, as Heartbeat does`,
-    advice: ({ directive, readAs }) => `Write \`${directive} ${readAs}\`, so that nobody has to know this.`,
+    problem: ({ directive, value, readAs }) => `${directive} "${value}" is read as ${readAs}, as in Heartbeat`,
+    advice: ({ directive, readAs }) => `Write \`${directive} ${readAs}\` to make that clear.`,
   },
   'values-several': {
     severity: 'warning',
     heartbeat: 'accepts',
-    problem: ({ directive, value }) => `${directive} takes one value; of several the last one holds (${value})`,
+    problem: ({ directive, value }) => `${directive} takes one value; only the last one applies (${value})`,
     advice: ({ meant }) =>
-      `Blanks and commas separate values. ${meant ? `Did you mean ${meant}?` : 'Remove the others.'}`,
+      `Spaces and commas separate values. ${meant ? `Did you mean ${meant}?` : 'Remove the others.'}`,
   },
   'directive-again': {
     severity: 'warning',
     heartbeat: 'accepts',
     problem: ({ directive, line, value }) =>
-      `${directive} was given in line ${line} already; this one holds (${value})`,
+      `${directive} was already set in line ${line}; this value applies (${value})`,
     advice: () => 'Remove one of the two lines.',
   },
 } as const satisfies Record<string, FindingText>;
