@@ -1,6 +1,6 @@
 /**
- * Alarms about what is not the core's: programs, the watchdog. Beside the core's own in `status`, from the moment they
- * begin until what they are about is over.
+ * Holds the alarms that the daemon raises outside the core, such as those about respawn programs, the watchdog or a
+ * full disk. The status shows them together with the core's alarms, for as long as their cause lasts.
  */
 import type { Problem } from '../core/base/result.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -11,7 +11,7 @@ export interface DaemonAlarm {
 }
 
 export interface DaemonAlarms {
-  /** Exactly these subjects have the trouble `code` now. */
+  /** Sets the subjects that currently have the alarm `code`. The alarm ends for all other subjects. */
   set(code: string, subjects: readonly string[], fields?: Problem['fields']): void;
   list(): readonly DaemonAlarm[];
 }

@@ -1,4 +1,8 @@
-/** From a checked configuration and this node's identity to the pure core that runs it. */
+/**
+ * Creates the engine, which is the pure core with its two state machines (transport and node), from the configuration
+ * and this node's identity. It also converts the configuration into the settings of each machine, which a reload sends
+ * to the running engine.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../core/base/result.ts';
@@ -60,7 +64,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
   return success({ transport, node });
 }
 
-/** What a reload takes up of the transport's options. */
+/** Returns the transport's settings that a reload can change. */
 export function transportSettings(configuration: Configuration): TransportSettings {
   const { links, timing, messageFormat, hopfudge, maxRexmitDelayMs, pingNodes } = configuration;
   return {
@@ -75,7 +79,10 @@ export function transportSettings(configuration: Configuration): TransportSettin
   };
 }
 
-/** `before`: the fence devices until now, of a daemon that reads its files again. */
+/**
+ * Returns the node machine's settings. At a reload, `before` has the previous fence devices, so that new and changed
+ * ones can be flagged.
+ */
 export function nodeSettings(configuration: Configuration, before?: readonly FenceDevice[]): NodeSettings {
   const { timing, tuning } = configuration;
   return {
@@ -98,12 +105,15 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
   };
 }
 
-/** Names only: what a device is told stays out of the core. */
+/**
+ * Returns the fencing settings with only the names and types of the devices. Their parameters contain passwords, and
+ * stay out of the core.
+ */
 function fencingSettings(
   { fencing, tuning, crm }: Configuration,
   before: readonly FenceDevice[] | undefined,
 ): FencingSettings | undefined {
-  // Where the CIB requires fencing, silence permits nothing, whether there is a device or not.
+  // If the CIB requires fencing, silence never permits a takeover, even without a device.
   if (fencing === undefined && crm?.requiresFencing !== true) return undefined;
   return {
     devices: (fencing?.devices ?? []).map((device) => {

@@ -1,6 +1,7 @@
 /**
- * Which process is the heartbeat daemon of a run directory, without asking it anything: `heartbeat -s` and `-k` must
- * work on one that hangs. A pid file alone proves nothing; the process must exist and be a heartbeat.
+ * Writes the daemon's pid files, and finds the running daemon from them. `heartbeat -s` and `heartbeat -k` use this
+ * instead of the control sockets, because they must also work when the daemon hangs. A pid file counts only if its
+ * process exists and is a heartbeat daemon.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -13,16 +14,18 @@ const smallBytes = 4096;
 
 export type DaemonProcess =
   | { readonly state: 'running'; readonly pid: number; readonly startTicks: string }
-  /** A pid file of a daemon that is gone. */
+  /** A pid file exists, but its daemon does not. */
   | { readonly state: 'dead' }
   | { readonly state: 'stopped' };
 
-/** `/run/heartbeat.pid`, where Heartbeat had it and scripts look for it, and the daemon's own file. */
+/**
+ * Returns the daemon's own pid file, and the one where Heartbeat kept it and scripts expect it (`/run/heartbeat.pid`).
+ */
 export function pidFilesOf(runDir: string): readonly string[] {
   return [join(runDir, 'heartbeat.pid'), `${runDir.replace(/\/+$/, '')}.pid`];
 }
 
-/** One that cannot be written is said; the daemon goes on, and tools find it by its sockets. */
+/** Writes the pid files. A failure is only logged, because commands can still find the daemon by its sockets. */
 export function writePidFiles(files: readonly string[], log: Log): void {
   for (const file of files) {
     try {
@@ -49,12 +52,15 @@ export function findDaemon(runDir: string): DaemonProcess {
   return found;
 }
 
-/** Still the same process: a pid that was given to another one since does not count. */
+/** Returns true if the same process still runs. The start time detects a reused pid. */
 export function isStillRunning(daemon: { readonly pid: number; readonly startTicks: string }): boolean {
   return startTicksOf(daemon.pid) === daemon.startTicks;
 }
 
-/** The first line of nodeinfo, if there is one, else `uname -n`; lower case, as everywhere. */
+/**
+ * Returns this node's name in lower case: the first line of the file nodeinfo if there is one, and otherwise the host
+ * name.
+ */
 export function nodeNameIn(haDir: string): string {
   try {
     const first = readPlainFile(join(haDir, 'nodeinfo'), smallBytes)?.toString().split('\n')[0]?.trim();
@@ -74,11 +80,11 @@ function readPid(path: string): number | undefined {
   }
 }
 
-/** Field 22 of /proc/PID/stat (proc(5)): when it started. A zombie has ended; it only waits to be noticed. */
+/** Returns the start time of a process (field 22 of /proc/PID/stat), or undefined if it has ended or is a zombie. */
 function startTicksOf(pid: number): string | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The command name may contain blanks and brackets: count from behind it.
+    // The command name may contain spaces and parentheses, so the fields are counted from its end.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     return fields[0] === 'Z' ? undefined : fields[19];
   } catch {

@@ -1,6 +1,7 @@
 /**
- * A node that runs: ports feed the driver, the driver feeds the core, tools are served, signals are heard, and every
- * way in which it can end is here. What it is made of is prepared by start-daemon.ts.
+ * Wires the running daemon together, from the parts that `startup/start-daemon.ts` has created. The network, the agent
+ * host, the control sockets and signals all feed the driver, which runs the core. `bringUp` has the order of the start.
+ * Every way in which the daemon ends is also here: a failed start, a clean stop, and a broken invariant.
  */
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
@@ -57,7 +58,7 @@ import { createMachineSupervision, type MachineSupervision } from './supervision
 import { productVersion } from './version.ts';
 
 export interface NodeParts {
-  /** What is in `live`: read where it is needed, never kept in part. */
+  /** The same object as `live.configuration`. A reload changes its properties, so they must not be copied. */
   readonly configuration: Configuration;
   readonly live: LiveConfiguration;
   readonly directories: Directories;
@@ -77,7 +78,10 @@ export interface NodeParts {
   readonly crm?: CrmMode;
 }
 
-/** EX_SOFTWARE: an invariant is broken. The service manager starts the daemon again; until then the guardian watches. */
+/**
+ * EX_SOFTWARE, the exit code after a broken invariant. The service manager restarts the daemon, and meanwhile the
+ * guardian watches the resources.
+ */
 const exitFault = 70;
 
 export class RunningNode {
@@ -160,12 +164,13 @@ export class RunningNode {
     });
   }
 
-  /** Resolves when the node says its first word. A problem means that it will not run; nothing was said then. */
+  /** Starts the node, and resolves when it has begun to send keepalives. After a failure, no packet has been sent. */
   async bringUp(): Promise<Result<void>> {
     process.on('uncaughtException', (error) => this.#fault(error));
     process.on('unhandledRejection', (error) => this.#fault(error));
-    // A new host takes its time to start, so everything else is done meanwhile. A running one is greeted only when the sockets
-    // are open: the guardian of an earlier release stops reporting to the peer at the hello, even if this start then fails.
+    // A new agent host is slow to start, so it is started first. A running one is contacted only when the sockets are
+    // open, because the guardian of an earlier release stops reporting to the peer at that moment, even if this start
+    // then fails.
     let connecting = isHostRunning(this.#parts.directories.runDir) ? undefined : this.#connectHost();
     const opened = await this.#openLinks();
     if (!opened.ok) return this.#abortStart(opened, connecting);
@@ -174,8 +179,9 @@ export class RunningNode {
     if (!served.ok) return this.#abortStart(served, connecting);
     this.#control = served.value;
     connecting ??= this.#connectHost();
-    // What is heavy is done before this process may starve others: the kernel stops a real-time thread that runs for
-    // most of a second, longer than a short deadtime lasts. A daemon that has to adopt in time goes on with it afterwards.
+    // The warm-up runs before the daemon takes its real-time priority: the kernel throttles a real-time thread that
+    // runs for most of a second, which is longer than a short deadtime. A daemon that must adopt resources in time
+    // finishes the warm-up afterwards.
     const warmUp = startWarmUp(this.#parts.configuration, this.#parts.log);
     const connected = await connecting;
     if (!connected.ok) return this.#abortStart(connected, connecting);
@@ -183,7 +189,8 @@ export class RunningNode {
     if (connected.value.adopted) warmUp.continueInBackground();
     else await Promise.all([warmUp.done, this.#startStop.run('pre-start')]);
     this.#supervision.applyPriority(() => this.#hostPid);
-    // The peer goes on counting by what it was told before a restart, until a keepalive says otherwise.
+    // After `heartbeat -R`, the peer still applies the longer deadtime of the restart, until a keepalive announces the
+    // configured one.
     const promisedMs = connected.value.promisedDeadtimeMs ?? 0;
     const isLonger = promisedMs > this.#parts.configuration.timing.deadtimeMs;
     if (isLonger) this.#change.advertise(promisedMs);
@@ -195,14 +202,17 @@ export class RunningNode {
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
     this.#openScriptFifo();
     if (this.#stopAsked) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
-    // `heartbeat` in the background returns when it finds this.
+    // A `heartbeat` command that started the daemon in the background returns when it finds the pid file.
     writePidFiles(this.#pidFiles, this.#parts.log);
     notifyServiceManager(`READY=1\nSTATUS=${this.#parts.configuration.localNode} is up`);
     if (!connected.value.adopted) void this.#startStop.run('post-start', 0);
     return success(undefined);
   }
 
-  /** What a reload tells the core; when the new configuration holds, the network may mean something else for it. */
+  /**
+   * Feeds an event from a reload, and then evaluates the network again, because the new configuration may use other
+   * devices.
+   */
   #feedChange(event: EngineEvent): void {
     this.#driver.feed(event);
     if (event.event.type === 'reconfigure') setImmediate(() => this.#networkEvents.reevaluate());
@@ -240,7 +250,10 @@ export class RunningNode {
     for (const problem of problems) log.write('warning', problem);
   }
 
-  /** Nothing is left that keeps this process from ending, or a host that holds nothing. */
+  /**
+   * Closes everything that would keep the process alive after a failed start, and ends the agent host if it holds no
+   * resources.
+   */
   async #abortStart<Failed extends Result<never>>(failed: Failed, connecting?: Promise<unknown>): Promise<Failed> {
     this.#driver.close();
     this.#parts.network.close();
@@ -322,7 +335,7 @@ export class RunningNode {
     });
   }
 
-  /** authkeys holds as it is in the file now, or nothing has changed and the reason is logged. */
+  /** Applies the current authkeys file. On failure nothing changes, and the reason is logged. */
   reloadKeys(options: ChangeKeysOptions): Promise<Result<KeysReport>> {
     const { directories, engine, log } = this.#parts;
     return changeKeys({ haDir: directories.haDir, engine, log, feed: (event) => this.#driver.feed(event) }, options);
@@ -350,19 +363,25 @@ export class RunningNode {
     handleSignals({ log: this.#parts.log, stop: () => this.#stop(), reload });
   }
 
-  /** Asked to stop before it has said anything: it stops as soon as it knows what already runs here. */
+  /**
+   * Requests a clean stop. If the node has not booted yet, it stops as soon as it knows which resources already run
+   * here.
+   */
   #stop(): void {
     const wasRequested = this.#stopAsked;
     this.#stopAsked = true;
     if (this.#booted && !wasRequested) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
   }
 
-  /** The programs end after the resources, and keepalives go on until they have: nobody takes this node for dead. */
+  /**
+   * Ends the daemon after its resources have stopped. Keepalives continue until the respawn programs have stopped too,
+   * so that the peer does not declare this node dead.
+   */
   async #leave(code: number, keepHost: boolean): Promise<void> {
     const { host, network } = this.#parts;
     notifyServiceManager('STOPPING=1');
     await this.#supervision.end();
-    // The host runs it to its end, also when it is dismissed.
+    // The agent host runs this hook to its end even after it has been dismissed.
     void this.#startStop.run('post-stop', code);
     host.dismiss(keepHost);
     this.#parts.runRecord.end('stop');
@@ -374,7 +393,10 @@ export class RunningNode {
     void Promise.resolve(this.#control?.close()).finally(() => setImmediate(() => this.#end(code)));
   }
 
-  /** S19: no clean-up, no goodbye. The guardian knows what is held here and lets it go in time. */
+  /**
+   * Exits at once, without cleanup and without notifying the peer. The guardian releases the resources in time (S19,
+   * defined failure).
+   */
   #fault(error: unknown): void {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     this.#parts.log.write('critical', { code: 'broken-invariant', fields: { error: text } });

@@ -1,4 +1,4 @@
-/** The signals of the daemon, as docs/reference/commands.md lists them. */
+/** Installs the daemon's signal handlers, which docs/reference/commands.md documents. */
 import type { Logger } from '../io/log/logger.ts';
 
 export interface SignalActions {
@@ -7,9 +7,12 @@ export interface SignalActions {
   readonly reload: () => void;
 }
 
-/** SIGTERM hands over and stops; so does SIGINT, from somebody at a terminal. SIGHUP opens log files anew and reloads. */
+/**
+ * SIGTERM and SIGINT hand the resources over and stop the daemon. SIGHUP reopens the log files and reloads the
+ * configuration.
+ */
 export function handleSignals({ log, stop, reload }: SignalActions): void {
-  /** How much is logged: SIGUSR1 raises it, SIGUSR2 lowers it. */
+  /** SIGUSR1 raises the debug level, and SIGUSR2 lowers it. */
   const debug = (by: 1 | -1): void =>
     log.write('notice', { code: 'debug-level', fields: { level: log.setDebugLevel(log.debugLevel() + by) } });
   process.on('SIGTERM', stop);

@@ -1,6 +1,7 @@
 /**
- * What an alert agent finds in its environment: the variables that Pacemaker documents for them, so that agents written for it
- * run unchanged. Texts of the cluster stay texts: bounded, without control characters, and no shell ever reads them as commands.
+ * Builds the environment of an alert agent. It has the `CRM_alert_*` variables that Pacemaker documents, so that agents
+ * written for Pacemaker run unchanged. Every value is limited in length and stripped of control characters, and no
+ * shell interprets it.
  */
 import type { AlertAgent } from '../../core/config/configuration.ts';
 import type { Alert } from '../../protocol/alerts.ts';
@@ -9,10 +10,10 @@ import { formatTime } from './time-format.ts';
 
 export interface AlertContext {
   readonly alert: Alert;
-  /** Counts the alerts of this node. */
+  /** The number of this alert among all alerts of this daemon. */
   readonly sequence: number;
   readonly wallMs: number;
-  /** In order of their names: what numbers them. */
+  /** The node names in sorted order. A node's ID is its position here, counted from 1. */
   readonly nodes: readonly string[];
 }
 
@@ -70,7 +71,7 @@ function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string>
   }
 }
 
-/** Pacemaker's numbers for how an operation ended, and its words for them. */
+/** Pacemaker's status code and description for each outcome of an operation. */
 const statuses = {
   done: ['0', 'ok'],
   timeout: ['2', 'Timed Out'],
@@ -78,7 +79,10 @@ const statuses = {
   unknown: ['4', 'error'],
 } as const;
 
-/** A variable holds no zero byte, and an agent that prints one should not move anybody's cursor. */
+/**
+ * Removes control characters and limits the length. A variable cannot contain NUL, and an agent may print the value on
+ * a terminal.
+ */
 function sanitize(text: string): string {
   const clean = text.replace(/\p{Cc}+/gu, ' ');
   return Buffer.byteLength(clean) <= textBytesMax ? clean : Buffer.from(clean).subarray(0, textBytesMax).toString();

@@ -1,7 +1,8 @@
 /**
- * Hands each alert to everybody who is to be told (`alert_mail`, `alert_webhook`, `alert_agent`). The agent host runs what tells
- * them, as it runs hooks: each target has a queue of its own, so that a mail server that does not answer holds up its own
- * mails and nothing else.
+ * Sends each alert that `watcher.ts` detects to the configured recipients: `alert_mail`, `alert_webhook`,
+ * `alert_agent`, and the alerts of the CIB. The daemon does not send anything itself. It asks the agent host to run the
+ * alert agent, or the program `alert-sender` for mails and webhooks. Each recipient has its own queue, so that an
+ * unresponsive mail server delays only its own mails.
  */
 import type { AlertAgent, AlertTarget, Configuration } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
@@ -37,7 +38,10 @@ export function createAlerts(options: AlertsOptions): (alert: Alert) => void {
   };
 }
 
-/** The step that an alert tells of may be bringing up an address: it waits for no file, and no fault here ends the daemon. */
+/**
+ * Wraps `send` so that it runs after the current step of the core, and so that its errors are only logged. That step
+ * may be starting an address, which must not wait for a file access or be ended by an alert.
+ */
 export function deferredAlerts(send: (alert: Alert) => void, log: Log): (alert: Alert) => void {
   return (alert) => {
     setImmediate(() => {
@@ -52,7 +56,10 @@ export function deferredAlerts(send: (alert: Alert) => void, log: Log): (alert: 
 
 const defaultAlertKinds: NonNullable<AlertAgent['hears']> = ['node', 'fencing', 'resource'];
 
-/** Agents of Pacemaker know four of the kinds; people are spared attributes, and each single step that went well. */
+/**
+ * Returns true if the recipient gets this alert. An agent gets the kinds that it subscribed to. Mails and webhooks get
+ * all alerts except attribute changes and successful operations.
+ */
 function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   if (target.kind !== 'agent')
     return alert.kind !== 'attribute' && (alert.kind !== 'resource' || reportsProblem(alert));
@@ -79,7 +86,7 @@ function agentCall(
   return { file: target.file, args: [], environment: agentVariables(context, target), timeoutMs };
 }
 
-/** So much longer than the sender's own patience is it given, to say itself what was wrong. */
+/** The sender process gets this much more than its own timeout, so that it can report the error before it is killed. */
 const graceMs = 2000;
 
 function senderCall(

@@ -1,4 +1,7 @@
-/** `timestamp-format` of an alert: what date(1) and strftime(3) call it, in the local time of this node. */
+/**
+ * Formats the timestamp that an alert agent receives, according to its `timestamp-format`. It supports the common
+ * conversions of strftime(3) and date(1), in this node's local time.
+ */
 const twoDigits = (value: number): string => String(value).padStart(2, '0');
 const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
@@ -23,7 +26,9 @@ const conversions: Readonly<Record<string, (time: Date) => string>> = {
   '%': () => '%',
 };
 
-/** `%6N` and `%06N` are six digits of the second's fraction, as in Pacemaker. An unknown letter stays as it is written. */
+/**
+ * As in Pacemaker, `%6N` and `%06N` give six fractional digits of the second. An unknown conversion is left unchanged.
+ */
 export function formatTime(format: string, time: Date): string {
   return format.replace(/%0?(\d?)N|%(.)/g, (written, digits: string | undefined, letter: string | undefined) => {
     if (letter !== undefined) return conversions[letter]?.(time) ?? written;

@@ -1,6 +1,7 @@
 /**
- * Sees what goes into the core and what comes out of it, like the journal, and finds in it what people want to be told. It
- * changes nothing, and what it finds is sent by others.
+ * Detects what administrators want to be alerted about: the peer joining or being lost, resource operations, fencing,
+ * attribute changes and alarms. It wraps the driver's journal, and so sees every event that enters the core and every
+ * effect that leaves it. It changes nothing, and `alerts.ts` sends the alerts.
  */
 import type { Problem } from '../../core/base/result.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
@@ -9,7 +10,10 @@ import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { Alert, ResourceAlert } from '../../protocol/alerts.ts';
 import type { DriverJournal, DriverPorts } from '../driver/driver-ports.ts';
 
-/** Answers that are still to come; a node never waits for more. */
+/**
+ * Limits the operations and fencing attempts that are remembered until their result arrives. A node never has more in
+ * progress.
+ */
 const pendingMax = 2000;
 
 export class AlertWatcher {
@@ -17,7 +21,7 @@ export class AlertWatcher {
   readonly #send: (alert: Alert) => void;
   readonly #operations = new Map<number, Operation>();
   readonly #attempts = new Map<number, { readonly action: string; readonly target: string; readonly device: string }>();
-  /** Alarms that were told, with their texts for the day on which they end. */
+  /** The alarms that have been reported, kept so that their end can be reported with the same text. */
   readonly #alarms = new Map<string, Problem>();
   #lastPeerState = '';
 
@@ -44,13 +48,16 @@ export class AlertWatcher {
     };
   }
 
-  /** Attributes pass by the journal: there may be many of them. Names with a mark of ours are for scripts alone. */
+  /**
+   * Wraps the listener for attribute changes, which bypass the journal because they can be frequent. Names that begin
+   * with `#` are internal, and cause no alert.
+   */
   wrapAttributeListener(next: DriverPorts['attributeChanged']): DriverPorts['attributeChanged'] {
     return (attribute) => {
       next?.(attribute);
       const { node, name, value = '' } = attribute;
       if (name.startsWith('#')) return;
-      this.#send({ kind: 'attribute', node, name, value, text: `${name} of ${node} is ${value || 'gone'}` });
+      this.#send({ kind: 'attribute', node, name, value, text: `${name} of ${node} is ${value || 'unset'}` });
     };
   }
 
@@ -62,7 +69,7 @@ export class AlertWatcher {
       if (attempt === undefined) return;
       const { action, target, device } = attempt;
       const succeeded = event.outcome === 'confirmed';
-      const text = `${device} ${succeeded ? 'has switched' : 'could not switch'} ${target} off (${action}): ${event.outcome}`;
+      const text = `${device} ${succeeded ? 'has fenced' : 'could not fence'} ${target} (${action}): ${event.outcome}`;
       this.#send({ kind: 'fencing', node: target, action, succeeded, text });
     }
   }
@@ -78,7 +85,10 @@ export class AlertWatcher {
       this.#onPeerStatus(effect.event.fields['st'] ?? '');
   }
 
-  /** What a status says is no news by itself: the core knows which of them can be relied upon. */
+  /**
+   * Derives alerts from the core's log messages. A status result alone is not enough, because only the core knows
+   * whether an agent's status is reliable.
+   */
   #onLog({ code, fields }: Problem): void {
     const { self: node } = this.#engine.node.options;
     const group = String(fields['group']);
@@ -87,12 +97,15 @@ export class AlertWatcher {
     else if (code === 'resource-failed') {
       const resource = String(fields['resource']);
       const exitCode = fields['said'] === 'not-running' ? 7 : 1;
-      const text = `${resource} on ${node} has failed by itself`;
+      const text = `${resource} on ${node} has failed`;
       this.#send({ kind: 'resource', node, resource, task: 'monitor', outcome: 'failed', exitCode, tookMs: 0, text });
     }
   }
 
-  /** On its way up a node is `up` first, then `active`: that is told once. */
+  /**
+   * Reports a change of the peer's membership. A joining node is `up` first and then `active`; only `active` causes an
+   * alert.
+   */
   #onPeerStatus(status: string): void {
     const { peer } = this.#engine.node.options;
     if (status !== 'dead' && status !== 'active') return;
@@ -103,7 +116,7 @@ export class AlertWatcher {
       kind: 'node',
       node: peer,
       state: now,
-      text: now === 'lost' ? `${peer} is dead or has left` : `${peer} is there`,
+      text: now === 'lost' ? `${peer} is dead or has left` : `${peer} has joined`,
     });
   }
 
@@ -119,7 +132,7 @@ export class AlertWatcher {
     if (alarms.size === 0 && this.#alarms.size === 0) return;
     const send = (problem: Problem, isOver: boolean): void => {
       const { what, advice } = describe(problem);
-      const text = isOver ? `over: ${what}` : `${what}${advice === '' ? '' : ` -> ${advice}`}`;
+      const text = isOver ? `resolved: ${what}` : `${what}${advice === '' ? '' : ` -> ${advice}`}`;
       this.#send({ kind: 'alarm', node: options.self, code: problem.code, isOver, text });
     };
     for (const [name, { problem }] of alarms) {

@@ -1,17 +1,24 @@
+/**
+ * Builds the environment that the agent host gives to resource agents, hooks and respawn programs. The daemon sends it
+ * at startup and after each reload.
+ */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import type { Directories } from '../../protocol/directories.ts';
 
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** What scripts written for Heartbeat look for: `env` lines with the prefix HA_, and where to log. */
+/**
+ * Returns the variables that scripts written for Heartbeat or Pacemaker expect, including the log settings and the
+ * `env` lines of ha.cf with the prefix `HA_`.
+ */
 export function agentEnvironment(
   { environment, logging }: Pick<Configuration, 'environment' | 'logging'>,
   { runDir, stateDir }: Directories,
 ): Record<string, string> {
   const commands = productFile('dist/commands');
   const variables: Record<string, string> = {
-    // Half of the stock agents call attrd_updater, crm_attribute and the like by name, half in this directory.
+    // Some agents call attrd_updater, crm_attribute and similar commands through PATH, and others through HA_SBIN_DIR.
     PATH: `${commands}:${usualPath}`,
     HA_SBIN_DIR: commands,
     PAIRBEAT_RUN_DIR: runDir,

@@ -1,4 +1,8 @@
-/** The parameter file of a `stonith` line: O_NOFOLLOW, then fstat of what was opened, as with authkeys. */
+/**
+ * Reads the parameter file of a `stonith` line in ha.cf, and returns its text, owner and mode for the parser to check.
+ * The file is opened without following symbolic links and examined with fstat, so it cannot be swapped between the
+ * check and the read.
+ */
 import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { type FenceFile, maxFenceFileBytes } from '../../core/config/parse/fence-file.ts';
 
@@ -14,7 +18,7 @@ export function readFenceFile(path: string): FenceFile {
   try {
     const status = fstatSync(file);
     const facts = { mode: status.mode, ownerId: status.uid, runningId };
-    if (!status.isFile()) return { ...facts, problem: 'it is not a plain file' };
+    if (!status.isFile()) return { ...facts, problem: 'it is not a regular file' };
     if (status.size > maxFenceFileBytes) return { ...facts, problem: `it has more than ${maxFenceFileBytes} bytes` };
     const buffer = Buffer.alloc(maxFenceFileBytes);
     return { ...facts, text: buffer.toString('utf8', 0, readSync(file, buffer, 0, buffer.length, 0)) };

@@ -1,10 +1,17 @@
+/**
+ * Builds what the daemon sends to the guardian. The guardian is the part of the agent host that releases this node's
+ * resources if the daemon dies or hangs, shortly before the peer would take them over.
+ */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { GuardianIdentity } from '../../core/transport/liveness/guardian-state.ts';
 import type { GuardianCredentials, GuardianSettings } from '../../ports/agents.ts';
 
-/** `deadtimeMs`: what the peer counts by. */
+/**
+ * Returns the guardian's deadline and priority. `deadtimeMs` is the deadtime that the peer currently applies to this
+ * node.
+ */
 export function guardianSettingsOf(
   configuration: Configuration,
   deadtimeMs = configuration.timing.deadtimeMs,
@@ -18,7 +25,10 @@ export function guardianSettingsOf(
   };
 }
 
-/** The core says for whom the guardian speaks; the key and the links of this moment go with it. */
+/**
+ * Returns what the guardian needs to send signed reports to the peer: the node's identity from the core, and the
+ * current keys, links and ping addresses.
+ */
 export function guardianCredentialsOf(
   identity: GuardianIdentity,
   { engine, configuration }: { readonly engine: Engine; readonly configuration: Configuration },

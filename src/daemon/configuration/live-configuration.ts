@@ -1,11 +1,12 @@
 /**
- * The one configuration of a daemon, which everybody in it reads where he needs it and nobody keeps a part of. A reload
- * exchanges what is in it, between two steps of the core.
+ * Holds the daemon's active configuration in one shared object, whose contents a reload replaces between two steps of
+ * the core. Every part of the daemon keeps a reference to that object, and must read its properties when it needs them
+ * instead of copying them.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 
 export interface LiveConfiguration {
-  /** Always the same object. */
+  /** The same object for the whole life of the daemon. */
   readonly configuration: Configuration;
   replace(next: Configuration): void;
 }

@@ -1,6 +1,7 @@
 /**
- * Reads the configuration directory and what the parsers want to know about this machine, and hands both to the pure
- * core. Used at start, at reload and by `check`; it changes nothing.
+ * Reads the files in the configuration directory (/etc/ha.d), collects the facts about this machine, and passes both to
+ * the parser in `core/config`. The daemon uses it at startup and at a reload, and so do commands such as `pairbeat
+ * check`. It changes nothing.
  */
 import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
@@ -21,9 +22,9 @@ import type { Directories } from '../../protocol/directories.ts';
 import { machineFacts } from './machine-facts.ts';
 
 export interface LoadOptions {
-  /** Check as if on this node: nothing of this machine (devices, users, scripts) is then compared. */
+  /** Check the files for this node name. The devices, users and scripts of this machine are then not checked. */
   readonly node?: string;
-  /** To try out, not to run with: who owns authkeys and who may read it does not matter. */
+  /** True if the files are a copy that no daemon runs with, so that the owner and mode of authkeys are not checked. */
   readonly isCopy?: boolean;
   /** Link devices that need not exist yet. Default: none. */
   readonly awaitedDevices?: AwaitedDevices;
@@ -62,13 +63,13 @@ export async function loadConfiguration(
   return { ...parsed, directory, node };
 }
 
-/** authkeys alone, with every check that a start makes. */
+/** Loads only authkeys, with the same checks as at startup. */
 export async function loadAuthkeys(haDir: string): Promise<ParsedAuthkeys> {
   const { text, file } = await readAuthkeys(join(haDir, 'authkeys'));
   return parseAuthkeysFile(text, { directory: haDir, ...(file === undefined ? {} : { authkeysFile: file }) });
 }
 
-/** The first line of nodeinfo, if there is one, else `uname -n`. */
+/** Returns the first line of the file nodeinfo if there is one, and otherwise the host name. */
 async function localNodeName(directory: string): Promise<string> {
   const nodeinfo = await readText(join(directory, 'nodeinfo'));
   const first = typeof nodeinfo === 'string' ? nodeinfo.split('\n')[0]!.trim() : '';
@@ -90,7 +91,7 @@ async function readText(path: string): Promise<FileText | undefined> {
 
 async function readBounded(file: Awaited<ReturnType<typeof open>>, limit: number): Promise<FileText> {
   const status = await file.stat();
-  if (!status.isFile()) return { unreadable: 'it is not a plain file' };
+  if (!status.isFile()) return { unreadable: 'it is not a regular file' };
   if (status.size > limit) return { tooLarge: status.size };
   const buffer = Buffer.alloc(limit + 1);
   let length = 0;
@@ -102,7 +103,10 @@ async function readBounded(file: Awaited<ReturnType<typeof open>>, limit: number
   return length > limit ? { tooLarge: length } : decodeText(buffer.subarray(0, length));
 }
 
-/** O_NOFOLLOW, then fstat of what was opened: nothing can be exchanged between the look and the reading. */
+/**
+ * Opens authkeys without following symbolic links and examines it with fstat, so it cannot be swapped between the check
+ * and the read.
+ */
 async function readAuthkeys(path: string): Promise<{ text?: FileText; file?: AuthkeysFile }> {
   const runningId = process.geteuid?.() ?? 0;
   try {
@@ -112,7 +116,7 @@ async function readAuthkeys(path: string): Promise<{ text?: FileText; file?: Aut
       const { mode, uid, size } = status;
       const regular = status.isFile();
       const facts: AuthkeysFile = { kind: regular ? 'regular' : 'other', mode, ownerId: uid, runningId, size };
-      // A file of the wrong kind or size is reported by the check of these facts.
+      // The parser reports a wrong file type or size from these facts.
       return { file: facts, text: regular && size <= maxFileBytes ? await readBounded(file, maxFileBytes) : '' };
     } finally {
       await file.close();

@@ -1,6 +1,7 @@
 /**
- * What this machine has: network devices and addresses, users, scripts, the port of the service. Asked once per load,
- * with plain file reads: no name server, which could hang the daemon at the moment it is needed most.
+ * Collects the facts about this machine that the configuration parser checks against (`HostFacts`): network devices,
+ * addresses, users, groups, installed scripts and the service port. It runs at each load of the configuration. It reads
+ * only local files and never queries a name server, which could block the daemon during a network failure.
  */
 import { accessSync, constants, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
@@ -50,7 +51,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     ...(servicePort === undefined ? {} : { servicePort }),
     addressOf: (name) => hosts.get(name.toLowerCase()),
     fileKind: readFileKind,
-    // Users may come from a directory service that is not asked here: only without one is "no" an answer.
+    // Users may come from a directory service, which is not queried. They are checked only if the machine uses none.
     ...(usesOnlyFiles() ? { userExists: (name) => users.has(name), groupExists: (name) => groups.has(name) } : {}),
     ...haCfMode(haDirectory),
     fenceProgramMissing: (type) => missingFenceProgram(type, haDirectory),
@@ -77,7 +78,7 @@ function scriptOf(haDirectory: string, type: string): string | undefined {
     .find((path) => readFileKind(path) === 'executable');
 }
 
-/** `places` in the order in which they are looked through. */
+/** Returns why the script cannot be run. `places` are its possible paths in search order. */
 function faultOfScript(places: readonly string[]): ScriptFault | undefined {
   const script = places.find((path) => readFileKind(path) === 'executable');
   if (script !== undefined) {
@@ -109,7 +110,7 @@ function haCfMode(haDirectory: string): Pick<HostFacts, 'haCfMode' | 'haCfWritab
   };
 }
 
-/** IPv6 in the spelling of `printIPv6`, without the zone. */
+/** Returns this machine's addresses, with IPv6 in the form of `printIPv6` and without a zone. */
 function readAddresses(): string[] {
   const entries = Object.values(networkInterfaces()).flatMap((some) => some ?? []);
   return entries.flatMap(({ family, address }) => {
@@ -119,16 +120,17 @@ function readAddresses(): string[] {
   });
 }
 
-/** /sys also lists devices without an address, which os.networkInterfaces leaves out. */
+/** Returns the network devices. /sys also lists those without an address, which os.networkInterfaces omits. */
 function readInterfaces(): string[] {
   const names = new Set(Object.keys(networkInterfaces()));
   try {
     for (const name of readdirSync('/sys/class/net')) {
-      // /sys belongs to the network namespace in which it was mounted; only an addressless device is added from it.
+      // /sys shows the network namespace in which it was mounted, so it only supplements the list. Entries without
+      // `ifindex` are not devices.
       if (statSync(join('/sys/class/net', name, 'ifindex'), { throwIfNoEntry: false }) !== undefined) names.add(name);
     }
   } catch {
-    // Without /sys the devices that have an address are all that is known.
+    // Without /sys, only the devices that have an address are known.
   }
   return [...names].sort();
 }
@@ -141,7 +143,7 @@ function readServicePort(lines: readonly string[]): number | undefined {
   return undefined;
 }
 
-/** The first IPv4 address of every name. */
+/** Returns the first IPv4 address of each name in /etc/hosts. */
 function readHosts(lines: readonly string[]): Map<string, string> {
   const hosts = new Map<string, string>();
   for (const line of lines) {
@@ -181,7 +183,7 @@ function readFileKind(path: string): FileKind {
   }
 }
 
-/** Also undefined where a part of the path is a file, or may not be looked into. */
+/** Returns undefined if the path cannot be examined for any reason. */
 function statusOf(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });

@@ -1,7 +1,7 @@
 /**
- * What a script of resource.d or init.d needs and does not find: its interpreter, and the files that it reads in at its
- * beginning. The stock scripts of Heartbeat live on the functions of the package resource-agents, and go on lying there
- * when that package has been removed. The script is read, never run.
+ * Finds a missing dependency of a script in resource.d or init.d: its interpreter, or a file that it sources. For
+ * example, Heartbeat's scripts source the shell functions of the package resource-agents, and remain installed when
+ * that package is removed. The script is only read, never run. The configuration check and the reload use the result.
  */
 import { existsSync } from 'node:fs';
 import { shebangFault } from '../../io/agents/shebang.ts';
@@ -10,10 +10,13 @@ import { readStart } from '../../io/files/file-start.ts';
 const readBytes = 64 * 1024;
 const depthMax = 4;
 
-/** What a script calls /etc/ha.d is the directory that is looked at: it may be a copy from another machine. */
+/**
+ * A path under /etc/ha.d is also looked up in the directory that is being checked, which may be a copy from another
+ * machine.
+ */
 const usualDirectory = '/etc/ha.d/';
 
-/** The missing file; undefined when nothing is known to be missing. */
+/** Returns the missing file, or undefined if none is known to be missing. */
 export function missingDependency(script: string, haDirectory = usualDirectory): string | undefined {
   const text = readStart(script, readBytes);
   const fault = shebangFault(script);
@@ -23,7 +26,10 @@ export function missingDependency(script: string, haDirectory = usualDirectory):
   return missingSource(text, new Map(), depthMax, haDirectory);
 }
 
-/** `names` collects what the script sets on its way, for `. $OCF_DIR/functions`. */
+/**
+ * Returns the first sourced file that does not exist. `names` collects the script's variable assignments, to resolve
+ * paths such as `$OCF_DIR/functions`.
+ */
 function missingSource(
   text: string,
   names: Map<string, string>,
@@ -38,7 +44,7 @@ function missingSource(
     const written = /^\s*(?:\.|source)\s+("[^"]+"|[^\s;&|]+)/.exec(line)?.[1];
     if (written === undefined) continue;
     const file = expand(written, names);
-    // Only a plain path can be looked up, and what the script itself asks for first may be missing.
+    // A path with unresolved variables cannot be checked, and a file that the script tests for first is optional.
     if (!/^\/[\w./+-]+$/.test(file) || isTestedFirst(text, written)) continue;
     const path = file.replace(/\/{2,}/g, '/');
     const place = [path, path.replace(usualDirectory, `${haDirectory}/`)].find((candidate) => existsSync(candidate));
@@ -57,7 +63,7 @@ function expand(written: string, names: ReadonlyMap<string, string>): string {
     });
 }
 
-/** `[ -f FILE ] && . FILE`, `test -r FILE || exit 0` */
+/** Returns true if the script tests for the file, as in `[ -f FILE ] && . FILE` or `test -r FILE || exit 0`. */
 function isTestedFirst(text: string, written: string): boolean {
   const bare = written.replace(/^["']|["']$/g, '');
   return ['-f', '-e', '-r', '-s', '-x'].some(

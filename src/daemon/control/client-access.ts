@@ -1,4 +1,7 @@
-/** `apiauth` lines with the numbers of their users and groups on this machine, for the control sockets. */
+/**
+ * Resolves the user and group names in the `apiauth` lines of ha.cf to numeric IDs, at startup. The control sockets and
+ * the planner compare these with the IDs that the kernel reports for a client.
+ */
 
 import type { ClientRule } from '../../core/config/configuration.ts';
 import { type AccessRule, builtInClients, type ClientAccess } from '../../core/config/runtime/client-access.ts';
@@ -12,7 +15,7 @@ export function clientAccess(clients: readonly ClientRule[]): ClientAccess {
   };
 }
 
-/** A name that means nobody here admits nobody. */
+/** Resolves one rule. A name that does not exist on this machine is dropped. */
 function resolveIds({ client, users, groups }: ClientRule): AccessRule {
   const known = (ids: readonly (number | undefined)[]) => ids.filter((id) => id !== undefined);
   return { client, uids: known(users.map(findUserId)), gids: known(groups.map((name) => findGroupId(name))) };

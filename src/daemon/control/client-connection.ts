@@ -1,6 +1,7 @@
 /**
- * One connected tool: reads its requests, checks each one's rights, writes the answers. Whatever the tool does, from
- * silence to garbage, costs the daemon no more than `ControlLimits` allows.
+ * Serves one connection to a control socket: it reads the requests, checks the rights for each, passes them to the
+ * handler and writes the answers. The limits in `limits.ts` bound what a client can cost the daemon, whether it is
+ * silent, floods it or sends garbage.
  */
 import type { Socket } from 'node:net';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
@@ -19,7 +20,7 @@ import type { RequestQueue } from './request-queue.ts';
 export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
   readonly limits: ControlLimits;
   readonly requestQueue: RequestQueue;
-  /** Who may read everything, besides root. */
+  /** The user and the group that may read everything, in addition to root. */
   readonly operators: { readonly uid: number; readonly gid?: number };
   readonly tally: { slowReaders: number; unreadable: number; idle: number };
 }
@@ -75,7 +76,10 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
     client.end();
     client.removeAllListeners('data').resume();
   };
-  /** Nothing more is read from it before all that it has asked was taken. */
+  /**
+   * Serves the next buffered request and returns its cost. The socket stays paused until all buffered requests have
+   * been served.
+   */
   const serveNext = (): number => {
     const frame = client.destroyed ? undefined : requests.next();
     if (frame === undefined) {
@@ -113,7 +117,10 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
   });
 }
 
-/** Rights are checked for every request, not once per connection (CVE-2016-7035). */
+/**
+ * Validates a request and checks the caller's rights. Rights are checked for every request, not once per connection
+ * (compare CVE-2016-7035).
+ */
 function admit(
   frame: unknown,
   socket: ControlSocket,
@@ -189,7 +196,7 @@ function auditLine(request: Request, caller: Caller): Problem {
 type ClientCredentials = NonNullable<ReturnType<NonNullable<ControlServerOptions['credentials']>>>;
 
 function credentialsOf(client: Socket, service: ClientService): ClientCredentials | undefined {
-  // net.Socket does not show its descriptor; its handle does.
+  // net.Socket exposes its file descriptor only through its internal handle.
   const handle = (client as unknown as { readonly _handle?: { readonly fd?: number } })._handle;
   return service.credentials?.(handle?.fd ?? -1);
 }

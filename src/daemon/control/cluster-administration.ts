@@ -1,7 +1,7 @@
 /**
- * `hb_setweight`, `hb_setsite`, `hb_addnode`, `hb_delnode`, whether they come from the tools or through the FIFO. A pair
- * has two nodes and keeps them: adding a third is refused with the reason, removing is possible only for a peer that is
- * dead, and takes away what was remembered of it.
+ * Carries out Heartbeat's node administration commands `hb_setweight`, `hb_setsite`, `hb_addnode` and `hb_delnode`,
+ * whether they arrive on a control socket or through the FIFO. A pair always has two nodes, so adding a node is refused
+ * with the reason. Only a dead peer can be deleted, which removes its entry from the host cache.
  */
 
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -14,7 +14,7 @@ import { type HostCache, isWeight, sitePattern } from '../state/host-cache.ts';
 export interface AdministrationOptions {
   readonly self: string;
   readonly peer: string;
-  /** Word of cl_status nodestatus for the peer. */
+  /** Returns the peer's status as `cl_status nodestatus` prints it. */
   readonly peerStatus: () => string;
   readonly hostCache: HostCache;
   readonly command: (command: NodeCommand, who: string) => CommandProgress;
@@ -27,7 +27,7 @@ export interface Administration {
   deleteNodes(nodes: readonly string[], who: string): Result<void>;
 }
 
-/** As written by a person; one of weight and site. */
+/** The arguments as the user wrote them, with either `weight` or `site`. */
 export interface NodeChange {
   readonly node: string;
   readonly weight?: string;

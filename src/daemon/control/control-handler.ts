@@ -1,4 +1,8 @@
-/** What each verb of the control sockets does. Rights and arguments have been checked before anything arrives here. */
+/**
+ * Carries out the requests that commands such as `pairbeat status` and `hb_standby` send to the daemon's control
+ * sockets. Each request has a verb. Queries are answered directly, and most other verbs become a command for the core.
+ * `client-connection.ts` has checked the caller's rights and the arguments before a request arrives here.
+ */
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -31,21 +35,21 @@ export interface ControlHandlerOptions {
   readonly probeFence: () => Promise<Result<FenceProbeReport>>;
   readonly switchOnPeer: () => Promise<Result<void>>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
-  /** Programs that were given up are tried again. */
+  /** Restarts the respawn programs that were given up after too many failures. */
   readonly retryRespawnPrograms?: () => void;
   readonly reload: (options: ReloadOptions) => Promise<Result<ReloadReport>>;
   readonly restart: (who: string) => Promise<Result<CommandReport>>;
-  /** Asked anew for every request: a reload changes them. */
+  /** Returns the effective directives. It is called for each request, because a reload changes them. */
   readonly parameters: () => Readonly<Record<string, string>>;
   readonly timeline: (count: number) => TimelineReport;
   readonly nowMs: () => number;
   readonly self: string;
   readonly peer: string;
-  /** Whether a helper of that name runs here. */
+  /** Returns true if a built-in program of this name, such as ipfail, is enabled on this node. */
   readonly hasClient: (name: string) => boolean;
 }
 
-/** How often a watcher gets a new status. */
+/** The interval at which a `watch` request gets a new status. */
 const watchIntervalMs = 500;
 
 export function createControlHandler(options: ControlHandlerOptions): RequestHandler {
@@ -120,7 +124,7 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
   };
 }
 
-/** Whoever runs this has power. */
+/** Powers the peer on. For this node there is nothing to do, since it is evidently running. */
 async function switchOn(
   { self, peer, switchOnPeer }: ControlHandlerOptions,
   node: string,
@@ -164,7 +168,9 @@ async function clientStatus(
   return problem.code === 'client-offline' ? success({ state: 'offline' }) : { ok: false, problem };
 }
 
-/** DRBD names the other node by its host name, which may have a domain. */
+/**
+ * Asks the peer to mark its DRBD copy as outdated. DRBD names the peer by its host name, which may include a domain.
+ */
 function outdatePeer(
   options: ControlHandlerOptions,
   { resource, peer, timeoutMs }: VerbArguments['outdatePeer'],
@@ -185,7 +191,7 @@ async function* watch(options: ControlHandlerOptions, caller: Caller): AsyncIter
   const { gone } = caller;
   while (!gone.aborted) {
     yield success(statusFor(caller, options.status()));
-    // Rejects when the tool has gone, and leaves no listener behind.
+    // The pause rejects when the client disconnects, and leaves no listener behind.
     await pause(watchIntervalMs, undefined, { signal: gone }).catch(() => undefined);
   }
 }

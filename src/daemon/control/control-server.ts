@@ -1,6 +1,7 @@
 /**
- * The daemon's side of docs/reference/commands.md: three sockets whose modes decide who may ask what. Tools never touch
- * the node machine; what they want arrives here, is checked, and is handed to `handle` as a verb with valid arguments.
+ * Opens the daemon's three control sockets in the run directory: status.sock for reading, oper.sock for operating and
+ * admin.sock for administration. Their file modes decide who may use each. Commands never reach the core directly: each
+ * request is checked in `client-connection.ts`, and then passed to `handle` as a verb with valid arguments.
  */
 import { unlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
@@ -18,18 +19,21 @@ import { createRequestQueue } from './request-queue.ts';
 
 export interface Caller {
   readonly rights: RightsClass;
-  /** Root, whoever the daemon runs as, or a member of the operators' group, whichever socket was taken. */
+  /**
+   * True for root, the daemon's user and members of the operators' group, and for any caller on a socket other than the
+   * public one.
+   */
   readonly isOperator: boolean;
-  /** For log and journal: `root (pid 4711) on admin.sock`. Not used for any decision. */
+  /** A description for the log and the journal, such as `root (pid 4711) on admin.sock`. No decision depends on it. */
   readonly who: string;
-  /** Fires when the tool has gone: nobody reads the answer any more. */
+  /** Aborted when the client has disconnected. */
   readonly gone: AbortSignal;
 }
 
-/** In `(verb, args, caller)`, testing `verb` tells the type of `args`. */
+/** The arguments of a handler. It is a union of tuples, so testing `verb` narrows the type of `args`. */
 export type VerbCall = { [V in Verb]: [verb: V, args: VerbArguments[V], caller: Caller] }[Verb];
 
-/** One answer, or a stream of them. A handler that throws has broken an invariant; `fault` hears of it. */
+/** Returns one answer or a stream of answers. An exception means a broken invariant, and is passed to `fault`. */
 export type RequestHandler = (...call: VerbCall) => Promise<Result<unknown>> | AsyncIterable<Result<unknown>>;
 
 export interface ControlServerOptions {
@@ -38,21 +42,24 @@ export interface ControlServerOptions {
   readonly version: string;
   readonly handle: RequestHandler;
   readonly log: Log;
-  /** A handler threw. The tool has been told; whether the daemon can go on is not for this file to say. */
+  /**
+   * Called when a handler has thrown, after the client has received an error. The caller decides whether the daemon
+   * continues.
+   */
   readonly fault: (error: unknown) => void;
-  /** SO_PEERCRED of an accepted descriptor; absent means that the audit line says "unknown". */
+  /** Returns the SO_PEERCRED credentials of a connection. Without this function, callers are logged as "unknown". */
   readonly credentials?: (
     descriptor: number,
   ) => { readonly pid: number; readonly uid: number; readonly gids?: readonly number[] } | undefined;
-  /** `apiauth`; absent: the sockets' modes are all. */
+  /** The `apiauth` rules. Without them, only the file modes of the sockets restrict access. */
   readonly access?: ClientAccess;
   readonly limits?: Partial<ControlLimits>;
 }
 
 export interface ControlServer {
-  /** Clients now connected, and what was refused or dropped since the start. */
+  /** Returns the number of connected clients, and the numbers of connections refused or dropped since the start. */
   counters(): Readonly<Record<string, number>>;
-  /** Ends every connection and removes the sockets. */
+  /** Closes all connections and removes the sockets. */
   close(): Promise<void>;
 }
 
@@ -72,7 +79,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
       try {
         unlinkSync(path);
       } catch {
-        // Closing removes the path already where libuv knows it.
+        // libuv may already have removed the path when it closed the server.
       }
     }
     open.length = 0;
@@ -84,7 +91,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
     const path = join(options.runDir, socket.name);
     const clients = new Set<Socket>();
     const server = createServer({ allowHalfOpen: true }, (client) => {
-      // Each socket has room of its own: whoever fills the public one does not lock the administrator out.
+      // Each socket has its own limit, so that filling the public socket cannot lock the administrator out.
       if (clients.size >= limits.clientsPerSocket) return rejectClient(client, limits, tally);
       clients.add(client);
       client.once('close', () => clients.delete(client));
@@ -116,7 +123,7 @@ function rejectClient(client: Socket, limits: ControlLimits, tally: { refused: n
   const problem = failure('too-many-clients', { limit: limits.clientsPerSocket }).problem;
   client.on('error', () => {});
   client.end(`${JSON.stringify({ v: 1, id: 0, ok: false, problem })}\n`);
-  // One that does not even read its refusal is cut off: half-open connections cost a descriptor each.
+  // A client that does not close its end is disconnected, because each half-open connection costs a descriptor.
   client.setTimeout(1000, () => client.destroy());
   client.resume();
 }

@@ -1,6 +1,7 @@
 /**
- * Asking every fence device now, for an administrator. What they answer goes to the core as well, so that `status` says the
- * same afterwards. Nothing is switched.
+ * Tests the fence devices at an administrator's request, and powers the peer on. A test fences nothing. The agent host
+ * runs the devices, and their answers also go to the core, so that the status shows the same result.
+ * `probeFenceDevicesWithoutDaemon` does the test in the calling process.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -14,19 +15,22 @@ import type { Clock } from '../../ports/clock.ts';
 import type { FenceProbeAnswer, FenceProbeReport } from '../../protocol/fence-probe.ts';
 
 export interface FenceProber {
-  /** Problem code `fencing-not-configured`. */
+  /** Tests all devices in parallel. Problem code: `fencing-not-configured`. */
   run(): Promise<Result<FenceProbeReport>>;
-  /** Give the other node power, with the first device that can. */
+  /** Powers the peer on, with the first device that succeeds. */
   switchOn(): Promise<Result<void>>;
-  /** Whatever a device has answered, asked for by whom ever. */
+  /** Receives the result of any test, including the core's periodic ones. */
   answered(result: FenceProbeResult): void;
-  /** What fence devices say, for the core. */
+  /** Returns the agent host's handlers for fencing results, which forward them to the core. */
   handlers(notify: (event: NodeEvent) => void, clock: Pick<Clock, 'nowUs'>): FenceHandlers;
 }
 
 type FenceHandlers = Required<Pick<AgentHostHandlers, 'fenced' | 'fenceDeviceProbed'>>;
 
-/** A device that is busy fencing does not answer; nor does one whose host was lost. */
+/**
+ * The time to wait beyond the device's timeout. No answer arrives if the device is busy fencing or the agent host was
+ * lost.
+ */
 const graceMs = 5000;
 
 export function createFenceProber(
@@ -94,9 +98,9 @@ export function createFenceProber(
   };
 }
 
-const notAnswered = 'not asked: it is fencing at this moment, or the agent host is being restarted';
+const notAnswered = 'not tested: the device is fencing right now, or the agent host is restarting';
 
-/** Where no daemon runs: by this process. */
+/** Tests the devices from this process, for when no daemon is running. */
 export async function probeFenceDevicesWithoutDaemon(
   configuration: Configuration,
   toolsDir: string,

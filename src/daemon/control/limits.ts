@@ -1,19 +1,26 @@
+/**
+ * The limits that the control sockets apply to their clients, so that no local user can exhaust the daemon's memory or
+ * delay its keepalives.
+ */
 import { maximumFrameBytes } from '../../protocol/frames.ts';
 import type { RightsClass } from '../../protocol/verbs.ts';
 
-/** What one client may cost the daemon (security.md 3.3, point 7). Tests lower these; nothing else changes them. */
+/** The limits are not configurable; only tests lower them. */
 export interface ControlLimits {
   readonly clientsPerSocket: number;
   readonly requestsInFlight: number;
-  /** Of all clients together; what comes faster waits in its sockets. */
+  /** The rate for all clients together. Further requests wait in their sockets. */
   readonly requestsPerSecond: number;
-  /** So many are answered without a pause when it was quiet before. */
+  /** The number of requests that are served in a burst after an idle period. */
   readonly requestsAtOnce: number;
-  /** Unprivileged users get less: what they send is held in memory until its line is complete. */
+  /**
+   * The maximum size of a request. It is lower for unprivileged users, because a request is held in memory until its
+   * line is complete.
+   */
   readonly frameBytes: Readonly<Record<RightsClass, number>>;
-  /** Answers that a client has not read. Beyond this it is disconnected: the daemon never waits for a reader. */
+  /** A client with more unread output than this is disconnected, because the daemon never waits for a reader. */
   readonly unreadBytes: number;
-  /** A connection that asks nothing and waits for nothing is closed after this. */
+  /** A connection without traffic and without a request in progress is closed after this time. */
   readonly idleMs: number;
 }
 

@@ -1,4 +1,7 @@
-/** A test of the links beside the running pair: the transport probes, this waits and puts the result into words. */
+/**
+ * Runs `pairbeat link-test`, which measures loss and round-trip times on each link while the pair keeps running. The
+ * transport sends the probes. This file starts the test, waits for it to end, and builds the report.
+ */
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
@@ -10,7 +13,7 @@ import { transportView } from '../../core/transport/view.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
 
 export interface LinkTester {
-  /** Problem code `link-test-running`. */
+  /** Runs one test. Problem code: `link-test-running`. */
   run(durationMs: number): Promise<Result<LinkTestReport>>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * What users of the machine who do not operate the cluster may read on the public socket: who runs what and whether all is
- * well. Arguments of resources and words of agents may hold passwords, and the files of ha.d are not theirs to read either.
+ * Removes confidential details from the answers to users who are not operators, which any local user can request on
+ * status.sock. Such users see what runs where, and whether the pair is healthy. They do not see resource arguments or
+ * agents' output, which may contain passwords, or lines of the configuration.
  */
 import type { ConfigurationReport, TimelineReport } from '../../protocol/schemas.ts';
 import type { StatusReport } from '../../protocol/status.ts';
@@ -48,7 +49,7 @@ export function timelineFor({ isOperator }: Reader, report: TimelineReport): Tim
   return { ...report, entries: report.entries.map((entry) => ({ ...entry, text: firstSentence(entry.text) })) };
 }
 
-/** Addresses are no secret: everybody sees them on the devices. */
+/** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */
 function withoutArguments(resource: string): string {
   const [type = '', ...rest] = resource.split('::');
   const isOpen = rest.length === 0 || /^(?:IPaddr2?|IPv6addr|IPsrcaddr|systemd)$/.test(type);
@@ -56,5 +57,5 @@ function withoutArguments(resource: string): string {
   return type === 'OCF' ? `OCF::${rest[0]}::...` : `${type}::...`;
 }
 
-/** What happened; behind a colon follow the words of a program. */
+/** Returns the text up to the first colon, after which the output of a program may follow. */
 const firstSentence = (text: string): string => (/^[^:]*?(?=: |$)/.exec(text)?.[0] ?? '').slice(0, 200);

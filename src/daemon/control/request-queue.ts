@@ -1,23 +1,23 @@
 /**
- * Whose request is next. Tools get what they ask for at once; whoever asks without end gets no more than the daemon can
- * answer beside its keepalives: a few requests in one turn of the event loop, some hundred a second for all together. The
- * sockets take turns, and so do the clients of each, so that a crowd on the public socket does not keep the
- * administrator waiting (S18).
+ * Decides which client of the control sockets is served next, and limits the rate with a token bucket. Normal commands
+ * are served at once. A flood gets only a few requests per iteration of the event loop and a few hundred per second, so
+ * that keepalives stay on time (S18, bounded resources). The sockets are served round-robin, and so are the clients of
+ * each, so that a flood on the public socket does not delay the administrator.
  */
 export interface RequestSource {
-  /** Serves one request; what that cost, in requests of ordinary size. 0: there was none. */
+  /** Serves one request and returns its cost in requests of ordinary size, or 0 if there was none. */
   serveNext(): number;
 }
 
 export interface RequestQueue {
-  /** The client has something to ask. Once is enough: it is asked again until it has nothing left. */
+  /** Adds a client that has requests. It is then served until it has none left. */
   enqueue(socket: string, source: RequestSource): void;
   close(): void;
 }
 
 export interface RateLimits {
   readonly requestsPerSecond: number;
-  /** After a quiet while so many are served without a pause. */
+  /** The size of the token bucket: the number of requests that are served in a burst. */
   readonly requestsAtOnce: number;
 }
 
@@ -37,7 +37,7 @@ export function createRequestQueue(limits: RateLimits, nowMs: () => number = () 
     refilledMs = now;
   };
 
-  /** The socket that was served moves to the end. */
+  /** Returns the next client, and moves its socket to the end of the order. */
   const nextSource = (): { readonly socket: string; readonly taker: RequestSource } | undefined => {
     for (const [socket, queue] of queues) {
       const source = queue.shift();

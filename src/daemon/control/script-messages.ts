@@ -1,6 +1,7 @@
 /**
- * What scripts wrote into the FIFO, carried out: a command goes the way that the tools' commands go, everything else that
- * is allowed goes to the cluster. There is nobody to answer to, so every refusal is a line in the log.
+ * Handles the messages that scripts write to the FIFO in the state directory, as they could with Heartbeat. A command
+ * is carried out like one from the control sockets, and other permitted messages are sent to the cluster. The FIFO has
+ * no return channel, so every refusal is logged. The rate of messages is limited.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
 import {
@@ -23,13 +24,13 @@ import type { Driver } from '../driver/driver.ts';
 import type { Administration } from './cluster-administration.ts';
 
 export interface ScriptMessagesOptions {
-  /** For the log. */
+  /** The path of the FIFO. */
   readonly file: string;
   readonly driver: Pick<Driver, 'command'>;
   readonly administration: Administration;
-  /** Where there is a configuration to commit it to. */
+  /** Queues a permanent attribute for the CIB. Undefined in haresources mode. */
   readonly keepPermanent: ((request: PermanentChange) => boolean) | undefined;
-  /** A command that came with a `receipt` was taken. */
+  /** Called when a command that carried a `receipt` has been accepted. */
   readonly received: (receipt: string) => void;
   readonly log: Log;
   readonly nowMs: () => number;
@@ -43,13 +44,19 @@ export interface ScriptMessages {
 }
 
 const who = 'a script (fifo)';
-/** A message is written with one call; whoever takes this long in the middle of one has died. */
+/** A message is written in one call, so a writer that pauses this long in the middle of one has died. */
 const incompleteMessageTimeoutMs = 5000;
 const messagesPerSecond = 50;
-/** Of a message: agents of many resources change attributes in their monitors, and that costs little. */
+/**
+ * An attribute update counts as this fraction of a message, because it is cheap and many agents send one in every
+ * monitor.
+ */
 const attributeShare = 0.1;
 
-/** Opens the FIFO; the answer closes it. Without one the daemon runs all the same. */
+/**
+ * Opens the FIFO, and returns a function that closes it. If it cannot be opened, the error is logged and the daemon
+ * runs without it.
+ */
 export function openScriptFifo(options: ScriptMessagesOptions): () => void {
   const { file, log } = options;
   const messages = createScriptMessages(options);
@@ -83,7 +90,7 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     if (!withinLimit(isAttribute(textOf(item.message, 't')) ? attributeShare : 1)) return;
     const request = readScriptMessage(item.message);
     if (!request.ok) log.write('warning', request.problem);
-    // Whoever asked sees that it was not taken, and commits for himself.
+    // If the attribute is not accepted, the script notices that and commits it itself.
     else if (request.value.kind === 'permanent') options.keepPermanent?.(request.value.wish);
     else void execute(request.value, textOf(item.message, 'receipt'));
   }

@@ -1,9 +1,15 @@
-/** Fencing in crm mode: what the CIB says of it, and what ha.cf and pairbeat.conf say where the CIB says nothing. */
+/**
+ * Merges the fencing configuration of the CIB with that of ha.cf and pairbeat.conf, in crm mode. A setting in the CIB
+ * takes precedence, and the files supply the rest.
+ */
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { ConfiguredFencing } from '../../ports/planner.ts';
 
-/** The devices of the CIB are tried first, then those of ha.cf. Can be applied anew to what it has made. */
+/**
+ * Returns the merged configuration, in which the CIB's devices are tried before those of ha.cf. The files' own values
+ * are kept in `files`, so the function can be applied to its own result when the CIB changes.
+ */
 export function withFencing(configuration: Configuration, cluster: ConfiguredFencing): Configuration {
   const files = configuration.files ?? { fencing: configuration.fencing, tuning: configuration.tuning };
   const { tuning, fencing } = files;
@@ -26,7 +32,7 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
   };
 }
 
-/** Names are unique on a node. */
+/** Prefixes the name of a device from ha.cf if the CIB has a device of the same name. */
 const withUniqueName =
   (devices: readonly FenceDevice[]) =>
   (device: FenceDevice): FenceDevice =>

@@ -1,6 +1,7 @@
 /**
- * Crm mode in the daemon: starts the planner, puts what the cluster's configuration says in the place of haresources, and carries
- * questions and answers between the core and the planner.
+ * The daemon's side of crm mode. The planner is a child process that holds the CIB and runs the scheduler. This file
+ * starts it, and turns each configuration that it sends into the groups and settings that haresources would otherwise
+ * provide. It also passes the core's requests for a plan to the planner, and the plans back to the core.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -31,24 +32,29 @@ import { withFencing } from './crm-fencing.ts';
 import { FailoverPlanCache } from './failover-plan-cache.ts';
 import { StoreLink } from './store-link.ts';
 
-/** How long a start waits for the configuration. Without one nothing runs, and the node is a member all the same. */
+/**
+ * How long the daemon's start waits for the configuration. After that, the node joins the cluster without resources.
+ */
 const firstAnswerMs = 10_000;
-/** How soon after a change it is known what to do if the other node were gone. */
+/** The interval at which the precomputed failover plan is checked and, if outdated, recomputed. */
 const planRefreshIntervalMs = 1000;
 
 export interface CrmModeParts {
   readonly planner: Planner;
   readonly log: Log;
   readonly nowUs: () => number;
-  /** What the planner of the daemon before this one told last: holds until there is an answer. */
+  /** The last configuration that the previous daemon received. It is used until the planner answers. */
   readonly last?: Configured | undefined;
-  /** What scripts have handed over to be committed. */
+  /** The permanent attributes that scripts have set and that are not committed to the CIB yet. */
   readonly pendingAttributes: PendingAttributes;
-  /** Its agent host is still there, and waits for a keepalive. */
+  /**
+   * True if the previous daemon's agent host is still running. Its guardian stops the resources unless a keepalive is
+   * sent soon.
+   */
   readonly hasRunningAgentHost?: boolean;
 }
 
-/** Of the daemon that runs. */
+/** The parts that exist only once the node has booted. */
 export interface RunningDaemonParts {
   readonly driver: Pick<Driver, 'feed'>;
   readonly host: Pick<AgentHost, 'reconfigure'>;
@@ -77,8 +83,8 @@ export class CrmMode {
   }
 
   /**
-   * Resolves with the first answer, whatever it is: a configuration, or why there is none. Where something may run that an earlier
-   * daemon has started, at once: it would be let go of meanwhile.
+   * Starts the planner, and resolves at its first answer, which is a configuration or an error. If resources of a
+   * previous daemon may be running, it does not wait, because the guardian would stop them meanwhile.
    */
   async open(): Promise<void> {
     await this.#firstAnswer();
@@ -119,7 +125,7 @@ export class CrmMode {
           this.#feedNode({ type: 'plannerLost', nowUs: nowUs() });
         },
       });
-      // Of the daemon before this one.
+      // These were left by the previous daemon.
       if (pendingAttributes.list.length > 0) planner.setPendingAttributes(pendingAttributes.list);
     });
   }
@@ -129,24 +135,24 @@ export class CrmMode {
     this.#calls = { ...this.#calls, ...configured.calls };
   }
 
-  /** The node has booted. */
+  /** Connects to the running node after it has booted. */
   connect({ driver, host, live, engine }: RunningDaemonParts): void {
     const { planner, nowUs } = this.#parts;
     this.#running = { driver, host, live, engine };
     this.#link = new StoreLink({ planner, engine, hashes: nodeHashes, driver, nowUs });
     this.#link.reportPairState();
     this.#planRefreshTimer = setInterval(() => this.#failoverPlans.refresh(), planRefreshIntervalMs).unref();
-    // It came when the start had ceased to wait for it.
+    // The configuration arrived after the start had stopped waiting for it.
     if (this.#configured !== undefined && live.configuration.crm !== this.#configured.configuration)
       this.#activateConfiguration();
   }
 
-  /** After each step of the core. */
+  /** Called after each step of the core. */
   afterStep(): void {
     this.#link?.reportPairState();
   }
 
-  /** Of the configuration store there. */
+  /** Receives a message from the peer's configuration store. */
   fromPeer(message: Message): void {
     this.#link?.fromPeer(message);
   }
@@ -159,7 +165,10 @@ export class CrmMode {
     this.#running?.driver.feed({ to: 'node', event });
   }
 
-  /** The host knows what to call before the core asks for it. What runs is stopped with what it was started with. */
+  /**
+   * Applies the latest configuration. The agent host gets the agent calls before the core can request them. It also
+   * keeps the earlier calls, so that a running resource is stopped with the parameters that it was started with.
+   */
   #activateConfiguration(): void {
     if (this.#running === undefined) return;
     const { host, live } = this.#running;
@@ -179,7 +188,7 @@ export class CrmMode {
     return this.#calls;
   }
 
-  /** The configuration of this node with the resources of the cluster in it. */
+  /** Returns the configuration from the files, extended by the resources, fencing and alerts of the CIB. */
   apply(configuration: Configuration): Configuration {
     if (this.#configured === undefined) return configuration;
     const { configuration: crm, fencing, alerts } = this.#configured;
@@ -193,7 +202,7 @@ export class CrmMode {
     else this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
   }
 
-  /** False: it was not taken. */
+  /** Queues a permanent attribute for the planner to commit. Returns false if it was not accepted. */
   keepPermanent(request: PermanentChange): boolean {
     const { pendingAttributes, planner } = this.#parts;
     const isTaken = pendingAttributes.add(request);
@@ -221,7 +230,7 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
   const groups = crm.resources.map(
     (resource, index): GroupConfiguration => ({
       key: groupKey(resource.id),
-      // Who coordinates owns everything; until that is known, nobody else does.
+      // This is a placeholder: in crm mode the coordinator places every resource.
       owner: configuration.localNode,
       index,
       resources: [resourceEntryFor(resource)],
@@ -232,12 +241,15 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
   );
   const intervalsMs = Object.fromEntries(crm.resources.map(({ id, monitors }) => [id, monitors?.[0]?.intervalMs ?? 0]));
   const monitoring = { ...configuration.tuning.monitoring, intervalMs: 0, intervalsMs };
-  // What follows a failed stop is for the configuration to say, and until it is known nothing else is decided on either node.
+  // A failed stop is not retried. The CIB decides what follows it, and both nodes wait for that decision.
   const tuning = { ...configuration.tuning, monitoring, stopRetryMax: 1 };
   return { ...configuration, groups, crm, tuning };
 }
 
-/** Addresses are served by the own agent, as in haresources: stock agents would cost a tenth of a second of each takeover. */
+/**
+ * Returns the haresources entry that stands for a CIB resource. Addresses use the built-in agent, because an external
+ * agent would add a tenth of a second to each takeover.
+ */
 function resourceEntryFor({ id, agent, call, address, clusterAddress, roleOf }: CrmResource): ResourceConfiguration {
   if (clusterAddress !== undefined)
     return {

@@ -1,17 +1,18 @@
 /**
- * The planner's answer to a question that will come: what if the other node were gone? It is asked while both are at rest, on both
- * nodes, so that a takeover does not wait for the planner. The core knows nothing of it: it asks as always, and where the
- * situation is the one that was foreseen the answer is there at once. Whether anything may start the ownership gate decides then.
+ * Precomputes the plan for a failure of the peer in crm mode, so that a takeover does not wait for the planner. While
+ * both nodes are idle, each asks its planner what to do if the other were gone. If the core later requests a plan for
+ * exactly that situation, it gets the cached one at once. The core does not know about the cache, and every start still
+ * passes the ownership gate.
  */
 
 import { basisOf } from '../../core/node/crm/question.ts';
 import type { CrmNode, CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
 
 export interface FailoverPlanCacheParts {
-  /** As things are; `undefined`: no part in crm mode yet. */
+  /** Returns the current situation as a request for a plan, or undefined if the node is not ready for one. */
   readonly situation: () => CrmQuestion | undefined;
   readonly ask: (question: CrmQuestion) => void;
-  /** One node of two may go on alone. */
+  /** Returns true if one node alone has quorum (`two_node on`). */
   readonly isTwoNode: () => boolean;
   readonly nowMs: () => number;
 }
@@ -19,17 +20,17 @@ export interface FailoverPlanCacheParts {
 export class FailoverPlanCache {
   readonly #parts: FailoverPlanCacheParts;
   #basis = '';
-  /** Counts down from 0: of questions that the core asks the first has number 1. */
+  /** The ID of the cache's last request. These IDs count down from 0, while those of the core count up from 1. */
   #lastId = 1;
   #plan: { readonly plan: CrmPlan; readonly sinceMs: number } | undefined;
-  /** The core waits for an answer: nothing else is asked meanwhile. */
+  /** True while the core waits for a plan. The cache makes no request meanwhile. */
   #isBusy = false;
 
   constructor(parts: FailoverPlanCacheParts) {
     this.#parts = parts;
   }
 
-  /** Now and then: has anything changed since the last look? */
+  /** Requests a new plan if the situation has changed or the cached plan has expired. It is called periodically. */
   refresh(): void {
     const withPeerGone = this.#isBusy ? undefined : withoutPeer(this.#parts.situation(), this.#parts.isTwoNode());
     if (withPeerGone === undefined) return;
@@ -42,32 +43,32 @@ export class FailoverPlanCache {
     this.#parts.ask(question);
   }
 
-  /** False: the core has asked for it. */
+  /** Receives a plan from the planner. Returns false if it answers a request of the core, and so must be passed on. */
   acceptPlan(plan: CrmPlan): boolean {
     if (plan.id > 0) {
       this.#isBusy = false;
       return false;
     }
-    // A planner that is late may still answer what was asked before.
+    // A slow planner may still be answering an older request.
     if (plan.id === this.#lastId) this.#plan = { plan, sinceMs: this.#parts.nowMs() };
     return true;
   }
 
-  /** The answer to what the core asks now, if it is known. */
+  /** Returns the cached plan if it was computed for exactly this request. */
   cachedPlanFor(question: CrmQuestion): CrmPlan | undefined {
     const isKnown = this.#plan !== undefined && !this.#isExpired() && withoutId(question) === this.#basis;
     this.#isBusy = !isKnown;
     return isKnown ? { ...this.#plan!.plan, id: question.id } : undefined;
   }
 
-  /** The planner is gone, and what it was asked with it. */
+  /** Clears the cache after the planner has been lost, along with its pending requests. */
   clear(): void {
     this.#basis = '';
     this.#plan = undefined;
     this.#isBusy = false;
   }
 
-  /** Time alone has changed the answer. */
+  /** Returns true if the plan's recheck time has passed, for example because of a time-based rule. */
   #isExpired(): boolean {
     if (this.#plan === undefined) return false;
     const { plan, sinceMs } = this.#plan;

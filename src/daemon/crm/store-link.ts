@@ -1,7 +1,8 @@
 /**
- * The way between the configuration stores of the two nodes. The planner has the store and no network: what it says is sealed and
- * sent here, past the node machine, and what comes from the peer's store is opened and handed on. The planner also hears from here
- * whether there is anybody to talk to.
+ * Carries the messages between the configuration stores of the two nodes in crm mode. The store lives in the planner
+ * process, which has no network access. Its messages are encrypted here and sent by the transport, bypassing the node
+ * machine, and the peer's messages are decrypted and passed to the planner. The planner also learns from here whether
+ * the peer is up.
  */
 import { randomBytes } from 'node:crypto';
 import type { Engine } from '../../core/engine.ts';
@@ -20,7 +21,7 @@ export interface StoreLinkParts {
   readonly hashes: Hashes;
   readonly driver: Pick<Driver, 'feed'>;
   readonly nowUs: () => number;
-  /** Of this process alone: no other packet is sealed with it. */
+  /** The salt for nonces, which must be unique to this process. Default: random. */
   readonly salt?: Uint8Array;
 }
 
@@ -36,7 +37,7 @@ export class StoreLink {
     this.#sealing = { salt: parts.salt ?? randomBytes(saltBytes), counter: 0 };
   }
 
-  /** After each step: the store hears of it when something has changed for it. */
+  /** Sends the state of the pair to the planner if it has changed. It is called after each step of the core. */
   reportPairState(): void {
     const { engine, planner } = this.#parts;
     const { peer, fencing, groups } = engine.node;
@@ -73,7 +74,7 @@ function countHeld(groups: NodeState['groups']): number {
   return held;
 }
 
-/** Somebody who only looks when a step is over. */
+/** Returns a journal that also calls `afterStep` whenever the driver has finished its steps. */
 export function afterSteps(journal: DriverJournal, afterStep: () => void): DriverJournal {
   const settled = (nowUs: number): void => {
     journal.settled(nowUs);

@@ -1,4 +1,7 @@
-/** What the core asks of the agent host, put to its port. */
+/**
+ * Translates the core's effects for the agent host, such as resource operations and fencing, into calls of the
+ * `AgentHost` port. The agent host is the separate process that runs all agents. `effect-executor.ts` calls this.
+ */
 import type { NodeEffect } from '../../core/node/effects.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 

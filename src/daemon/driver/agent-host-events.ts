@@ -1,6 +1,8 @@
 /**
- * What the agent host reports, as events of the node. The node begins with the host's hello, a while after that has come: what the
- * host says meanwhile is newer, and waits. Or the node would adopt what the guardian is already stopping.
+ * Converts the reports of the agent host, such as operation results, into events for the node machine. The node boots
+ * with the host's greeting, some time after that has arrived. Reports in between are newer than the greeting, so they
+ * are queued and delivered after the boot. Otherwise the node could adopt a resource that the guardian is already
+ * stopping.
  */
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { AgentHostHandlers } from '../../ports/agents.ts';
@@ -8,13 +10,13 @@ import type { Clock } from '../../ports/clock.ts';
 
 export interface AgentHostEvents {
   readonly handlers: AgentHostHandlers;
-  /** The node has booted with the hello. */
+  /** Delivers the queued reports. Call it when the node has booted. */
   begin(): void;
 }
 
 export function createAgentHostEvents(feed: (event: NodeEvent) => void, clock: Pick<Clock, 'nowUs'>): AgentHostEvents {
   let waiting: (() => NodeEvent)[] | undefined = [];
-  /** Made when it is fed: the node's time never goes back. */
+  /** An event is created only when it is delivered, so that its timestamp is not older than the boot. */
   const deliver = (event: () => NodeEvent): void => {
     if (waiting === undefined) feed(event());
     else waiting.push(event);

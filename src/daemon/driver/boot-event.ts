@@ -9,7 +9,7 @@ import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
 import type { HostHello } from '../../ports/agents.ts';
 
-/** What earlier daemons of this boot wrote down about the groups. */
+/** The records that earlier daemons left. `state/records.ts` describes them. */
 export interface PersistedState {
   readonly firstStart?: boolean;
   readonly persistedPeers?: readonly unknown[];

@@ -1,6 +1,7 @@
 /**
- * What nobody waits for: log lines, hooks, questions to ping nodes. The next event may be what the other node waits for, so
- * they are done once nothing else is, one in each turn of the event loop, and in their order.
+ * Holds back the effects that nothing waits for: log lines, hooks and pings. The next event may be one that the peer is
+ * waiting for, so the driver executes these effects only when it is idle, in order and one per iteration of the event
+ * loop.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
@@ -9,9 +10,11 @@ import { cancel, type WakeUp } from './wake-up.ts';
 
 export const deferrableEffectTypes: ReadonlySet<EngineEffect['type']> = new Set(['log', 'clusterEvent', 'ping']);
 
-/** Beyond this many the oldest are done at once. */
+/** If more effects than this are waiting, the oldest are executed at once. */
 const defaultWaitingMax = 256;
-/** From a milestone of a failover on: about as long as an address takes to move. */
+/**
+ * How long effects are held back after a milestone of a failover. It is about the time that an address takes to move.
+ */
 const moveUs = 15_000;
 
 export class DeferredEffects {
@@ -22,7 +25,7 @@ export class DeferredEffects {
   #movingUntilUs = 0;
   #next: WakeUp | undefined;
 
-  /** `inTurn` carries one out, and calls `goOn` afterwards. */
+  /** `execute` must execute the effect, and then call `scheduleNext`. */
   constructor(clock: Pick<Clock, 'nowUs'>, execute: (effect: EngineEffect) => void) {
     this.#clock = clock;
     this.#execute = execute;
@@ -32,22 +35,22 @@ export class DeferredEffects {
     this.#waiting.push(effect);
   }
 
-  /** While an address is on its way the processors are for the agent host and whoever else brings it there. */
+  /** Holds the effects back from the time `us`, so that the agent host has the CPUs while it moves an address. */
   holdBackFrom(us: Microseconds): void {
     this.#movingUntilUs = us + moveUs;
   }
 
-  /** The process is about to end. */
+  /** Makes all waiting and future effects overdue, because the process is about to exit. */
   makeAllOverdue(): void {
     this.#waitingMax = 0;
   }
 
-  /** The oldest, if there are too many. */
+  /** Removes and returns the oldest effect if too many are waiting. */
   takeOverdue(): EngineEffect | undefined {
     return this.#waiting.length > this.#waitingMax ? this.#waiting.shift() : undefined;
   }
 
-  /** Nothing else is to be done now. */
+  /** Schedules the execution of the next effect. The driver calls it when it is idle. */
   scheduleNext(): void {
     if (this.#next !== undefined || this.#waiting.length === 0) return;
     const remainingMs = (this.#movingUntilUs - this.#clock.nowUs()) / 1000;
@@ -59,7 +62,7 @@ export class DeferredEffects {
     this.#next = remainingMs > 0 ? { timeout: setTimeout(next, remainingMs) } : { immediate: setImmediate(next) };
   }
 
-  /** Returns what was left. */
+  /** Cancels the schedule, and returns the effects that are still waiting. */
   close(): EngineEffect[] {
     cancel(this.#next);
     return this.#waiting.splice(0);

@@ -23,33 +23,36 @@ export interface DriverPorts {
   readonly log: Log;
   readonly records: DurableRecords;
   readonly journal: DriverJournal;
-  /** First line of /proc/loadavg, for the `ld` field. */
+  /** Returns the first line of /proc/loadavg, for the `ld` field of keepalives. */
   readonly loadAverage: () => string;
-  /** For hooks and other listeners; nothing comes back from there. */
+  /** Passes a cluster event to the hooks and other listeners. */
   readonly clusterEvent: (event: ClusterEvent) => void;
-  /** An attribute as tools are to see it. */
+  /** Reports a changed node attribute, for scripts and alerts. */
   readonly attributeChanged?: ((attribute: AttributeValue) => void) | undefined;
-  /** The planner of crm mode is asked. */
+  /** Crm mode: requests a plan from the planner. */
   readonly ask?: (question: CrmQuestion) => void;
-  /** The peer's configuration store says something to the one here. */
+  /** Crm mode: delivers a message from the peer's configuration store to the local one. */
   readonly storeMessage?: (message: Message) => void;
-  /** A keepalive has gone out: the sign that the whole of this process is at work. */
+  /** Called after each keepalive, which shows that the daemon is working. */
   readonly keepaliveSent?: () => void;
-  /** The silence after which the peer takes over is another one: the guardian counts by it. */
+  /** Reports a change of the deadtime that the peer applies to this node. The guardian's deadline is based on it. */
   readonly ownDeadtime: (deadtimeMs: number) => void;
-  /** What the guardian has to know to speak for this daemon, once it is gone. */
+  /** Passes on the data that the guardian needs to send reports to the peer after this daemon has died. */
   readonly guardianVoice: (voice: GuardianIdentity) => void;
-  /** The node has left: end the process. */
+  /** Ends the process after the node has left the cluster. */
   readonly exit: (code: number, keepHost: boolean) => void;
-  /** An invariant is broken: end the process now and let the guardian act. */
+  /** Ends the process at once after a broken invariant. The guardian then releases the resources. */
   readonly fault: (error: unknown) => void;
 }
 
-/** Small files that decisions wait for. */
+/** Writes the small files in the state directory that the core waits for. */
 export interface DurableRecords {
   savePeerGeneration(node: string, uuid: string, generation: number, life?: string): Promise<Result<void>>;
   save(name: string, content: string): Promise<Result<void>>;
-  /** `atLeast`: not below this number, which the peer has named. */
+  /**
+   * Stores and returns a new generation for this node. It is not below `atLeast`, which is based on what the peer has
+   * seen.
+   */
   nextGeneration(atLeast?: number): Promise<Result<number>>;
 }
 
@@ -57,6 +60,6 @@ export interface DriverJournal {
   event(nowUs: number, event: EngineEvent): void;
   effect(nowUs: number, effect: EngineEffect): void;
   milestone(record: FailoverRecord): void;
-  /** Everything was carried out and nothing is waiting: time for what may take a moment. */
+  /** Called when all effects have been executed and no event is waiting, so that slower work can be done. */
   settled(nowUs: number): void;
 }

@@ -88,7 +88,7 @@ export class EffectExecutor {
         return this.#parts.commands.answer(effect);
       case 'exit':
         this.record(effect);
-        // There may be no later: hooks are run by the host, which is about to be let go.
+        // Deferred hooks must run now, because the agent host, which runs them, is about to be dismissed.
         deferred.makeAllOverdue();
         return ports.exit(effect.code, effect.keepHost);
       default:

@@ -1,4 +1,8 @@
-/** From what the kernel says of the network to what the core must know of it. */
+/**
+ * Turns the kernel's notifications about devices and addresses into events for the node machine: whether the devices of
+ * the links and resources are usable, and which addresses this node has. An event is sent only when the result has
+ * changed.
+ */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { ownAddresses } from '../../core/network/own-addresses.ts';
 import { type NetworkReachability, reachabilityOf } from '../../core/network/reachability.ts';
@@ -10,7 +14,7 @@ import type { Driver } from './driver.ts';
 
 export interface NetworkEventsParts {
   readonly watch: NetworkWatch;
-  /** As it holds now. */
+  /** The live configuration, which a reload updates in place. */
   readonly configuration: Pick<Configuration, 'groups' | 'crm' | 'links' | 'tuning' | 'udpport'>;
   readonly driver: Pick<Driver, 'feed'>;
   readonly clock: Clock;
@@ -18,9 +22,12 @@ export interface NetworkEventsParts {
 }
 
 export interface NetworkEvents {
-  /** From now on the core is told. What holds at this moment is returned, for its boot. */
+  /**
+   * Starts watching, and returns the current state for the boot event. Returns undefined if the network cannot be
+   * watched.
+   */
   open(): NetworkReachability | undefined;
-  /** The configuration is another one: the same network may mean something else. */
+  /** Evaluates the network again after a change of the configuration, which may use other devices. */
   reevaluate(): void;
   close(): void;
 }
@@ -31,7 +38,10 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
   let lastAddresses = '';
   let isOpen = false;
 
-  /** Where the peer looks for this node when no heartbeat link carries. */
+  /**
+   * Reports this node's own addresses. The peer tries them when all heartbeat links have failed (the `detour`
+   * directive).
+   */
   function reportAddresses(): void {
     const addresses = ownAddresses(view);
     const text = addresses.join(' ');

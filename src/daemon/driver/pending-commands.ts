@@ -1,16 +1,22 @@
-/** Commands that were fed to the core, until it has answered each for good. */
+/**
+ * Tracks the operator commands that the driver has passed to the core, and turns the core's replies into promises. The
+ * core may reply twice: when it accepts a command, and when the command has finished.
+ */
 import { failure, type Problem } from '../../core/base/result.ts';
 import type { EngineEffect } from '../../core/engine.ts';
 
 export interface CommandProgress {
-  /** The request was taken; `finished` tells how it went. */
+  /**
+   * Resolves with undefined when the command is accepted, or with the reason for its refusal. `finished` resolves with
+   * the final outcome.
+   */
   readonly accepted: Promise<Problem | undefined>;
   readonly finished: Promise<Problem | undefined>;
 }
 
 type Reply = Extract<EngineEffect, { type: 'reply' }>;
 
-/** Beyond this many the oldest is given up. */
+/** If this many commands are pending, the oldest is abandoned. */
 const requestsMax = 256;
 
 export class PendingCommands {
@@ -41,7 +47,7 @@ export class PendingCommands {
     this.#open.get(reply.requestId)?.(reply);
   }
 
-  /** Its tool may still wait: it is told. */
+  /** Abandons the oldest command with an error, because its client may still be waiting. */
   #forgetOldest(): void {
     const [oldest] = this.#open.keys();
     const { problem } = failure('request-forgotten', { limit: requestsMax });

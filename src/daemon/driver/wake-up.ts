@@ -1,4 +1,7 @@
-/** One of the two ways in which Node calls back: after a time, or in the next turn of its loop. */
+/**
+ * A cancellable callback that was scheduled with either `setTimeout` or `setImmediate`. The driver's deadline timer and
+ * its deferred effects use whichever suits the remaining time.
+ */
 export interface WakeUp {
   readonly timeout?: NodeJS.Timeout;
   readonly immediate?: NodeJS.Immediate;

@@ -1,19 +1,20 @@
 /**
- * What a hook finds in its environment: the names that Heartbeat's harc gave its scripts. Every text field of the message
- * becomes HA_<field>, every directive of ha.cf HA_<directive>. The fields come from an authenticated peer and are still only data: names and values are filtered
- * and bounded here, and no shell ever reads them as a command.
+ * Builds the environment of a hook in /etc/ha.d/rc.d, with the variables that Heartbeat's `harc` set. Every field of
+ * the cluster message becomes `HA_<field>`, and every directive of ha.cf becomes `HA_<directive>`. Although the fields
+ * come from an authenticated peer, their names and values are filtered and limited in size, and no shell interprets
+ * them.
  */
 import { join } from 'node:path';
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { ClusterEvent } from '../../core/node/effects.ts';
 
-/** Fields of one message that are handed on, and bytes of one value. */
+/** The maximum number of message fields that become variables. */
 const fieldsMax = 64;
 const valueBytesMax = 4096;
 
 export interface HookContext {
   readonly configuration: Configuration;
-  /** No other node is there: Heartbeat's scripts need not ask anybody. */
+  /** True if the peer is not up. Scripts then get HA_DONTASK, so that they do not wait for it. */
   readonly alone: boolean;
 }
 
@@ -23,7 +24,8 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
   const variables: Record<string, string> = {};
   for (const [name, value] of Object.entries(parameters)) variables[`HA_${name}`] = printable(value);
   for (const [name, value] of Object.entries(fields).slice(0, fieldsMax)) {
-    // All fields of the protocol are in lower case. Names in capitals (HA_BIN, HA_DIR) steer the scripts themselves.
+    // All protocol fields are in lower case. Upper-case names are dropped, because variables such as HA_BIN and HA_DIR
+    // control the scripts.
     if (!/^[a-z0-9_]{1,64}$/.test(name)) continue;
     variables[`HA_${name}`] = printable(value);
   }
@@ -45,7 +47,10 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
   };
 }
 
-/** A variable cannot hold a zero byte; other control characters have no business in a name or a state. */
+/**
+ * Replaces control characters and limits the length. A variable cannot contain NUL, and no valid field contains the
+ * others.
+ */
 function printable(value: string): string {
   const clean = value.replace(/[\u0000-\u0008\u000b-\u001f\u007f]/g, ' ');
   return Buffer.byteLength(clean) <= valueBytesMax ? clean : Buffer.from(clean).subarray(0, valueBytesMax).toString();

@@ -1,8 +1,10 @@
 /**
- * Which files of rc.d are run for which type of message. For `TYPE` that is `rc.d/TYPE`, then the executables in
- * `rc.d/TYPE.d` by name. Five names are another matter: Heartbeat's package puts its resource manager there, as scripts
- * that start and stop resources by themselves. Pairbeat has that built in, so a file of these names is never run,
- * changed or not; what an administrator wants to add has its place in `rc.d/status.d` and so on.
+ * Finds the hooks in /etc/ha.d/rc.d. For a cluster message of type TYPE, these are `rc.d/TYPE` and then the executables
+ * in `rc.d/TYPE.d` in name order. A file that other users could modify is reported and not run.
+ *
+ * Five names, such as `status`, are never run, because Heartbeat installs scripts of its resource manager under them,
+ * which would start and stop resources on their own. An administrator's hooks for those types go into `rc.d/status.d`
+ * and so on.
  */
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,13 +12,13 @@ import type { Problem } from '../../core/base/result.ts';
 import { builtInHooks, hookNamePattern } from '../../core/config/runtime/hook-names.ts';
 
 export interface HookList {
-  /** Type in lower case to the files to run, in order. */
+  /** The files to run, in order, by message type in lower case. */
   readonly files: ReadonlyMap<string, readonly string[]>;
-  /** Files that are there and are not run, each with the reason. */
+  /** A problem for each file that is unsafe to run. */
   readonly problems: readonly Problem[];
 }
 
-/** Files in one directory that are looked at; rc.d is not a place for thousands. */
+/** The maximum number of files that are considered in one directory. */
 const entriesMax = 256;
 
 export function readHookList(haDir: string): HookList {
@@ -43,7 +45,7 @@ export function readHookList(haDir: string): HookList {
   return { files, problems };
 }
 
-/** Sorted, and only what could be a hook's name: no editors' back-up files. */
+/** Returns the valid hook names in a directory, sorted. Editors' backup files are left out. */
 function entriesOf(directory: string): string[] {
   try {
     return readdirSync(directory)
@@ -55,17 +57,20 @@ function entriesOf(directory: string): string[] {
   }
 }
 
-/** `''`: not meant to be run (no file, not executable). A root daemon does not run what others may write. */
+/**
+ * Returns undefined if the file may be run, `''` if it is missing or not executable, and otherwise the reason why
+ * running it as root would be unsafe.
+ */
 export function whyNotRun(file: string): string | undefined {
   let status: Stats | undefined;
   try {
     status = statSync(file, { throwIfNoEntry: false });
   } catch (error) {
-    return `it cannot be looked at (${(error as NodeJS.ErrnoException).code})`;
+    return `it cannot be accessed (${(error as NodeJS.ErrnoException).code})`;
   }
   if (status === undefined || !status.isFile() || (status.mode & 0o111) === 0) return '';
   if (status.uid !== 0 && status.uid !== process.geteuid?.()) return `it belongs to uid ${status.uid}`;
-  if ((status.mode & 0o002) !== 0) return 'everybody may write to it';
+  if ((status.mode & 0o002) !== 0) return 'every user may write to it';
   const foreignGroup = status.gid !== 0 && status.gid !== process.getegid?.();
   return (status.mode & 0o020) !== 0 && foreignGroup ? `group ${status.gid} may write to it` : undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * Turns what happens in the cluster into calls of the administrator's hooks. The agent host runs them, one at a time; the
- * daemon only says which. The list of files is read at start and at a reload, as Heartbeat reads it.
+ * Runs the administrator's hooks in /etc/ha.d/rc.d when a cluster event occurs, such as a change of a node's or a
+ * link's status. The daemon selects the files and builds their environment, and the agent host runs them one at a time.
+ * As in Heartbeat, the directory is read only at startup and at a reload.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -19,11 +20,11 @@ export interface HookOptions {
 
 export interface Hooks {
   onClusterEvent(event: ClusterEvent): void;
-  /** Reads the list of files again. */
+  /** Reads the list of hooks again. */
   reload(): void;
 }
 
-/** Longer than any notification should take; a hook that hangs holds up the others until then. */
+/** The timeout of a hook. A hook that hangs delays the others for this long. */
 export const hookTimeoutMs = 60_000;
 
 export function createHooks(options: HookOptions): Hooks {
@@ -45,7 +46,8 @@ export function createHooks(options: HookOptions): Hooks {
         ? { ...event, fields: { ...event.fields, t: 'ip-request' } }
         : withDeviceName(event, configuration);
       const environment = hookEnvironment(hookEvent, { configuration, alone: options.alone() });
-      // Heartbeat's harc calls the script with the type as its argument; `local_giveip` was called by `ip-request`.
+      // Heartbeat's `harc` passes the message type as the argument. It ran `local_giveip` from its `ip-request` script,
+      // so that hook gets this type.
       for (const file of files)
         options.host.runHook({ file, args: [isGiveIp ? 'ip-request' : type], environment, timeoutMs: hookTimeoutMs });
     },
@@ -56,7 +58,7 @@ export function createHooks(options: HookOptions): Hooks {
   };
 }
 
-/** Heartbeat calls a link by its device. */
+/** Replaces the link ID in an event by the link's device, which is how Heartbeat names links. */
 function withDeviceName(event: ClusterEvent, { links }: Configuration): ClusterEvent {
   const id = event.fields['ifname'];
   const link = links.find((candidate) => candidate.id === id);

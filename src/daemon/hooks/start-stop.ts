@@ -1,7 +1,7 @@
 /**
- * `resource.d/startstop`, which Heartbeat's init script ran around the daemon: before its start and after it, before its
- * stop and after it. The agent host runs it. Start and stop wait for the "before", no longer than a hook may take, and
- * whatever it says.
+ * Runs the optional script `resource.d/startstop` before and after the daemon's start and stop, as Heartbeat's init
+ * script did. The agent host executes it. The daemon waits for `pre-start` and `pre-stop`, at most for the hook
+ * timeout, and ignores the script's exit code.
  */
 import { join } from 'node:path';
 import type { AgentHost } from '../../ports/agents.ts';
@@ -12,7 +12,10 @@ import { hookTimeoutMs } from './hooks.ts';
 export type StartStopPhase = 'pre-start' | 'post-start' | 'pre-stop' | 'post-stop';
 
 export interface StartStop {
-  /** Resolves when the script has ended, at once where there is none. `code`: of the start or stop that is over. */
+  /**
+   * Resolves when the script has ended, or at once if there is none. `code` is the exit code of the finished start or
+   * stop.
+   */
   run(phase: StartStopPhase, code?: number): Promise<void>;
 }
 

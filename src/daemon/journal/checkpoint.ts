@@ -1,6 +1,6 @@
 /**
- * What a journal segment begins with: the node machine's state, from which a replay goes on, and a view of the transport,
- * without keys, for the reader.
+ * Builds the checkpoint with which each journal segment begins. It has the state of the node machine, from which a
+ * replay continues, and a summary of the transport for people who read the journal. It contains no keys.
  */
 import type { Engine } from '../../core/engine.ts';
 import type { StepWriter } from '../../core/journal/recording/step-writer.ts';

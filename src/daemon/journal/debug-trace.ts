@@ -1,6 +1,6 @@
 /**
- * `debug 2` and above: what goes into the core and what comes out of it, in the log, beside the journal that has it
- * anyway. Keys are left out, packets appear from level 3 on and only by their size.
+ * Logs every event and effect of the core at debug level 2 and above, by wrapping the driver's journal. Keys are never
+ * logged. Packets are logged from level 3, and only with their size.
  */
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { Logger } from '../../io/log/logger.ts';
@@ -37,7 +37,7 @@ function traceEvent({ to, event }: EngineEvent, log: Logger): void {
 }
 
 function traceEffect(effect: EngineEffect, log: Logger): void {
-  // A log line is in the log already.
+  // A log effect reaches the log anyway.
   if (effect.type === 'log') return;
   if (effect.type !== 'transmit') {
     return log.write('debug', { code: 'debug-effect', fields: { type: effect.type, detail: brief(effect) } });

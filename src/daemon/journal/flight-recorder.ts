@@ -1,10 +1,10 @@
 /**
- * Writes the journal: what went into the core and what came out of it. The node machine's steps are kept so that they
- * can be made again (core/journal/recording); of the transport machine what it was told and what it asked for, but datagrams only
- * as counts for each second and link, with what became of them. From the milestones of a failover the waterfall is
- * computed while they come in, so that `status` can show the last one without reading a file.
+ * Writes the journal, which records the events that enter the core and the effects that leave it. The steps of the node
+ * machine are recorded completely, so that they can be replayed (`core/journal/recording`). Of the transport, events
+ * and effects are recorded, but packets only as counts per second and link.
  *
- * A fault in here ends the recording, never the daemon.
+ * It also keeps the timing of recent failovers and the latest log lines in memory, for `pairbeat status` and `pairbeat
+ * timeline`. An error while recording a step ends the recording of steps, not the daemon.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -22,11 +22,11 @@ import { checkpointOf } from './checkpoint.ts';
 import { newVerdicts } from './packet-verdicts.ts';
 
 export interface FlightRecorder extends DriverJournal {
-  /** For the engine: sees every step of the node machine. */
+  /** The observer that the engine calls at every step of the node machine. */
   readonly witness: StepObserver;
-  /** For the beginning of a segment. */
+  /** Returns the checkpoint with which a new segment begins. */
   checkpoint(): CheckpointContent;
-  /** Appends what is held back. */
+  /** Appends the buffered steps. */
   flush(): void;
   lastFailover(nowUs: Microseconds): FailoverReport | undefined;
   timeline(nowUs: Microseconds, count: number): TimelineReport;
@@ -40,7 +40,7 @@ export interface FlightRecorderOptions {
     code: string;
     fields: Readonly<Record<string, string | number | boolean>>;
   }) => string;
-  /** The recording of steps has ended with a fault of its own. */
+  /** Called when the recording of steps has ended because of an error. */
   readonly onFault?: (problem: Problem) => void;
 }
 
@@ -50,9 +50,9 @@ type MutablePacketCount = { -readonly [Name in keyof PacketCount]: PacketCount[N
 };
 type PendingOperation = { readonly group: string; readonly index: number; readonly action: 'start' | 'stop' };
 
-/** Lines of the log kept in memory for `timeline`. */
+/** The number of log lines kept in memory for `timeline`. */
 const entriesMax = 500;
-/** Operations whose answer is still to come; more than one a resource never happens. */
+/** Limits the operations that are remembered until their result arrives. A resource never has more than one. */
 const operationsMax = 2000;
 
 export function createFlightRecorder(options: FlightRecorderOptions): FlightRecorder {
@@ -61,7 +61,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
   const links = new Map<LinkId, MutablePacketCount>();
   const entries: { readonly us: Microseconds; readonly text: string }[] = [];
   const steps = createStepWriter(sink);
-  /** What came out of the node machine is written with its step. */
+  /** The effects of the node machine, which are recorded with their step and must not be recorded twice. */
   const nodeEffects = new WeakSet<object>();
   let episodes: readonly Episode[] = [];
   let periodBeganUs: Microseconds = 0;
@@ -138,9 +138,10 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     event(nowUs, { to, event }) {
       if (event.type === 'datagram') return countPackets(nowUs, event.link, event.bytes.length, 'received');
       if (to === 'node' || event.type === 'environment' || event.type === 'socketsDrained') return;
-      // What comes from here and not from the node machine is of the configuration store: large, and nobody's business.
+      // A `send` from outside the node machine is a message of the configuration store, which is large and
+      // confidential.
       if (event.type === 'send') return;
-      // New keys are secrets: that they changed is all that is kept.
+      // Only the fact of a key change is recorded, never the keys.
       const kept = event.type === 'keysChanged' ? { type: event.type } : event;
       sink.append({ kind: 'event', us: nowUs, to, event: kept });
     },

@@ -1,9 +1,12 @@
-/** What became of packets since the last time somebody asked: MAC verdicts, duplicates, replays, losses, by reason. */
+/**
+ * Computes by how much the transport's counters of unusual packets (bad signatures, duplicates, replays, losses) have
+ * grown since the last call. The flight recorder adds the result to its packet record of each second.
+ */
 import type { CounterName } from '../../core/transport/accounts-state.ts';
 
 type Counters = Partial<Record<CounterName, number>>;
 
-/** What happens all the time and to every packet that is as it should be. */
+/** The counters that grow in normal operation, and are left out. */
 const routineCounters: ReadonlySet<string> = new Set([
   'received',
   'accepted',
@@ -12,7 +15,10 @@ const routineCounters: ReadonlySet<string> = new Set([
   'acknowledgements',
 ]);
 
-/** `verdicts` is absent when there is nothing to say; `counters` is what to compare with the next time. */
+/**
+ * Returns the increases as `verdicts`, which is undefined if there are none, and the `counters` to pass as `before`
+ * next time.
+ */
 export function newVerdicts(
   now: Counters,
   before: Counters,

@@ -1,7 +1,7 @@
 /**
- * authkeys is read again while the daemon runs: by the verb `reloadKeys` and by a reload. Either the whole file holds
- * from this moment, or nothing changes and the reason is said. No packet is lost over it: the old keys are accepted until
- * the new ones are, and whatever leaves is signed anew.
+ * Reads authkeys again while the daemon runs, for the `reloadKeys` request and as part of a reload. Either the whole
+ * file takes effect, or nothing changes and the reason is returned. No packet is lost, because the keys are replaced
+ * between two steps of the core, and outgoing packets are signed again with the new key.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -23,15 +23,18 @@ export interface ChangeKeysParts {
 }
 
 export interface ChangeKeysOptions {
-  /** Who asked, for the log. */
+  /** A description of the caller, for the log. */
   readonly who: string;
-  /** Judge, and change nothing. */
+  /** Check the keys without changing anything. */
   readonly dryRun?: boolean;
-  /** The operator knows better than this node what the peer accepts. A file with errors is refused all the same. */
+  /** Change the keys even if the peer is not known to accept them. A file with errors is still rejected. */
   readonly force?: boolean;
 }
 
-/** Problem codes: authkeys-invalid, authentication-self-test-failed, and those of `checkKeyChange`. */
+/**
+ * Changes the keys, and logs any failure. Problem codes: authkeys-invalid, authentication-self-test-failed, and those
+ * of the transport's check of the change.
+ */
 export async function changeKeys(parts: ChangeKeysParts, options: ChangeKeysOptions): Promise<Result<KeysReport>> {
   const changed = await readAndChange(parts, options);
   if (!changed.ok) parts.log.write('error', changed.problem);
@@ -44,7 +47,7 @@ async function readAndChange(parts: ChangeKeysParts, options: ChangeKeysOptions)
   if (authentication === undefined) return failure('authkeys-invalid', firstError(findings));
   const selfTest = testAuthentication(authentication, nodeHashes);
   if (!selfTest.ok) return selfTest;
-  // From here on without a pause: the judgement holds for the moment of the change.
+  // There is no `await` from here on, so the check is still valid when the keys change.
   const { transport } = engine;
   const judged = checkKeyChange(transport, authentication);
   if (!judged.ok && options.force !== true) return judged;

@@ -1,6 +1,7 @@
 /**
- * What a running daemon does about its configuration: reads it again, says another deadtime, starts again with what is
- * installed now. One request after the other.
+ * Handles the requests that change the configuration of a running daemon: a reload (`heartbeat -r` or SIGHUP) and a
+ * restart in place (`heartbeat -R`). It runs them one at a time, and connects `reload.ts` and `restart.ts` to the rest
+ * of the daemon.
  */
 
 import { rmSync } from 'node:fs';
@@ -44,13 +45,13 @@ export interface ConfigurationChangeParts
 
 export interface ConfigurationChange {
   reload(options: ReloadOptions): Promise<Result<ReloadReport>>;
-  /** The configuration that holds, with another deadtime. */
+  /** Makes the core use and announce another deadtime. The rest of the configuration is unchanged. */
   advertise(deadtimeMs: number): void;
-  /** Accepted: the answer goes out, then there is another daemon. */
+  /** Restarts the daemon in place. On success the answer is sent first, and then the process is replaced. */
   restart(who: string): Promise<Result<CommandReport>>;
 }
 
-/** For the answer to reach the tool. */
+/** The time allowed for the answer to reach the client before the process is replaced. */
 const lastAnswerMs = 20;
 
 export function createConfigurationChange(parts: ConfigurationChangeParts): ConfigurationChange {
@@ -64,7 +65,9 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     return done;
   }
 
-  /** In crm mode the resources are those of the cluster's configuration, which a reload has the planner read again. */
+  /**
+   * Loads the files. In crm mode it adds the resources of the active CIB, which the planner rereads after the reload.
+   */
   async function load(): ReturnType<typeof loadConfiguration> {
     const awaitedDevices = parts.live.configuration.links.map(({ device }) => device);
     const loaded = await loadConfiguration(directories, { awaitedDevices });
@@ -90,7 +93,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     driver.feed({ to: 'node', event: { type: 'reconfigure', nowUs, settings: nodeSettings(withDeadtime) } });
   }
 
-  /** The files are checked first: a daemon that would not start with them must not end. */
+  /** Checks the files first, because the daemon must not exit if it could not start again with them. */
   async function restartNow(who: string): Promise<Result<CommandReport>> {
     const loaded = await load();
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
@@ -119,7 +122,10 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
   };
 }
 
-/** No goodbye: to the other node this is a short silence, and the agent host knows what it holds. */
+/**
+ * Replaces this process by a new daemon. The peer is not notified and sees only a short silence, and the agent host
+ * keeps the resources running.
+ */
 function reexecute(parts: ConfigurationChangeParts): void {
   const { driver, host, network, journal, log, pidFiles, fault } = parts;
   parts.runRecord.end('restart');

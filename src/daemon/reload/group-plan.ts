@@ -1,4 +1,7 @@
-/** What a reload would do to the groups of this node, before it is done: from the lists that are in force. */
+/**
+ * Works out what a reload would do to each group: which groups are new, removed or changed, and which of their
+ * resources would be stopped, restarted or started. The result is shown to the user. The core makes the actual changes.
+ */
 
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Engine } from '../../core/engine.ts';
@@ -17,7 +20,8 @@ export function groupPlan({ node }: Engine, wanted: readonly GroupConfiguration[
     const runs = isHeld(group.ownership);
     const plan = next === undefined ? undefined : planChange(resources, next.resources);
     if (next === undefined) {
-      // Read again while nobody is there, it changes at once.
+      // While the peer is up, a group whose resources continue under another key keeps running. Without a peer, it
+      // changes at once.
       if (node.peer.presence === 'up' && runsUntilPeerReloads(node, group, wanted))
         plans.push({ ...empty(key, true), change: 'removed', goesOn: true });
       else if (runs || group.wanted !== undefined)

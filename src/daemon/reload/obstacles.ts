@@ -1,7 +1,8 @@
 /**
- * Whether what haresources names from now on could start on this machine at all. A typing mistake in the name of a service,
- * or an address on a device that is not there, would stop what runs for something that never can: such a reload is
- * refused as a whole. What is in force already is not asked about: it goes on, whatever has become of its script.
+ * Checks before a reload or restart that every new resource could start on this machine. Otherwise a misspelt script
+ * name or a missing device would stop running resources in favour of one that cannot start, so the whole request is
+ * refused. Resources that are already configured are not checked, and keep running even if their script has
+ * disappeared.
  */
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import { sameResource } from '../../core/node/groups/change.ts';
@@ -14,7 +15,10 @@ export interface Obstacle {
   readonly reason: string;
 }
 
-/** `isHeldHere`: this machine has the address because a group of this node has put it there. */
+/**
+ * Returns why a resource could not start, or undefined. `isHeldHere` is true if the address belongs to a configured
+ * group, so that its presence on this machine is expected.
+ */
 export type StartCheck = (resource: ResourceConfiguration, isHeldHere: boolean) => Promise<string | undefined>;
 
 export async function findObstacle(

@@ -1,7 +1,8 @@
 /**
- * Which groups would be started here because of a reload, also by a way round (a device that is named now fences the silent
- * peer, and then what it ran is started). Played on a copy of the node, once with the new settings and once without them:
- * the difference is the reload's. Nothing leaves this file.
+ * Predicts for a dry run which groups a reload would start on this node. That includes indirect starts: a newly added
+ * fence device may fence a silent peer, after which its groups start here. Two copies of the node machine are
+ * simulated, one with the new settings and one without, and the difference is the result. The real node is not
+ * affected.
  */
 
 import { type Microseconds, usPerSecond } from '../../core/base/types.ts';
@@ -13,7 +14,7 @@ import type { NodeState } from '../../core/node/state.ts';
 import { nodeDeadline, stepNode } from '../../core/node/step.ts';
 import type { ReloadStartReport } from '../../protocol/schemas.ts';
 
-/** What comes later than that comes from something else. */
+/** The simulated time. Later starts are not attributed to the reload. */
 const horizonUs = 30 * usPerSecond;
 const stepsMax = 2000;
 
@@ -53,7 +54,9 @@ const startedBy = (effect: NodeEffect): string | undefined =>
     ? effect.operation.group
     : undefined;
 
-/** Everything goes well, each device works, and the silent peer turns out to be off. */
+/**
+ * Returns the result of an effect, assuming that every operation and device succeeds and that the silent peer is off.
+ */
 function answerTo(effect: NodeEffect, nowUs: Microseconds): NodeEvent | undefined {
   switch (effect.type) {
     case 'operation': {

@@ -1,7 +1,8 @@
 /**
- * A running daemon reads its files again: by SIGHUP, by the verb `reload`. All files are checked first, and one error
- * changes nothing. What can be taken up at once is, in an order in which no keepalive is missed: new links are opened
- * before the core hears of them, old ones are closed after.
+ * Reloads the configuration files of a running daemon, after SIGHUP or the `reload` request. All files are checked
+ * first, and any error leaves everything unchanged. Settings that need a restart keep their old values. The others are
+ * applied in an order that loses no keepalive: new links are opened before the core uses them, and old links are closed
+ * afterwards.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -36,7 +37,7 @@ export interface ReloadParts {
   readonly nowUs: () => number;
   readonly load: () => Promise<LoadedConfiguration>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
-  /** What agents get of it, by the names that they see. */
+  /** Returns the agents' environment variables for a configuration. */
   readonly environmentOf: (configuration: Configuration) => Readonly<Record<string, string>>;
   readonly openPing: () => void;
   readonly whyCannotStart: StartCheck;
@@ -47,7 +48,7 @@ export interface ReloadOptions {
   readonly dryRun?: boolean;
 }
 
-/** Problem codes: reload-refused, reload-cuts-links, reload-empties, reload-cannot-start, and those of the keys. */
+/** Problem codes: reload-refused, reload-cuts-links, reload-empties, reload-cannot-start, and those of `changeKeys`. */
 export async function reload(parts: ReloadParts, options: ReloadOptions): Promise<Result<ReloadReport>> {
   const { live, log } = parts;
   const loaded = await parts.load();
@@ -61,7 +62,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   const before = live.configuration;
   const after = loaded.configuration;
   if (!keepsALink(before, after)) return refuse(parts, options, failure('reload-cuts-links', { who: options.who }));
-  // A file cut short looks like this, and the other node would start none of it.
+  // This is probably a truncated file, and would stop all resources without the peer taking them over.
   if (before.groups.length > 0 && after.groups.length === 0)
     return refuse(parts, options, failure('reload-empties', { who: options.who, groups: before.groups.length }));
   const obstacle = await findObstacle(parts.engine.node, after.groups, parts.whyCannotStart);
@@ -89,7 +90,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   for (const { sign, line, effect } of changes)
     log.write('notice', {
       code: 'reload-change',
-      fields: { text: `${sign} ${line}${effect === 'restart' ? ' (only "heartbeat -R" takes this up)' : ''}` },
+      fields: { text: `${sign} ${line}${effect === 'restart' ? ' (applied only by "heartbeat -R")' : ''}` },
     });
   if (keys.value.changed) await parts.reloadKeys({ who });
   apply(parts, before, reloadableConfiguration(before, after));
@@ -108,7 +109,7 @@ function apply(parts: ReloadParts, before: Configuration, after: Configuration):
     to: 'transport',
     event: { type: 'reconfigure', nowUs: parts.nowUs(), settings: transportSettings(after) },
   });
-  // Before the core asks for devices that are new.
+  // The agent host must know new fence devices before the core uses them.
   host.reconfigure({
     environment: parts.environmentOf(after),
     ...tuningFor('agentHost', after.tuning),
@@ -123,7 +124,7 @@ function apply(parts: ReloadParts, before: Configuration, after: Configuration):
   parts.openPing();
 }
 
-/** Who only asks gets the answer, and nothing has happened that the log should tell of. */
+/** Returns the refusal, and logs it unless this is a dry run. */
 function refuse(parts: ReloadParts, { dryRun }: ReloadOptions, refused: Result<never>): Result<never> {
   if (!refused.ok && dryRun !== true) parts.log.write('error', refused.problem);
   return refused;

@@ -1,7 +1,10 @@
 /**
- * `heartbeat -R`: the daemon starts again, in the same process, and what it holds goes on running. The agent host keeps
- * it and watches over it; the new daemon adopts it. For the time in between the other node is told to wait longer, and
- * nothing happens before it has acknowledged that. So an upgrade of the software stops no resource.
+ * Prepares `heartbeat -R`, which restarts the daemon in the same process without stopping any resource, for example
+ * after an upgrade. The agent host keeps the resources running, and the new daemon adopts them. If the deadtime is too
+ * short for a restart, the daemon first announces a longer one and waits until the peer has acknowledged it.
+ *
+ * The guardian, a part of the agent host, stops the resources if the new daemon sends no keepalive within the deadtime
+ * minus a margin.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -15,23 +18,26 @@ import { stageOf } from '../../core/node/state.ts';
 export interface RestartParts {
   readonly engine: Engine;
   readonly configuration: () => Configuration;
-  /** Goes on with the same configuration and another deadtime. */
+  /** Announces another deadtime to the peer. */
   readonly advertise: (deadtimeMs: number) => void;
-  /** Nobody hears this node: the guardian alone counts by another deadtime, from the next keepalive on. */
+  /** Changes the deadtime only for the guardian, from the next keepalive on. It is used when there is no peer. */
   readonly setGuardianDeadtime: (deadtimeMs: number) => void;
   readonly pause: (milliseconds: number) => Promise<void>;
 }
 
-/** What a start takes on a slow and busy machine, with a lot of room. */
+/** The time that a start takes on a slow and busy machine, with a generous margin. */
 const neededMs = 10_000;
 const extraMs = 30_000;
 const pollMs = 20;
-/** The same on an ordinary one: all that there is room for while the other node may come back at any moment. */
+/** The time that a start takes on an ordinary machine. No more can be required when the peer may boot at any moment. */
 const neededAloneMs = 2000;
-/** For operations under way to end, and for the acknowledgement. */
+/** The timeout for running operations to end, and for the peer's acknowledgement. */
 const patienceMs = 15_000;
 
-/** Resolves when the daemon may go. Problem codes: restart-busy, restart-not-covered, restart-alone-too-short. */
+/**
+ * Resolves with success when the daemon may exit. Problem codes: restart-busy, restart-not-covered,
+ * restart-alone-too-short.
+ */
 export async function prepareRestart(parts: RestartParts): Promise<Result<void>> {
   const { engine, pause } = parts;
   if (!(await waitUntil(() => isIdle(engine), pause))) return failure('restart-busy', {});
@@ -52,8 +58,8 @@ export async function prepareRestart(parts: RestartParts): Promise<Result<void>>
 const isAlone = ({ node }: Engine): boolean => stageOf(node) === 'member' && node.peer.presence !== 'up';
 
 /**
- * Nobody is there who could acknowledge a longer deadtime, or take over after the present one. A node that is switched on
- * meanwhile hears nothing and waits for initdead before it starts anything: so long may the guardian wait for us.
+ * Prepares a restart while there is no peer to acknowledge a longer deadtime. A peer that boots meanwhile waits for
+ * `initdead` before it starts anything, so the guardian may wait that long.
  */
 async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
   const { deadtimeMs, initdeadMs } = parts.configuration().timing;
@@ -72,20 +78,26 @@ function leftAfterMargin({ configuration }: RestartParts, deadtimeMs: number): n
   return deadtimeMs - (configured > 0 ? configured : guardianMarginMs(deadtimeMs));
 }
 
-/** The guardian counts by the longer deadtime from the first keepalive that it hears of afterwards. */
+/** Waits for the next keepalive, from which the guardian uses the longer deadtime. */
 function waitForKeepalive({ transport }: Engine, pause: RestartParts['pause']): Promise<boolean> {
   const { sequence, lastKeepaliveUs } = transport;
   return waitUntil(() => transport.lastKeepaliveUs > lastKeepaliveUs && transport.sequence > sequence, pause);
 }
 
-/** Without the peer's word the guardian goes on counting by what the peer was told before. */
+/**
+ * Returns true if this node runs nothing, or if the deadtime that the peer has acknowledged is long enough for a
+ * restart.
+ */
 function hasTimeToRestart(parts: RestartParts): boolean {
   const { node, transport } = parts.engine;
   const holdsNothing = node.groups.every((group) => group.ownership === 'stopped');
   return holdsNothing || leftAfterMargin(parts, transport.ownDeadtime.deadtimeMs) >= neededMs;
 }
 
-/** An operation that is cut in two would make its group unknown, and the next daemon would stop it. */
+/**
+ * Returns true if no operation or handover is in progress. An interrupted operation would leave its group in an unknown
+ * state, and the next daemon would stop it.
+ */
 function isIdle({ node }: Engine): boolean {
   const areGroupsIdle = node.groups.every((group) => group.inFlight === undefined && !isInTransition(group.ownership));
   return areGroupsIdle && !isHandingOver(node) && (stageOf(node) === 'member' || stageOf(node) === 'joining');

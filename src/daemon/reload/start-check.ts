@@ -40,7 +40,7 @@ function whyNoAddress({ args }: ResourceConfiguration, isHeldHere: boolean): str
   );
   return own === undefined
     ? undefined
-    : `${bare} is an address of this machine already (${own[0]}): a stop of the group would take it away. If it was added by hand, remove it first`;
+    : `${bare} is already an address of this machine (${own[0]}), and stopping the group would remove it. If it was added manually, remove it first`;
 }
 
 function whyNoScript({ file }: AgentFile): string | undefined {

@@ -1,6 +1,7 @@
 /**
- * The rehearsal of a start (warm-up.ts): it fills the time for which a daemon waits for its agent host, and one that has to
- * adopt in time goes on with it beside its work.
+ * Runs the JIT warm-up (`warm-up.ts`) while the starting daemon waits for its agent host. Normally the start waits for
+ * it to finish. A daemon that must adopt running resources before the guardian's deadline does not wait, and lets it
+ * continue in the background at a slower pace.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -15,15 +16,16 @@ export interface BackgroundWarmUp {
 
 const backgroundPauseMs = 5;
 
-/** Begins at once, in small pieces. */
+/** Starts the warm-up, which yields to the event loop after each event. */
 export function startWarmUp(configuration: Configuration, log: Log): BackgroundWarmUp {
   let isDaemonRunning = false;
   const pause = (): Promise<void> =>
     new Promise((resolve) => (isDaemonRunning ? setTimeout(resolve, backgroundPauseMs) : setImmediate(resolve)));
-  // Or the first full collection falls into the failback that follows a start. One that is at work has no time for it.
+  // Collecting now keeps the first full garbage collection out of the failback that follows a start. A running daemon
+  // cannot afford that pause.
   const collectUnlessRunning = (): void => (isDaemonRunning ? undefined : collectGarbage());
   return {
-    // Whatever goes wrong in a rehearsal must not end the play.
+    // A failed warm-up is logged, and does not affect the daemon.
     done: warmUp(configuration, pause).then(collectUnlessRunning, (error) =>
       log.write('warning', { code: 'rehearsal-failed', fields: { error: String(error) } }),
     ),

@@ -1,6 +1,7 @@
 /**
- * A node must be able to start beside a full disk: its new generation has to be written before the first packet leaves. So a
- * little room is kept for it. If that is gone too, the start waits until somebody makes room, instead of giving up for good.
+ * Lets the daemon start on a full disk. It must write its new generation number before it sends the first packet, so it
+ * keeps a reserve file in the state directory, and deletes that file when a write finds no space. If that is not
+ * enough, the start waits until space is freed instead of failing.
  */
 import { closeSync, fsyncSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +10,7 @@ import type { Result } from '../../core/base/result.ts';
 import type { Logger } from '../../io/log/logger.ts';
 import { notifyServiceManager } from '../../io/system/notify.ts';
 
-/** A few times what the files of a start need. */
+/** Several times the space that a start needs. */
 const reserveBytes = 64 * 1024;
 const retryMs = 1000;
 
@@ -25,12 +26,12 @@ export async function retryWhileDiskFull<Value>(
     if (result.ok || result.problem.code !== 'disk-full') return result;
     if (releaseReserve(stateDir)) continue;
     if (!isWaiting) log.write('critical', { code: 'start-waits-for-disk', fields: result.problem.fields });
-    notifyServiceManager(`EXTEND_TIMEOUT_USEC=${retryMs * 10_000}\nSTATUS=waits for room on the disk`);
+    notifyServiceManager(`EXTEND_TIMEOUT_USEC=${retryMs * 10_000}\nSTATUS=waiting for free disk space`);
     await delay(retryMs);
   }
 }
 
-/** Without room for it there is none: the next start tries again. */
+/** Creates the reserve file. If there is no space for it, the next start tries again. */
 export function keepReserve(stateDir: string): void {
   const path = reserveOf(stateDir);
   if (statSync(path, { throwIfNoEntry: false })?.size === reserveBytes) return;

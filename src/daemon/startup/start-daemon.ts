@@ -1,7 +1,8 @@
 /**
- * Makes the parts of a node from its configuration: identity, records, core, links, agent host, journal, in the order in
- * which each needs the one before. The first packet leaves only after the new generation is on disk and the host has
- * said what already runs here.
+ * Starts the daemon from a checked configuration; the `heartbeat` command calls it. It creates the parts in dependency
+ * order (log, planner, node identity, stored records, core, links, agent host client, journal), and hands them to
+ * `RunningNode`. The first packet is sent only after the new generation number is on disk and the agent host has
+ * reported which resources already run.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -49,18 +50,18 @@ import { keepReserve, retryWhileDiskFull } from './full-disk.ts';
 export interface DaemonOptions {
   readonly directories: Directories;
   readonly configuration: Configuration;
-  /** Warnings of the configuration, for the log. */
+  /** The warnings about the configuration, which are written to the log. */
   readonly warnings: readonly Problem[];
 }
 
-/** Resolves once the node is up; the process then lives until it is stopped. */
+/** Resolves once the node is up. The process then runs until it is stopped. */
 export async function startDaemon(options: DaemonOptions): Promise<Result<void>> {
   const { directories } = options;
-  // Before anybody in there is talked to: it may have belonged to another user.
+  // The run directory is secured before any socket in it is used, because it may have belonged to another user.
   const prepared = prepareRunDirectory(directories.runDir);
   if (!prepared.ok) return prepared;
   mkdirSync(directories.stateDir, { recursive: true, mode: 0o755 });
-  // Before anything of a running daemon is touched: its generation, its ports, its agent host.
+  // This check comes first, so that a second daemon never touches the generation, ports or agent host of a running one.
   const free = await findRunningDaemon(directories.runDir);
   if (!free.ok) return free;
   const clock = createClock();
@@ -164,7 +165,10 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   return up.ok ? up : refuse(log, up.problem);
 }
 
-/** The planner has the configuration of the cluster: what runs here is known when it has answered. */
+/**
+ * In crm mode, starts the planner and waits for the CIB, which defines the resources. Returns undefined in haresources
+ * mode.
+ */
 async function openCrmMode(
   { configuration, directories }: DaemonOptions,
   log: Logger,
@@ -198,7 +202,7 @@ async function openCrmMode(
   return crm;
 }
 
-/** For scripts that cannot wait for a program to start. */
+/** Opens the files from which agents read node attributes without having to start a Node.js process. */
 function openAttributeFiles(runDir: string, nodes: { readonly self: string; readonly peer: string }, log: Logger) {
   return createAttributeFiles(join(runDir, 'known'), nodes, (error) => reportUnwritable(runDir, log, error));
 }
@@ -207,7 +211,7 @@ function reportUnwritable(directory: string, log: Logger, { code, message }: Nod
   log.write('warning', { code: 'attribute-files-unwritable', fields: { directory, error: code ?? message } });
 }
 
-/** A pid file may be missing; the socket that every tool uses is answered by a daemon that lives. */
+/** Fails if a daemon answers on the status socket. That is more reliable than a pid file, which may be missing. */
 function findRunningDaemon(runDir: string): Promise<Result<void>> {
   return clearStaleSocket(join(runDir, controlSockets.read.name));
 }

@@ -1,7 +1,7 @@
 /**
- * Plays a few failovers and planned moves on a scratch copy of the core before a real one comes, so that their paths are compiled
- * when they are needed (the first pass of cold JavaScript costs milliseconds, a rehearsed one a fraction of one). Nothing
- * leaves this file: effects go to the other scratch node or nowhere. It runs in small pieces between real work.
+ * Warms up the JIT compiler at startup, by running a few failovers and handovers between two scratch copies of the
+ * core. Cold JavaScript would add milliseconds to the first real takeover; compiled code needs a fraction of one. The
+ * scratch nodes do no I/O: their packets go to each other, and their other effects get a made-up answer or are dropped.
  */
 
 import { type NodeName, usPerMs } from '../../core/base/types.ts';
@@ -22,7 +22,7 @@ import { createFlightRecorder, type FlightRecorder } from '../journal/flight-rec
 
 const rounds = 9;
 const groupsMax = 3;
-/** Events in one round at the most: a rehearsal that does not end is given up, it decides nothing. */
+/** The maximum number of events in one round. A round that does not finish is simply abandoned. */
 const eventsMax = 400;
 
 interface ScratchNode {
@@ -32,7 +32,7 @@ interface ScratchNode {
   alive: boolean;
 }
 
-/** What happens to the owner once both nodes are at rest, one after the other. */
+/** Something that happens to the owner of the groups once both nodes are idle. */
 type Trigger = (owner: ScratchNode, nowUs: number) => void;
 
 const commandTrigger =
@@ -46,11 +46,11 @@ const crash: Trigger = (owner) => {
   owner.alive = false;
 };
 
-/** `pause` is awaited between any two events; it lets real work pass. */
+/** Runs all rounds. `pause` is awaited between any two events, so that real work can proceed. */
 export async function warmUp(configuration: Configuration, pause: () => Promise<void>): Promise<void> {
   const other = configuration.nodes.find((node) => node !== configuration.localNode);
   if (other === undefined) return;
-  // In crm mode a move is another plan, and plans are carried out in any case.
+  // In crm mode a handover is just another plan, and every round executes plans anyway.
   const moves = configuration.crm === undefined ? [commandTrigger('standby'), commandTrigger('takeover')] : [];
   const scenarios = [[...moves, crash], [crash], [stop]];
   for (let round = 0; round < rounds; round++) {
@@ -91,7 +91,7 @@ async function runRound(
       trigger(owner, nowUs);
       continue;
     }
-    // Both are quiet: time jumps to the next deadline.
+    // Neither node has an event, so time jumps to the next deadline.
     const deadlines = pair.filter((node) => node.alive).map((node) => engineDeadline(node.engine) ?? nowUs + waitUs);
     nowUs = Math.max(nowUs, Math.min(...deadlines));
     for (const node of pair)
@@ -100,7 +100,7 @@ async function runRound(
   }
 }
 
-/** Each knows the other, and nothing is on its way. */
+/** Returns true if the node is a member, sees its peer, and has no operation or handover in progress. */
 function isIdle({ engine: { node } }: ScratchNode): boolean {
   const isSettled = node.groups.every(({ ownership }) => ownership === 'running' || ownership === 'stopped');
   return stageOf(node) === 'member' && node.peer.presence === 'up' && node.handoverPhase.value === 'idle' && isSettled;
@@ -124,7 +124,7 @@ function deliver(effects: readonly EngineEffect[], self: ScratchNode, peer: Scra
   }
 }
 
-/** What hosts, disks and sockets would say, at their best. */
+/** Returns the event with which the agent host, the planner, the disk or the network would report success. */
 export function answerTo(effect: EngineEffect, nowUs: number): EngineEvent | undefined {
   switch (effect.type) {
     case 'operation': {
@@ -149,7 +149,7 @@ export function answerTo(effect: EngineEffect, nowUs: number): EngineEvent | und
   }
 }
 
-/** Crm mode: whoever asks is to run everything, in its order. */
+/** Returns a plan that starts all stopped resources on the requesting node, one after another. */
 function planFor({ id, nodes: [self] }: CrmQuestion): CrmPlan {
   const stopped = Object.entries(self?.resources ?? {}).filter(([, presence]) => presence === 'stopped');
   const tasks = stopped.map(([resource], at) => ({
@@ -161,16 +161,17 @@ function planFor({ id, nodes: [self] }: CrmQuestion): CrmPlan {
   return { id, tasks, idle: [] };
 }
 
-/** Queued events are believed when they are taken, not when they were queued: time must not run backwards. */
+/** Stamps a queued event with the time of its delivery, because the core's time must not run backwards. */
 function retimed(event: EngineEvent, nowUs: number): EngineEvent {
   return { ...event, event: { ...event.event, nowUs } } as EngineEvent;
 }
 
 function actor(configuration: Configuration, localNode: NodeName, round: number): ScratchNode | undefined {
-  // Many groups take the same ways as a few, and longer.
+  // A few groups exercise the same code as many, in less time.
   const groups = configuration.crm === undefined ? configuration.groups.slice(0, groupsMax) : configuration.groups;
   const engine = createEngine(
-    // Nobody answers here, and nothing that matters in a takeover depends on it.
+    // Ping nodes and built-in programs are left out: nothing answers pings here, and a takeover does not depend on
+    // them.
     { ...configuration, localNode, groups, pingNodes: [], builtInPrograms: [] },
     {
       uuid: (localNode === configuration.localNode ? 'a' : 'b').repeat(32),

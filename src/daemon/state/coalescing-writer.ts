@@ -1,6 +1,7 @@
 /**
- * Keeps the queue before a slow disk bounded: of each file at most one write is under way and one waits, the newest. A
- * newer content says all that an older one said, so whoever waits for the older one is told how the newer one went.
+ * Keeps the queue of writes to a slow disk bounded. For each file, at most one write is in progress and one waits. A
+ * newer content replaces the waiting one, because each write has the file's complete content, and the callbacks of both
+ * get the newer write's result. `records.ts` uses it for the state directory.
  */
 import type { Result } from '../../core/base/result.ts';
 
@@ -14,7 +15,7 @@ interface Waiting {
 
 export class CoalescingWriter {
   readonly #start: StartWrite;
-  /** By name, while a write of it is under way: what comes after it. */
+  /** Has an entry for each file that is being written. The value is the write that follows, if there is one. */
   readonly #nextWrites = new Map<string, Waiting | undefined>();
 
   constructor(start: StartWrite) {

@@ -1,8 +1,8 @@
 /**
- * Weight and site of the two nodes: `hostcache` in the state directory, one line `name<TAB>uuid<TAB>weight<TAB>site` each,
- * as Heartbeat 3 reads and writes it, and `delhostcache` with the nodes that were removed and not heard since. Nothing of it decides anything
- * in a pair; tools and scripts ask for it. It learns from the messages `setweight` and `setsite`, this node's own
- * among them.
+ * Keeps the weight and site of each node in the file `hostcache` of the state directory, in Heartbeat 3's format
+ * `name<TAB>uuid<TAB>weight<TAB>site`. The file `delhostcache` lists the nodes that were deleted and have not been seen
+ * since. The values affect no decision in a pair; they exist for commands and scripts that query them. They are updated
+ * from the `setweight` and `setsite` messages of either node.
  */
 import { join } from 'node:path';
 import type { ClusterEvent } from '../../core/node/effects.ts';
@@ -12,30 +12,30 @@ import type { Log } from '../../ports/log.ts';
 
 export interface WeightAndSite {
   readonly weight: number;
-  /** Empty: not told. */
+  /** Empty if no site has been set. */
   readonly site: string;
 }
 
 export interface HostCache {
   weightAndSiteOf(node: string): WeightAndSite;
-  /** `setweight` and `setsite` are taken over; everything else is none of its business. */
+  /** Applies `setweight` and `setsite` messages, and restores a deleted node that reappears. */
   onClusterEvent(event: ClusterEvent): void;
-  /** The node's weight and site are forgotten and its name is kept among the removed ones. */
+  /** Discards the node's weight and site, and adds it to the deleted nodes. */
   remove(node: string): void;
-  /** What was asked for so far is on disk, or has failed and was logged. */
+  /** Resolves when all pending writes have finished or have failed and been logged. */
   settled(): Promise<void>;
 }
 
 export interface HostCacheOptions {
   readonly stateDir: string;
   readonly nodes: readonly string[];
-  /** 32 hexadecimal digits; empty while not known. */
+  /** Returns a node's UUID as 32 hexadecimal digits, or an empty string if it is not known yet. */
   readonly uuidOf: (node: string) => string;
   readonly log: Log;
   readonly files?: FileOperations;
 }
 
-/** What a node has that nobody has given a weight: Heartbeat's own default. */
+/** Heartbeat's defaults. */
 export const defaultWeightAndSite: WeightAndSite = { weight: 100, site: '' };
 
 export const weightMax = 1_000_000;
@@ -98,7 +98,7 @@ export function createHostCache(options: HostCacheOptions): HostCache {
     weightAndSiteOf: (node) => byNode.get(node) ?? defaultWeightAndSite,
     onClusterEvent({ fields }) {
       const { t: type, src = '', st = '' } = fields;
-      // It is there again: nobody has removed it any more.
+      // A deleted node that is alive again no longer counts as deleted.
       if (type === 'status' && st !== 'dead' && removed.delete(src)) save();
       const name = (fields['node'] ?? '').toLowerCase();
       if (!nodes.includes(name)) return;
@@ -117,7 +117,9 @@ export function createHostCache(options: HostCacheOptions): HostCache {
   };
 }
 
-/** `undefined`: it says nothing of weight or site, or something that is neither. */
+/**
+ * Returns the values after a `setweight` or `setsite` message, or undefined for any other message or an invalid value.
+ */
 function applyMessage(weightAndSite: WeightAndSite, fields: ClusterEvent['fields']): WeightAndSite | undefined {
   const { t: type, weight = '', site = '' } = fields;
   if (type === 'setweight' && isWeight(weight)) return { ...weightAndSite, weight: Number(weight) };
@@ -127,7 +129,7 @@ function applyMessage(weightAndSite: WeightAndSite, fields: ClusterEvent['fields
 
 export const isWeight = (text: string): boolean => /^\d{1,7}$/.test(text) && Number(text) <= weightMax;
 
-/** Weight and site may be missing, as in files of older versions. */
+/** Parses the file, and counts the invalid lines. Weight and site may be missing, as in files of older versions. */
 export function parseHostCache(text: string): {
   readonly entries: { readonly name: string; readonly uuid: string; readonly place: WeightAndSite }[];
   readonly ignored: number;
@@ -147,12 +149,12 @@ function textOf(file: string): string {
   try {
     return readPlainFile(file, bytesMax)?.toString() ?? '';
   } catch {
-    // Most pairs have none.
+    // Most pairs have no such file.
     return '';
   }
 }
 
-/** 8-4-4-4-12, the written form of RFC 9562. */
+/** Formats a UUID in the 8-4-4-4-12 form of RFC 9562. */
 function withDashes(uuid: string): string {
   const hex = uuid.padEnd(32, '0');
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-');

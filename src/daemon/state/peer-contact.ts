@@ -1,4 +1,8 @@
-/** Reads the record of the peer that the previous daemon left (core/node/fencing/predecessor.ts). */
+/**
+ * Parses the record of the previous daemon's last contact with the peer. With it, a daemon that restarts while the peer
+ * is silent knows how long the silence has lasted, and need not wait the whole `initdead`
+ * (`core/node/fencing/predecessor.ts`).
+ */
 
 import { jsonParser } from '../../core/base/json.ts';
 import type { Result } from '../../core/base/result.ts';
@@ -26,8 +30,8 @@ const parsePeerContact = jsonParser({
 });
 
 /**
- * A record that is damaged, of another boot, or about an earlier incarnation of the peer counts as missing. Unlike other records it never
- * prevents a start: without it the daemon only waits longer.
+ * Returns undefined for a record that is damaged, from another boot, or about an earlier incarnation of the peer.
+ * Unlike other records, it never prevents a start: without it, the daemon only waits longer.
  */
 export function peerContactIn(
   read: Result<Uint8Array | undefined>,

@@ -1,7 +1,9 @@
 /**
- * The small files that outlive the daemon: highest generation heard of each peer, groups whose stop failed, groups taken
- * on silence, unmanaged groups, the SPLIT record, a peer known to be off, whether silence permits anything. A failed stop is a fact about this boot of the machine: after a reboot nothing of it can
- * run any more, so the record carries the kernel's boot id and counts only under the same.
+ * Reads and writes the small JSON files in the state directory that outlive the daemon. The core requests the writes,
+ * and the next daemon reads the files at startup.
+ *
+ * Some records, such as a failed stop, are true only until the machine reboots. Every record therefore carries the
+ * kernel's boot ID, and those records count only under the same ID. `StoredRecords` lists what is kept.
  */
 import { readFileSync } from 'node:fs';
 import { assert } from '../../core/base/assert.ts';
@@ -42,10 +44,22 @@ const unmanagedFile = 'unmanaged.json';
 const crmFailuresFile = 'crm-failures.json';
 const fencedPeerFile = 'fenced-peer.json';
 const fencingRuleFile = 'fencing-rule.json';
-/** More peers than ever shared one pair's key. */
+/** Limits the remembered UUIDs of the peer. A real pair has far fewer. */
 const peersMax = 32;
 
-/** What earlier lives of this node left behind. */
+/**
+ * The records that earlier daemons left.
+ *
+ *  - `persistedPeers`: the highest generation seen from each UUID of the peer.
+ *  - `stickyStopFailures`, `stuckAtPeer`: the groups whose stop failed here (in this boot) and on the peer.
+ *  - `takenOnSilence`: the groups taken over without fencing in this boot.
+ *  - `splitGroups`: the groups of a split brain that no operator has acknowledged.
+ *  - `unmanaged`, `unmanagedAtPeer`: the unmanaged groups here (in this boot) and on the peer.
+ *  - `crmFailures`: the resource failures of crm mode in this boot.
+ *  - `fencedPeer`: the confirmation, from this boot, that the peer is off.
+ *  - `fencingRule`: whether a takeover requires fencing.
+ *  - `peerContact`: the last contact with the peer in this boot.
+ */
 export interface StoredRecords {
   readonly persistedPeers: readonly PersistedPeer[];
   readonly stickyStopFailures: readonly string[];
@@ -61,9 +75,9 @@ export interface StoredRecords {
 }
 
 export interface Records extends DurableRecords, StoredRecords {
-  /** No daemon was ever started with this state directory. */
+  /** True if no daemon has run with this state directory before. */
   readonly firstStart?: boolean;
-  /** Attributes that an earlier daemon of this boot kept of this node. */
+  /** The transient node attributes that an earlier daemon of this boot left. */
   readonly attributes?: readonly AttributeChange[];
 }
 
@@ -78,7 +92,8 @@ export async function openRecords(
   if (!next.value.ok) return next.value;
   const written = next.value.value;
   let peers = written.persistedPeers;
-  // A disk answers with a result; what it throws is a broken invariant, and ends the daemon as an unhandled rejection.
+  // The disk port returns errors as results. An exception is a broken invariant, and ends the daemon as an unhandled
+  // rejection.
   const writes = new CoalescingWriter((name, bytes, done) => void disk.write(name, bytes).then(done));
   const write = (name: string, bytes: Uint8Array): Promise<Result<void>> =>
     new Promise((resolve) => writes.write(name, bytes, resolve));
@@ -95,7 +110,10 @@ export async function openRecords(
   });
 }
 
-/** Asks for one file after the other by its name; takes what the disk port says of each. */
+/**
+ * Reads all records. It yields each file name and expects the file's content back, so that both the daemon and the
+ * simulator's synchronous disk can drive it.
+ */
 export function* readRecords(bootId: string): Generator<string, Result<StoredRecords>, Result<Uint8Array | undefined>> {
   const persisted = parseRecord(peersFile, yield peersFile, parsePeers);
   if (!persisted.ok) return persisted;
@@ -117,7 +135,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   if (!fenced.ok) return fenced;
   const rule = parseRecord(fencingRuleFile, yield fencingRuleFile, parseFencingRule);
   if (!rule.ok) return rule;
-  /** What these say of running groups holds for one boot of the machine only. */
+  /** Returns the groups of a record only if it was written in this boot. */
   const ofThisBoot = (record: GroupsRecord | undefined): readonly string[] =>
     record?.bootId === bootId ? record.groups : [];
   const persistedPeers = (persisted.value ?? []).map(
@@ -145,13 +163,19 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   });
 }
 
-/** A newer incarnation is on disk before it is believed: where one is, what was fenced has come back since. */
+/**
+ * Drops the fencing confirmation if a newer generation of the peer is on disk, which means that the peer has come back
+ * since. A generation is always stored before it is accepted.
+ */
 function stillOff(proof: FenceProof | undefined, peers: readonly PersistedPeer[]): FenceProof | undefined {
   const heardLast = peers.at(-1)?.generation ?? 0;
   return proof !== undefined && heardLast <= proof.peerGeneration ? proof : undefined;
 }
 
-/** Oldest first: the last entry of a name is its present uuid. */
+/**
+ * Adds or updates a peer. The list is ordered oldest first, so the last entry has the peer's current UUID. `life` is
+ * its incarnation ID.
+ */
 export function withPeer(
   peers: readonly PersistedPeer[],
   node: NodeName,
@@ -165,7 +189,7 @@ export function withPeer(
 
 export const peersContent = (peers: readonly PersistedPeer[]): Uint8Array => encode(peers);
 
-/** `content`: JSON of an object, as the core wants it kept. */
+/** Returns the file content for a record, which is the core's JSON object plus the boot ID. */
 export function recordContent(content: string, bootId: string): Uint8Array {
   const record = parseObject(content);
   assert(record.ok, 'the core persists only JSON objects');
@@ -173,8 +197,9 @@ export function recordContent(content: string, bootId: string): Uint8Array {
 }
 
 /**
- * `undefined` where there is no such file. The disk port has verified a checksum, so anything else than what this code
- * writes is another version's: it is refused, since an empty record would forget a failed stop (S9) or a generation (S16).
+ * Parses one record, or returns undefined if the file does not exist. The disk port has verified a checksum, so content
+ * that does not match the schema comes from an incompatible version. It is an error, because treating it as empty would
+ * break S9 (a failed stop blocks every start) or S16 (no replay).
  */
 function parseRecord<Value>(
   file: string,

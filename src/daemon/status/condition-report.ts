@@ -1,4 +1,8 @@
-/** How the pair is, from what the core knows, the links, and every alarm. */
+/**
+ * Builds the `condition` section of the status, which states whether the pair is healthy and lists the reasons if it is
+ * not. It combines the troubles that the core knows of with rejected packets, dead links and alarms. The first trouble
+ * determines the overall state.
+ */
 
 import type { Problem } from '../../core/base/result.ts';
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
@@ -20,7 +24,7 @@ export function conditionReport(
     ...rejectedPacketTroubles(node, transport, nowUs),
     ...deadLinks(node, nodes),
   ];
-  // An alarm is a reason of its own only where nothing else says that something is wrong.
+  // Alarms are listed only if nothing else shows that something is wrong.
   const all = known.length > 0 ? known : alarms.map((problem) => ({ state: 'degraded' as const, problem }));
   const troubles = all.map(({ state, problem }) => {
     const { what, advice } = describe(problem);
@@ -29,7 +33,10 @@ export function conditionReport(
   return { state: troubles[0]?.state ?? 'healthy', troubles };
 }
 
-/** Packets that are refused, while nothing of the other node is believed: its keys, its generation, a copy of this machine. */
+/**
+ * Returns the reasons why packets were recently rejected, such as wrong keys, an outdated generation or a duplicate
+ * node. They are shown only while the nodes do not communicate in both directions.
+ */
 function rejectedPacketTroubles(
   { peer, options }: NodeState,
   transport: Engine['transport'],

@@ -1,4 +1,8 @@
-/** The part of the status about fencing: the devices as they last answered, and what is under way or proven. */
+/**
+ * Builds the `fencing` section of the status from the state of the node machine: the last test result of each device,
+ * whether the peer can fence this node, the fencing that is in progress or confirmed, and the history. The section is
+ * absent if fencing is not configured.
+ */
 
 import { usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf, healthOf } from '../../core/node/fencing/fencing-state.ts';

@@ -1,4 +1,7 @@
-/** What `status` says of monitoring: of each resource what its status said last and how long ago, and who works on what. */
+/**
+ * Builds two parts of a group's entry in the status. `monitoring` has the last monitor result of each resource with its
+ * age, and the recent failures. `unmanaged` names the node on which an operator has set the group unmanaged.
+ */
 
 import { usPerMs } from '../../core/base/types.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';

@@ -1,4 +1,7 @@
-/** The part of the status that shows that this node waits for a peer that it has not heard, and what ends the wait. */
+/**
+ * Builds the `peerWait` section of the status. It appears while a node that has just started has not seen its peer, and
+ * shows what happens next: a takeover, fencing, or further waiting for the peer or an operator.
+ */
 
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf } from '../../core/node/fencing/fencing-state.ts';

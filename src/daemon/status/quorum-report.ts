@@ -1,4 +1,7 @@
-/** The part of the status about quorum. */
+/**
+ * Builds the `quorum` section of the status, which `pairbeat quorum` prints. Each node has one vote, and the core
+ * decides whether this node has quorum.
+ */
 import { quorumOf, votes } from '../../core/node/quorum.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { describeLine } from '../../messages/catalogue.ts';

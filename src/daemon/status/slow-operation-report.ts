@@ -1,4 +1,7 @@
-/** What `status` says of a start or a stop that takes long: what is waited for, until when, and which process it is. */
+/**
+ * Builds the `underWay` part of a group's status, for a start or stop that is taking long. It names the resource, the
+ * elapsed time, the timeout, and the process group that an operator could kill.
+ */
 
 import { usPerMs } from '../../core/base/types.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
@@ -8,10 +11,10 @@ import { inventoryKey } from '../../io/agents/inventory-key.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { GroupReport } from '../../protocol/status.ts';
 
-/** Most services are up by then; who looks sooner sees `starting`. */
+/** Most resources start within this time. Before it, the status shows only `starting` or `stopping`. */
 const reportAfterMs = 60_000;
 
-/** The process group of the script that carries out an operation, if there is one. */
+/** Returns the process group of the script that runs an operation, if there is one. */
 export type ProcessGroupOf = (operation: Operation) => number | undefined;
 
 export function slowOperationReport(
@@ -37,7 +40,10 @@ export function slowOperationReport(
   };
 }
 
-/** The agent host writes down what it runs before it runs it; also one of an earlier version does. */
+/**
+ * Looks process groups up in the agent host's inventory file. Hosts of all releases record an operation there before
+ * they run it.
+ */
 export function processGroupsIn(runDir: string | undefined): ProcessGroupOf {
   return (operation) => {
     if (runDir === undefined) return undefined;

@@ -1,4 +1,8 @@
-/** Puts the status together from both machines. Ages instead of times, "unknown" where nothing is known (S20). */
+/**
+ * Builds the status that the daemon returns to `pairbeat status`, `cl_status` and other commands, from the state of the
+ * transport and the node machine. The other files in this folder build single sections. Times are given as ages, and
+ * anything that is not currently known is reported as `unknown` (S20, honest status).
+ */
 
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
@@ -36,12 +40,12 @@ export interface StatusInputs {
   readonly version: string;
   readonly pid: number;
   readonly hostPid: number;
-  /** Links whose own socket does not work at present. */
+  /** The links whose local socket currently does not work. */
   readonly failedLinks: ReadonlySet<string>;
   readonly lastFailover: FailoverReport | undefined;
   readonly counters: Readonly<Record<string, number>>;
   readonly weightAndSiteOf: (node: string) => WeightAndSite;
-  /** Programs, watchdog, and the alarms about them. */
+  /** The state of the respawn programs and the watchdog, and the daemon's own alarms. */
   readonly supervision?: ReturnType<MachineSupervision['report']>;
   readonly directories?: Pick<Directories, 'runDir'>;
 }
@@ -150,7 +154,7 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
   return [self, other];
 }
 
-/** What nobody has changed goes without saying. */
+/** Returns only the values that differ from the defaults. */
 function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<WeightAndSite> {
   return {
     ...(weight === defaultWeightAndSite.weight ? {} : { weight }),
@@ -197,7 +201,7 @@ function peerGroupStatus(node: NodeState, group: GroupState): GroupReport['holdi
   return isCurrent && statement !== undefined ? statusNameOf(statement.ownership) : 'unknown';
 }
 
-/** Only the node that asks the planner knows. */
+/** Returns why a resource is not running. Only the coordinator, which requests the plans, knows that. */
 function idleReport(state: NodeState, { key }: GroupState): Pick<GroupReport, 'idle'> {
   const why = whyIdle(state, key);
   return why === undefined ? {} : { idle: why };
@@ -247,7 +251,10 @@ function splitReport(node: NodeState, nowUs: number): { sinceMs: number; groups:
   return { sinceMs: ms(nowUs - split.healedUs), groups: split.groups, text: `${text.what} ${text.advice}`.trim() };
 }
 
-/** For `pairbeat check --peer`. Nodes that agree have the same lines. */
+/**
+ * Returns the configuration digests and lines of both nodes, for `pairbeat check --peer`. If the digests match, the
+ * peer's lines are this node's own.
+ */
 export function configurationReport({ options, peer, exchange }: NodeState): ConfigurationReport {
   const { self, configurationDigest: digest, configurationMeaning: meaning } = options;
   const { configurationDigest: theirs } = peer;

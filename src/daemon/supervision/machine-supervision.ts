@@ -1,7 +1,7 @@
 /**
- * What the daemon does for its machine beside managing resources, in one place: programs of respawn and failfast lines,
- * the watchdog, systemd's supervision, and the alarms about them. All of it hangs on one sign, that a keepalive has gone
- * out.
+ * Combines the daemon's duties apart from resources: the `respawn` and `failfast` programs, the state of the watchdog,
+ * notifications to systemd, the real-time priority, and the alarms about these and about the disk. `running-node.ts`
+ * calls it after each keepalive, and the status includes its report.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -21,14 +21,14 @@ import { createRespawnPrograms } from './respawn-programs.ts';
 import { createSystemdNotifier } from './systemd-notifier.ts';
 
 export interface MachineSupervision {
-  /** For the agent host's words about programs and watchdog. */
+  /** The handlers for the agent host's reports about respawn programs and the watchdog. */
   readonly handlers: Required<Pick<AgentHostHandlers, 'services' | 'watchdog'>>;
   /** Switches from the startup priority to the configured one. */
   applyPriority(hostPid: () => number): void;
   keepaliveSent(): void;
-  /** An operator's cleanup. */
+  /** Handles `pairbeat cleanup`: restarts the programs that were given up, and clears the alarm about crashes. */
   retry(): void;
-  /** Before the daemon ends on purpose: stops the programs, last first. */
+  /** Stops the respawn programs in reverse order, before the daemon exits. */
   end(): Promise<void>;
   report(): {
     readonly services: readonly RespawnView[];
@@ -46,7 +46,7 @@ export interface MachineSupervisionParts extends PriorityParts {
   readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes'>;
 }
 
-/** Programs get 5 s each before they are killed; a long list is not waited for to its end. */
+/** The longest wait for all respawn programs to stop. Each gets 5 s before it is killed. */
 const stopTimeoutMs = 60_000;
 const diskCodes = ['disk-full', 'disk-read-only', 'disk-failed'];
 

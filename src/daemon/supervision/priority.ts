@@ -1,4 +1,8 @@
-/** The daemon's scheduling priority: real-time if ha.cf asks for it, for as long as neither it nor its agent host stays busy. */
+/**
+ * Sets the daemon's scheduling priority, which is real-time unless ha.cf says `realtime off`. If the daemon or its
+ * agent host uses the CPU continuously, it loses that priority for a while and an alarm is raised, so that it cannot
+ * starve the machine.
+ */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { setRealtime } from '../../io/system/realtime.ts';
 import { checkIntervalMs, createRealtimeGuard } from '../../io/system/realtime-guard.ts';
@@ -13,7 +17,7 @@ export interface PriorityParts {
   readonly log: Log;
 }
 
-/** Called once, when the start is over. */
+/** Called once, at the end of the start. */
 export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPid: () => number): void {
   const { configuration, clock, log } = parts;
   if (!configuration.realtime.enabled) return restoreNice();

@@ -1,6 +1,7 @@
 /**
- * The programs of respawn and failfast lines, seen from the daemon: which are to run and from when on, what tools and
- * alarms say of them, and that they are stopped before the daemon ends. The agent host runs them.
+ * The daemon's side of the `respawn` and `failfast` programs in ha.cf, which the agent host runs. It tells the host
+ * when to start and stop them, keeps their state for the status, and raises an alarm for a program that has been given
+ * up. Messages and problem codes still call these programs services.
  */
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';
@@ -8,13 +9,13 @@ import type { AgentHost } from '../../ports/agents.ts';
 import type { DaemonAlarms } from '../daemon-alarms.ts';
 
 export interface RespawnPrograms {
-  /** The cluster has formed: every node was heard or declared dead. Said again and again; only another list makes a difference. */
+  /** Starts the programs once the peer has been seen or declared dead. Repeated calls with the same list do nothing. */
   begin(programs: readonly RespawnConfiguration[]): void;
-  /** From the agent host, after each change. */
+  /** Receives the state of all programs from the agent host, after each change. */
   onViews(views: readonly RespawnView[]): void;
-  /** An operator's cleanup: programs that were given up are tried again. */
+  /** Restarts the programs that were given up, for `pairbeat cleanup`. */
   retry(): void;
-  /** Resolves when all have ended, or when the time is over. */
+  /** Stops all programs, and resolves when they have ended or the timeout has expired. */
   stopAll(timeoutMs: number): Promise<void>;
   views(): readonly RespawnView[];
 }
@@ -29,7 +30,7 @@ export function createRespawnPrograms(
   let allStopped: (() => void) | undefined;
   return {
     begin(programs) {
-      // An empty list is said too: there may still be programs of an earlier configuration.
+      // An empty list is sent too, because programs of an earlier configuration may still be running.
       if (programs === wanted || ending) return;
       wanted = programs;
       host.setRespawnPrograms(programs);

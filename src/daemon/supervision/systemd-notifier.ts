@@ -1,23 +1,23 @@
 /**
- * systemd's eyes on the daemon: WATCHDOG=1 when it asked for it (WatchdogSec=, WATCHDOG_USEC), and a line of STATUS.
- * Both are sent when a keepalive has gone out, by no timer: a daemon that hangs falls silent here too, and is restarted
- * after the agent host has released what it held.
+ * Sends the daemon's notifications to systemd: `WATCHDOG=1` if the unit has `WatchdogSec=`, and a `STATUS=` line. Both
+ * are triggered by keepalives and not by a timer. So a daemon that stops sending keepalives also stops notifying, and
+ * systemd restarts it after the agent host has released its resources.
  */
 import { notifyServiceManager, watchdogIntervalMs } from '../../io/system/notify.ts';
 import type { Clock } from '../../ports/clock.ts';
 
 export interface SystemdNotifier {
-  /** A keepalive has gone out. */
+  /** Called after each keepalive. */
   keepaliveSent(): void;
 }
 
 export interface SystemdNotifierOptions {
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly keepaliveMs: number;
-  /** One line; asked for at most once a second. */
+  /** Returns the status line. It is called at most once per second. */
   readonly status: () => string;
   readonly notify?: (state: string) => void;
-  /** Half of what systemd waits; undefined when it does not. */
+  /** Half of systemd's watchdog timeout, or undefined if that watchdog is off. */
   readonly intervalMs?: number | undefined;
 }
 
@@ -30,7 +30,7 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
   let lastWatchdogUs = Number.NEGATIVE_INFINITY;
   let statusUs = Number.NEGATIVE_INFINITY;
   let lastStatus = '';
-  // Keepalives that are rarer than systemd expects a sign of life: it is asked for more patience.
+  // If keepalives are too rare for systemd's timeout, systemd is asked to extend it.
   const neededMs = 2 * keepaliveMs;
   const intervalMs = requestedMs === undefined ? undefined : Math.max(requestedMs, neededMs);
   if (requestedMs !== undefined && intervalMs !== requestedMs) notify(`WATCHDOG_USEC=${neededMs * 2 * 1000}`);
@@ -38,7 +38,7 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
   return {
     keepaliveSent() {
       const nowUs = clock.nowUs();
-      // Half of the interval: the sign is early enough whichever keepalive brings it.
+      // Notifying after half the interval ensures that the next keepalive is never too late.
       if (intervalMs !== undefined && nowUs - lastWatchdogUs >= (intervalMs / 2) * 1000) {
         lastWatchdogUs = nowUs;
         notify('WATCHDOG=1');

@@ -29,7 +29,7 @@ describe('time values', () => {
     ['100msx', 100, true],
     ['.', 0, true],
   ])('%s is %d ms', (text, value, odd) => {
-    expect(readTime(text)).toEqual({ ok: true, value, odd });
+    expect(readTime(text)).toEqual({ ok: true, value, isIrregular: odd });
   });
 
   test.each(['', '1s', '1 s', '2min', '-1', '+1', '1e3', '0x10', 'abc', '30m', '20u', 'ms'])(
@@ -47,7 +47,7 @@ describe('time values', () => {
   test('what is printed reads back as the same number of milliseconds', () => {
     fc.assert(
       fc.property(fc.nat(maxTimeMs), (milliseconds) => {
-        expect(readTime(printTime(milliseconds))).toEqual({ ok: true, value: milliseconds, odd: false });
+        expect(readTime(printTime(milliseconds))).toEqual({ ok: true, value: milliseconds, isIrregular: false });
       }),
     );
   });
@@ -61,9 +61,9 @@ describe('other values', () => {
   });
 
   test('integers take the leading digits, as Heartbeat does, and say so', () => {
-    expect(readInteger('22', 1, 100)).toEqual({ ok: true, value: 22, odd: false });
-    expect(readInteger('22x', 1, 100)).toEqual({ ok: true, value: 22, odd: true });
-    expect(readInteger('x', 0, 100)).toEqual({ ok: true, value: 0, odd: true });
+    expect(readInteger('22', 1, 100)).toEqual({ ok: true, value: 22, isIrregular: false });
+    expect(readInteger('22x', 1, 100)).toEqual({ ok: true, value: 22, isIrregular: true });
+    expect(readInteger('x', 0, 100)).toEqual({ ok: true, value: 0, isIrregular: true });
     expect(readInteger('x', 1, 100)).toEqual({ ok: false, reason: 'range' });
     expect(readInteger('101', 1, 100)).toEqual({ ok: false, reason: 'range' });
     expect(readInteger('-1', 0, 100)).toEqual({ ok: false, reason: 'range' });
