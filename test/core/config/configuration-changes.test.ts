@@ -46,7 +46,7 @@ describe('a line that is added to ha.cf', () => {
 
   it('that only a restart takes up does not hold before', () => {
     const after = load('respawn hacluster /usr/lib/heartbeat/ipfail\nwatchdog /dev/watchdog');
-    expect(reloadableConfiguration(before, after)).toMatchObject({ helpers: [] });
+    expect(reloadableConfiguration(before, after)).toMatchObject({ builtInPrograms: [] });
     expect(reloadableConfiguration(before, after).watchdog).toBeUndefined();
   });
 });

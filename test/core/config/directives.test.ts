@@ -89,10 +89,10 @@ describe('texts made from the tables', () => {
     expect(after.findings.filter((finding) => finding.severity === 'error')).toEqual([]);
     expect(after.configuration?.digest).toBe(before.digest);
     expect(after.configuration?.links).toEqual(before.links);
-    const { respawnPrograms: services, clients, watchdog, pingNodes, tuning } = before;
-    expect(after.configuration).toMatchObject({ services, clients, watchdog, pingNodes, tuning });
+    const { respawnPrograms, clients, watchdog, pingNodes, tuning } = before;
+    expect(after.configuration).toMatchObject({ respawnPrograms, clients, watchdog, pingNodes, tuning });
     expect(pingNodes.length).toBe(3);
-    expect(services.length).toBe(1);
+    expect(respawnPrograms.length).toBe(1);
     expect(baseHaCf).toContain('ucast eth0 192.168.1.8');
   });
 });

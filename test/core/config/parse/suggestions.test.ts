@@ -27,13 +27,13 @@ describe('a resource', () => {
   it('is not guessed from one half of a quoted text', () => {
     const { findings } = parse({ haresources: 'node1 MailTo::root::"web failed"\n' });
     const said = findings.map((finding) => renderFinding(finding)).join('');
-    expect(said).toContain('nothing is quoted');
+    expect(said).toContain('do not use quotes');
     expect(said).not.toContain('Did you mean');
   });
 
   it('is called with its action: the action is no resource', () => {
     const { findings } = parse({ haresources: 'node1 httpd start\n' }, { scriptExists: (type) => type === 'httpd' });
-    expect(findings.map((finding) => renderFinding(finding)).join('')).toContain('Remove the word');
+    expect(findings.map((finding) => renderFinding(finding)).join('')).toContain('Remove this word');
   });
 
   it('that is the name of a machine is its address', () => {
@@ -59,7 +59,7 @@ describe('a node', () => {
   it('that is missing where two are named takes the place of one: a third would be refused', () => {
     const { findings } = parse({ haCf: baseHaCf.replace('node1 node2', 'alpha beta') });
     const said = findings.map((finding) => renderFinding(finding)).join('');
-    expect(said).toContain('Write node1 in place of the name that means this machine');
+    expect(said).toContain('Write node1 instead of the name that is meant for this machine');
     expect(said).not.toContain('Add node1');
   });
 });

@@ -28,8 +28,8 @@ describe('time values', () => {
     ['100MS', 100, false],
     ['100msx', 100, true],
     ['.', 0, true],
-  ])('%s is %d ms', (text, value, odd) => {
-    expect(readTime(text)).toEqual({ ok: true, value, isIrregular: odd });
+  ])('%s is %d ms', (text, value, isIrregular) => {
+    expect(readTime(text)).toEqual({ ok: true, value, isIrregular });
   });
 
   test.each(['', '1s', '1 s', '2min', '-1', '+1', '1e3', '0x10', 'abc', '30m', '20u', 'ms'])(
