@@ -1,4 +1,7 @@
-/** A configuration in a file. Whoever changes it in the meantime wins: nothing is overwritten in silence. */
+/**
+ * A CIB source that is backed by an XML file, for `CIB_file`, `crm -c` and shadow CIBs. A commit fails if the file has
+ * changed since it was read, so that a concurrent edit is never overwritten.
+ */
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
@@ -9,10 +12,10 @@ import { parseCib } from '../core/cib/xml.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
 import { replaceFile } from './replace-file.ts';
 
-/** Passwords are in it. */
+/** Only the owner may read the file, because a CIB contains passwords. */
 const mode = 0o600;
 
-/** A file that is not there counts as a configuration without anything, and comes into being with the first commit. */
+/** A file that does not exist is read as an empty CIB, and is created by the first commit. */
 export function cibFile(path: string): CibSource {
   const textNow = (): Result<string> => {
     try {

@@ -19,7 +19,7 @@ import {
   walk,
 } from '../core/cib/mutable-tree.ts';
 import { writeXml } from '../core/cib/xml/write.ts';
-import { cibToTree, parseCib } from '../core/cib/xml.ts';
+import { cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import { withAttributeOrderOf } from './attribute-order.ts';
 
 export { ensureChild, ensureSection, findId, type MutableElement, toMutableTree, walk };
@@ -93,6 +93,11 @@ export function commitCib(
   request: CommitRequest,
 ): Promise<Result<CommittedDocument>> {
   return commitTree({ source, base: before.base, root: withAttributeOrderOf(before.root, cibToTree(after)) }, request);
+}
+
+/** Commits a CIB that was not derived from the current one, such as an imported one. It keeps its own version numbers. */
+export function replaceCib(source: CibSource, base: string, cib: Cib, tool: string): Promise<Result<CibCommitted>> {
+  return source.commit(printCib(cib), base, tool);
 }
 
 /** Operations return the same objects for the sections that they do not change, so comparing references is enough. */

@@ -1,4 +1,8 @@
-/** The cluster as the policy reads it, for commands that tell what runs where. */
+/**
+ * Reads the CIB together with the scheduler's interpretation of it, for commands that report what runs where, such as
+ * `crm_mon` and `crm_resource`. A `ClusterView` holds the XML tree, the scheduler's cluster state, and the simplified
+ * view that is printed.
+ */
 
 import type { CibSource } from '../client/cib-source.ts';
 import { type Result, success } from '../core/base/result.ts';
@@ -21,7 +25,10 @@ export async function readCluster(source: CibSource): Promise<Result<ClusterView
   return success({ tree: tree.value, facts, view: statusView(facts) });
 }
 
-/** By the id that was configured, or that of an instance, with what is around it. */
+/**
+ * Finds a resource by its configured ID or the ID of a clone instance. `top` is the top-level resource that contains
+ * it.
+ */
 export function findResource(
   resources: readonly ResourceView[],
   id: string,
@@ -30,7 +37,7 @@ export function findResource(
     if (top.id === id) return { found: top, top };
     if (top.kind === 'primitive') continue;
     const inside = top.kind === 'group' ? top.members : top.instances;
-    // A cloned resource by its own name means all instances of it.
+    // The ID of a cloned resource stands for all of its instances, so the clone is returned.
     if (top.kind === 'clone' && top.child === id) return { found: top, top };
     const deeper = findResource(inside, id);
     if (deeper !== undefined) return { found: deeper.found, top };

@@ -1,4 +1,7 @@
-/** Which configuration a tool of crm mode works on, found in the same way by all of them. */
+/**
+ * Selects the CIB that a command works on. All crm-mode commands use this, so they follow the same order: a named file,
+ * the running cluster, or the CIB stored on this node.
+ */
 
 import type { CibSource } from '../client/cib-source.ts';
 import { liveCib, storedCib } from '../client/cluster-cib.ts';
@@ -7,16 +10,16 @@ import { type Directories, directoriesFrom } from '../protocol/directories.ts';
 import { cibFile } from './cib-file.ts';
 
 export interface OpenCibOptions {
-  /** `CIB_file`, and where the directories are. */
+  /** The environment variables, which may contain `CIB_file` and the locations of the directories. */
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** What an option of the tool says; it wins over `CIB_file`. */
+  /** The file that a command-line option names. It takes precedence over `CIB_file`. */
   readonly file?: string | undefined;
   readonly directories?: Partial<Pick<Directories, 'runDir' | 'stateDir'>>;
 }
 
 /**
- * The file that is named, else that of the running cluster, else what this node has stored. `isLive` and `name` of the source tell
- * which: where nothing runs, a commit is taken up when the cluster starts.
+ * Opens the CIB. The source's `isLive` and `isStored` show which kind it is. A commit to the stored CIB takes effect
+ * when the cluster next starts.
  */
 export async function openCib({ environment, file, directories = {} }: OpenCibOptions): Promise<Result<CibSource>> {
   const path = file || environment['CIB_file'];

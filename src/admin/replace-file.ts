@@ -1,4 +1,7 @@
-/** Files of the administrator, replaced so that after any crash they are the old ones or the new, with the owner that they had. */
+/**
+ * Replaces a file atomically, for commands that write ha.cf, keys or a CIB file. After a crash, the file has either its
+ * old or its new content. It keeps its owner.
+ */
 import {
   closeSync,
   constants,
@@ -15,12 +18,12 @@ import {
 import { dirname } from 'node:path';
 import { failure, type Result, success } from '../core/base/result.ts';
 
-/** Problem code: file-not-writable. */
+/** Writes a temporary file and renames it over `path`. Fails with `file-not-writable`. */
 export function replaceFile(path: string, text: string, mode: number): Result<void> {
   const temporary = `${path}.${process.pid}.new`;
   try {
     rmSync(temporary, { force: true });
-    // Private from the first byte on.
+    // The file is private from its creation, because the text may contain secrets.
     const file = openSync(temporary, 'wx', 0o600);
     try {
       const owner = ownerOf(path);
@@ -53,7 +56,7 @@ function ownerOf(path: string): Pick<Stats, 'uid' | 'gid'> | undefined {
   }
 }
 
-/** Without this the new name may be lost with the power. */
+/** Flushes the directory. Without this, a power failure could undo the rename. */
 function syncDirectory(directory: string): void {
   const file = openSync(directory, constants.O_RDONLY);
   try {

@@ -1,6 +1,7 @@
 /**
- * Sorts what comes in on one connection: the hello, and answers by the request they belong to. When the connection
- * ends, everybody who still waits is told so, once.
+ * The framing layer of a control socket connection, used by `connection.ts`. It decodes the daemon's frames, and passes
+ * the greeting (`Hello`) and each answer to the listener that waits for it. When the connection ends, every listener
+ * that is still waiting receives the failure once.
  */
 import type { Socket } from 'node:net';
 import { failure, type Result, success } from '../core/base/result.ts';
@@ -40,7 +41,8 @@ export function createChannel(socket: Socket, path: string): Channel {
     }
     const answer = readAnswer(frame);
     if (answer === undefined) return;
-    // An answer to nobody is about the connection as a whole: too many clients, a frame that could not be read.
+    // A failure without a request ID concerns the whole connection, for example too many clients or an unreadable
+    // frame.
     if (answer.id === noRequest && !answer.ok) end(answer);
     else listeners.get(answer.id)?.(success(answer));
   };

@@ -1,4 +1,8 @@
-/** One question about the configuration of the cluster, over any stream to a planner, and its answer. */
+/**
+ * The client side of the planner's CIB protocol. Each request (read, commit or confirm) uses a connection of its own,
+ * and is one line of JSON that is answered with one line of JSON. `cluster-cib.ts` supplies the connections: the socket
+ * of a running planner, or the pipes of one that it starts for the request.
+ */
 import type { Readable, Writable } from 'node:stream';
 import { failure, type Problem, type Result } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
@@ -18,7 +22,7 @@ export interface PlannerConnection {
   close(): void;
 }
 
-/** A commit is answered within 35 s: see the store's limits (docs/internals/configuration-store.md). */
+/** The store answers a commit within 35 s (docs/internals/configuration-store.md), so this timeout leaves a margin. */
 const answerTimeoutMs = 60_000;
 
 export function sendCibRequest(
@@ -52,7 +56,11 @@ export function sendCibRequest(
   });
 }
 
-/** @param open - a fresh line to a planner for each question. */
+/**
+ * Returns a CIB source that sends its requests to a planner.
+ *
+ * @param open - opens a new connection for each request.
+ */
 export function plannerCibSource(
   name: string,
   isLive: boolean,
@@ -88,7 +96,10 @@ function toCommitted(answer: Result<CibCommit>): Result<CibCommitted> {
   };
 }
 
-/** A node that is alone goes by what it has, and a peer that cannot write a version runs by it from memory. */
+/**
+ * Returns whether the cluster waits for the peer to receive a commit before it acts on it. It does not wait if this
+ * node is alone, or if the peer could not write the version to disk, because the peer then uses it from memory.
+ */
 const isWaitingForPeer = ({ code, fields }: Problem): boolean =>
   code === 'configuration-committed-here' && !['alone', 'gone', 'refused'].includes(String(fields['why']));
 

@@ -1,6 +1,7 @@
 /**
- * The configuration of the cluster as every tool of crm mode sees it: that of the running cluster, or a file that `CIB_file` or an
- * option names. Tools work on whole documents; who was quicker is found out when they commit.
+ * The interface through which every crm-mode command reads and commits the CIB. It is implemented for the running
+ * cluster, for the versions stored on this node, and for a file named by `CIB_file` or an option. Commands work on
+ * whole documents without a lock. A concurrent change is detected at the commit.
  */
 import type { Result } from '../core/base/result.ts';
 import type { PendingCib } from '../protocol/cib-messages.ts';
@@ -8,35 +9,44 @@ import type { PendingCib } from '../protocol/cib-messages.ts';
 export interface CibReading {
   /** The whole document as XML, with its status section if there is one. */
   readonly text: string;
-  /** Names what was read, for the commit that is made from it. */
+  /** Identifies the version that was read. A commit passes it back, so that a concurrent change can be detected. */
   readonly base: string;
-  /** It is there for now, and taken back unless somebody confirms it. */
+  /** Present if this version is an unconfirmed commit, which is rolled back unless `crm confirm` is run in time. */
   readonly pending?: PendingCib;
 }
 
 export interface CibCommitted {
-  /** `admin_epoch.epoch.num_updates` */
+  /** The new version, as `admin_epoch.epoch.num_updates`. */
   readonly version: string;
-  /** What is to be known of it all the same: on this node only, and why. */
+  /** A warning for the user, present if the commit is stored on this node only. It includes the reason. */
   readonly notice?: string;
-  /** The other node is up and does not have it: nothing follows from it until it does. */
+  /** The peer is up but does not have the commit yet. The cluster does not act on it until the peer has it. */
   readonly isHeldUp?: true;
 }
 
 export interface CibSource {
-  /** For messages: the path of the file, or "the cluster". */
+  /** The name to use in messages: the path of the file, or "the cluster". */
   readonly name: string;
   readonly isLive: boolean;
-  /** What this node keeps, read without its cluster. */
+  /** This source is the CIB on this node's disk, read while the daemon is not running. */
   readonly isStored?: true;
   read(): Promise<Result<CibReading>>;
-  /** All of the document or nothing. Problem code `configuration-stale`: somebody has changed it since `base` was read. */
+  /**
+   * Replaces the whole document atomically. Fails with `configuration-stale` if another client has committed since
+   * `base` was read.
+   */
   commit(text: string, base: string, tool: string, options?: CommitRequestOptions): Promise<Result<CibCommitted>>;
-  /** What is there for now stays. Problem code `crm-nothing-to-confirm`. Absent: this source takes nothing back by itself. */
+  /**
+   * Makes an unconfirmed commit permanent, or fails with `crm-nothing-to-confirm`. A source without this method never
+   * rolls back by itself.
+   */
   confirm?(tool: string): Promise<Result<CibCommitted>>;
 }
 
 export interface CommitRequestOptions {
-  /** The cluster takes it back after so long unless somebody confirms it; only where there is `confirm`. */
+  /**
+   * The cluster rolls the commit back after this time unless it is confirmed. Only a source with `confirm` supports
+   * this.
+   */
   readonly confirmWithinMs?: number;
 }

@@ -1,4 +1,8 @@
-/** The name under which this process asks the daemon: that of its command, for `apiauth` lines and the audit log. */
+/**
+ * Derives the name under which this process identifies itself to the daemon and the planner: the name of its command,
+ * such as `cl_status`. The daemon uses it for `apiauth` lines in ha.cf and for the audit log. A name with unusual
+ * characters is not sent.
+ */
 import { basename } from 'node:path';
 
 export function clientName(script: string | undefined = process.argv[1]): string | undefined {

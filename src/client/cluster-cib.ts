@@ -1,6 +1,7 @@
 /**
- * The configuration of the cluster itself: through the planner that runs here, or, where nothing runs, the versions that this node
- * keeps on its disk.
+ * Opens the CIB of this node's cluster for a command. While the cluster runs, requests go to the planner's socket
+ * (`liveCib`). Otherwise each request starts a planner process that works on the versions stored on this node's disk
+ * (`storedCib`).
  */
 // The planner is a co-process that is talked to over pipes, not awaited, so execa is not used.
 import { spawn } from 'node:child_process';
@@ -14,15 +15,15 @@ import { type PlannerConnection, plannerCibSource } from './cib-request.ts';
 import type { CibSource } from './cib-source.ts';
 import { checkRunDirectory, connectProblem } from './connection.ts';
 
-/** A planner that has ended is started again within this. */
+/** The daemon restarts a planner that has exited within this time. */
 const restartMs = 5000;
 const pollMs = 100;
 
-/** `undefined`: no planner runs here. */
+/** Returns the CIB of the running cluster, or `undefined` if no planner runs on this node. */
 export async function liveCib(runDir: string): Promise<Result<CibSource | undefined>> {
   const connection = await connectWithin(runDir, restartMs);
   if (!connection.ok) return connection.problem.code === 'daemon-not-running' ? success(undefined) : connection;
-  // The first line is as good as any other.
+  // The connection that was opened as a test serves the first request.
   let first: PlannerConnection | undefined = connection.value;
   return success(
     plannerCibSource('the cluster', true, async () => {
@@ -33,7 +34,9 @@ export async function liveCib(runDir: string): Promise<Result<CibSource | undefi
   );
 }
 
-/** Its socket without anybody behind it: it has just ended, or the daemon has. */
+/**
+ * Retries while the socket exists but refuses connections. That means that the planner, or the daemon, has just exited.
+ */
 async function connectWithin(runDir: string, timeoutMs: number): Promise<Result<PlannerConnection>> {
   for (let waitedMs = 0; ; waitedMs += pollMs) {
     const { line: connection, isRefused } = await connectOnce(runDir);
@@ -52,7 +55,8 @@ async function connectOnce(
   return new Promise((resolve) => {
     socket.once('connect', () => {
       socket.removeAllListeners('error');
-      // A tool that asks nothing may end. One that asks is kept by the time limit of its question.
+      // An idle connection must not keep the command from exiting. During a request, its timeout keeps the process
+      // alive.
       socket.unref();
       resolve({ line: success({ input: socket, output: socket, close: () => socket.destroy() }), isRefused: false });
     });
@@ -62,7 +66,7 @@ async function connectOnce(
   });
 }
 
-/** In `dist/bin`, where every program and what they share lies. */
+/** The build puts all programs and their shared chunks into `dist/bin`, so the planner is next to this code. */
 const plannerProgram = fileURLToPath(new URL('./planner.js', import.meta.url));
 
 export function storedCib(stateDir: string, program = plannerProgram): CibSource {

@@ -1,6 +1,8 @@
 /**
- * The tools' end of a control socket: connect, hear the hello, ask, hear the answers. Every way in which that can go
- * wrong is a `Problem` whose words tell a person what to do next.
+ * The client side of the daemon's control sockets, used by every command that talks to the daemon. It connects, reads
+ * the daemon's greeting, agrees on a protocol version, and sends requests. There is one socket for each class of
+ * rights, and `ask` picks the one that a verb needs. Every failure is returned as a `Problem` whose message tells the
+ * user what to do.
  */
 import { lstatSync } from 'node:fs';
 import { createConnection } from 'node:net';
@@ -16,17 +18,20 @@ import { clientName } from './client-name.ts';
 export interface Connection {
   readonly hello: Hello;
   request<V extends Verb>(verb: V, args: VerbArguments[V], options?: RequestOptions): Promise<Result<VerbResults[V]>>;
-  /** Ends after the first failure, or when the daemon says that was all. */
+  /**
+   * Yields each answer to a request. It ends after the first failure, or after the answer that the daemon marks as the
+   * last.
+   */
   stream<V extends Verb>(verb: V, args: VerbArguments[V]): AsyncGenerator<Result<VerbResults[V]>, void, void>;
   close(): void;
 }
 
 export interface RequestOptions {
-  /** 0 waits for as long as the connection stands. */
+  /** A value of 0 waits for as long as the connection is open. */
   readonly timeoutMs?: number;
 }
 
-/** A daemon on the same machine that says nothing for this long is stalled, not slow. */
+/** A daemon on the same machine that does not answer within this time is stalled rather than slow. */
 export const defaultTimeoutMs = 5000;
 
 export async function connect(
@@ -63,7 +68,7 @@ export async function connect(
   return success(connectionOver(channel, hello.value, version));
 }
 
-/** One question on a connection of its own, at the socket that the verb needs. */
+/** Sends one request on a new connection to the socket that the verb requires, and returns the answer. */
 export async function ask<V extends Verb>(
   runDir: string,
   verb: V,
@@ -79,10 +84,14 @@ export async function ask<V extends Verb>(
   }
 }
 
-/** The server must be the real one too (CVE-2018-16877): only its owner or root can put a socket into this directory. */
+/**
+ * Checks that only root or the current user can create a socket in the run directory. Otherwise another local user
+ * could pose as the daemon (CVE-2018-16877).
+ */
 export function checkRunDirectory(runDir: string, path: string, rights: RightsClass): Result<void> {
   try {
-    // Heartbeat's package leaves this directory to hacluster: as long as there is no socket in it, nothing runs here.
+    // Heartbeat's package leaves this directory owned by hacluster. So the socket is checked first: without one, the
+    // daemon is just not running.
     lstatSync(path);
     const directory = lstatSync(runDir);
     if (!directory.isDirectory())
@@ -91,7 +100,7 @@ export function checkRunDirectory(runDir: string, path: string, rights: RightsCl
     if (!hasTrustedOwner)
       return failure('run-directory-unsafe', { directory: runDir, reason: `owned by uid ${directory.uid}` });
     if ((directory.mode & 0o022) !== 0) {
-      return failure('run-directory-unsafe', { directory: runDir, reason: 'writable by others than its owner' });
+      return failure('run-directory-unsafe', { directory: runDir, reason: 'writable by users other than its owner' });
     }
     return success(undefined);
   } catch (error) {
@@ -153,7 +162,7 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
         }
         if (!next.ok) return yield next;
         if (!next.value.ok) return yield failure(next.value.problem.code, next.value.problem.fields);
-        // The line that ends a stream carries no result.
+        // The answer that ends a stream carries no result.
         if (next.value.result !== undefined) yield success(next.value.result as VerbResults[V]);
         if (next.value.more !== true) return;
       }

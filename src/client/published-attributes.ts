@@ -1,4 +1,8 @@
-/** Attributes as the daemon keeps them in files for whoever is in a hurry (src/io/files/attribute-files.ts). */
+/**
+ * Reads transient node attributes from the files that the daemon publishes in `known/reboot/NODE/NAME` under its run
+ * directory. This is much faster than reading the CIB, which matters to agents that query an attribute in every
+ * monitor.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -7,7 +11,11 @@ export interface PublishedAttribute {
   readonly value: string;
 }
 
-/** @param of - a node, `all`, or by default this one. */
+/**
+ * Returns the attribute's value for each selected node that has it.
+ *
+ * @param of - a node name, `all`, or `undefined` for the local node.
+ */
 export function readPublishedAttributes(runDir: string, name: string, of?: string): readonly PublishedAttribute[] {
   const known = join(runDir, 'known');
   const read = (...path: string[]): string | undefined => {

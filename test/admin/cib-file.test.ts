@@ -19,7 +19,7 @@ async function readingOf(source: CibSource): Promise<CibReading> {
 
 const cib = (epoch: number) => `<cib admin_epoch="0" epoch="${epoch}" num_updates="0"><configuration/></cib>\n`;
 
-it('reads a missing file as an empty configuration, and makes it with the first commit, for its owner alone', async () => {
+it('reads a missing file as an empty CIB, and creates it with mode 0600 at the first commit', async () => {
   const path = join(directory, 'cib.xml');
   const source = cibFile(path);
   const { text, base } = await readingOf(source);
@@ -29,7 +29,7 @@ it('reads a missing file as an empty configuration, and makes it with the first 
   expect(statSync(path).mode & 0o777).toBe(0o600);
 });
 
-it('refuses a commit from what is no longer there, and one that is no configuration', async () => {
+it('refuses a commit that is based on an outdated version, and one that is not a CIB', async () => {
   const path = join(directory, 'cib.xml');
   writeFileSync(path, cib(1));
   const source = cibFile(path);

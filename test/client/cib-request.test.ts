@@ -1,4 +1,4 @@
-/** What a tool hears of a commit that is on one node only. */
+/** What a command learns about a commit that is stored on one node only. */
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
 import { plannerCibSource } from '../../src/client/cib-request.ts';
@@ -16,11 +16,11 @@ async function heldUp(why: string): Promise<boolean | undefined> {
   return committed.ok ? committed.value.isHeldUp : undefined;
 }
 
-it('tells a node that is alone, and goes by what it has, from one whose other node is up without it', async () => {
+it('distinguishes a node that is alone from one whose peer is up but lacks the commit', async () => {
   expect([await heldUp('alone'), await heldUp('gone')]).toEqual([undefined, undefined]);
   expect([await heldUp('slow'), await heldUp('silent')]).toEqual([true, true]);
 });
 
-it('lets a tool wait for a change that the peer could not write, because the peer runs by it all the same', async () => {
+it('lets a command wait for a commit that the peer could not write, because the peer still uses it', async () => {
   expect(await heldUp('refused')).toBeUndefined();
 });

@@ -6,10 +6,10 @@ import { expect, it } from 'vitest';
 import { liveCib } from '../../src/client/cluster-cib.ts';
 import { cibSocket } from '../../src/protocol/cib-messages.ts';
 
-/** What keeps this process from ending. */
+/** Counts the open connections that keep this process from exiting. */
 const openLines = (): number => process.getActiveResourcesInfo().filter((name) => name === 'PipeWrap').length;
 
-it('keeps no tool from ending that has found the cluster and asks nothing', async () => {
+it('lets a command exit that has opened the live CIB without sending a request', async () => {
   const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-cib-'));
   let hangUp = (): void => undefined;
   const server = createServer((line) => {

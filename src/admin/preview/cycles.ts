@@ -1,9 +1,13 @@
-/** Orders that contradict one another, in words: the steps of each circle, and which constraint to take out. */
+/**
+ * Describes the cycles that the scheduler has found among order constraints, for `pairbeat simulate` and
+ * `crm_simulate`. The actions in a cycle wait for each other, so none of them can run. Each description lists the
+ * actions, and suggests a constraint to remove.
+ */
 import type { Action, Decision } from '../../core/scheduler/model.ts';
 
 export interface OrderCycle {
   readonly actions: readonly string[];
-  /** The last of the configured orders that close the circle. */
+  /** The ID of the last configured order constraint that is part of the cycle. */
   readonly dropConstraint?: string;
 }
 
@@ -19,7 +23,7 @@ export function orderCyclesIn({ cycles, dependencies: needs }: Decision): OrderC
   });
 }
 
-/** `web_start_0` */
+/** Returns the key by which Pacemaker names an action, such as `web_start_0`. */
 export function operationKeyOf({ key, task, resource, intervalMs }: Action): string {
   return task === 'pseudo' || resource === undefined ? key : `${resource.id}_${task}_${intervalMs}`;
 }

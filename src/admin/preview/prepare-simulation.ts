@@ -1,6 +1,7 @@
 /**
- * What `pairbeat simulate` and `crm_simulate` have in common: reading a CIB, the time that counts as now, the changes to
- * begin with, and the simulation itself.
+ * The steps that `pairbeat simulate` and `crm_simulate` share. They read a CIB, choose the time that counts as now,
+ * inject the requested events (such as a failed node or operation) into its status section, and run the scheduler. The
+ * real cluster is never changed.
  */
 
 import type { createHash } from 'node:crypto';
@@ -19,11 +20,11 @@ import { findNode } from '../nodes.ts';
 import { openCib } from '../open-cib.ts';
 
 export interface SimulationRequest {
-  /** A path, `-`, or (`cluster`) what to call the running cluster in messages. */
+  /** A path, or `-` for standard input. With `cluster`, it is only the name to use in messages. */
   readonly file: string;
-  /** Instead of a file: the environment in which the running cluster is found. */
+  /** If present, the input is the running cluster that this environment leads to, instead of a file. */
   readonly cluster?: Readonly<Record<string, string | undefined>>;
-  /** ISO 8601; otherwise the configuration's own `execution-date`, otherwise the wall clock. */
+  /** The time to simulate, in ISO 8601. It defaults to the CIB's `execution-date`, or else to the current time. */
   readonly now?: string;
   readonly nodesUp: readonly string[];
   readonly nodesDown: readonly string[];
@@ -31,9 +32,9 @@ export interface SimulationRequest {
   readonly quorum?: boolean;
   readonly operations: readonly string[];
   readonly failures: readonly string[];
-  /** Also holds the configuration against the schema. */
+  /** Also validates the CIB against the schema. */
   readonly validated?: boolean;
-  /** A change of the configuration itself, before anything else. */
+  /** An edit of the CIB that is applied before the events are injected. */
   readonly change?: (cib: Cib) => Cib;
   readonly tickets: readonly { readonly ticket: string; readonly attributes: Readonly<Record<string, string>> }[];
 }
@@ -41,16 +42,16 @@ export interface SimulationRequest {
 export interface PreparedSimulation {
   /** The input as it was read. */
   readonly original: Cib;
-  /** What the policy was given: the input with the changes asked for. */
+  /** The scheduler's input: the original with the requested changes and events. */
   readonly cib: Cib;
   readonly environment: Environment;
   readonly failures: readonly OperationSpec[];
-  /** What is wrong with the configuration as it was written, with line and column; empty unless asked for. */
+  /** The validation findings for the original, with line and column. Empty unless `validated` is set. */
   readonly findings: readonly CibFinding[];
   readonly simulation: Simulation;
 }
 
-/** A CIB of a large cluster is a few megabytes; what is larger is no CIB. */
+/** The CIB of a large cluster has a few megabytes, so larger input cannot be a CIB. */
 const inputLimitBytes = 64 * 1024 * 1024;
 
 export async function prepareSimulation(request: SimulationRequest): Promise<Result<PreparedSimulation>> {
@@ -85,7 +86,10 @@ export async function prepareSimulation(request: SimulationRequest): Promise<Res
   });
 }
 
-/** Chains of colocations are followed step into step, so that one of thousands reaches the end of the stack. */
+/**
+ * The scheduler follows colocations recursively, so a chain of thousands overflows the stack. That is reported as a
+ * problem.
+ */
 function simulateWithinStack(
   cib: Cib,
   environment: Environment,
@@ -99,7 +103,10 @@ function simulateWithinStack(
   }
 }
 
-/** Loading the cryptography takes as long as a small decision, and most have no digest to compare. */
+/**
+ * `node:crypto` is loaded on first use. Loading it takes as long as a small scheduler run, and most runs compare no
+ * digest.
+ */
 let hash: typeof createHash | undefined;
 
 export function md5(text: string): string {
@@ -107,7 +114,7 @@ export function md5(text: string): string {
   return hash('md5').update(text).digest('hex');
 }
 
-/** Problem code `crm-simulate-no-live-cluster`. */
+/** Fails with `crm-simulate-no-live-cluster` if the cluster is not running. */
 async function readCluster(environment: Readonly<Record<string, string | undefined>>): Promise<Result<string>> {
   const source = await openCib({ environment: { ...environment, CIB_file: undefined } });
   if (!source.ok) return source;

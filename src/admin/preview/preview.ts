@@ -1,4 +1,7 @@
-/** What the cluster would do about a configuration: the policy asked on paper, in the words of a person who would carry it out. */
+/**
+ * Runs the scheduler on a CIB without affecting the cluster, and describes the actions that it plans. The crm shell
+ * uses this to preview a commit, for `what-if` and `explain`, and to find out whether the cluster has settled.
+ */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
@@ -10,7 +13,7 @@ import { md5, withCibNodeNames } from './prepare-simulation.ts';
 
 export interface Preview {
   readonly simulation: Simulation;
-  /** The configuration came without a status: both nodes were taken as up, with nothing running. */
+  /** The CIB had no status section, so all nodes were assumed to be online with nothing running. */
   readonly assumesNodesUp: boolean;
 }
 
@@ -21,7 +24,7 @@ export interface PreviewEvents {
 
 const nowS = (): number => Math.floor(Date.now() / 1000);
 
-/** Problem codes: those of the injections, `simulate-too-entangled`. */
+/** Fails if an event cannot be injected, or with `simulate-too-entangled` if the scheduler overflows the stack. */
 export function previewCluster(cib: Cib, { injections = [], failures = [] }: PreviewEvents = {}): Result<Preview> {
   const assumesNodesUp = cib.status.nodes.length === 0;
   const ups = assumesNodesUp
@@ -62,11 +65,12 @@ export function pendingWorkOf({ simulation: { decision, report } }: Preview): Pe
 
 const nameOf = ({ instance, resource, node }: ActionEntry): string => instance ?? resource ?? node ?? '';
 
-/** `web moves from alpha to beta`, `beta is fenced (off)`. */
+/** Describes an action in a short sentence, such as `web moves from alpha to beta` or `beta is fenced (off)`. */
 export function actionText(entry: ActionEntry): string {
   const { action, op, node, from, to, reason, blocked, fromRole, toRole } = entry;
   const name = nameOf(entry);
-  // "Node availability" is said of whatever has no place any more.
+  // The scheduler gives "node availability" as the reason for every resource that has no node left, so it explains
+  // nothing.
   const why = reason === undefined || reason === 'node availability' ? '' : ` (${reason})`;
   const plain: Readonly<Record<string, string>> = {
     start: `${name} starts on ${to}`,
@@ -75,7 +79,7 @@ export function actionText(entry: ActionEntry): string {
     migrate: `${name} migrates from ${from} to ${to} without a stop`,
     restart: `${name} restarts on ${from ?? to}`,
     recover: `${name} is stopped and started again on ${to ?? from}`,
-    reload: `${name} takes over its new parameters on ${from ?? to} without a stop`,
+    reload: `${name} reloads its parameters on ${from ?? to} without a stop`,
     promote: `${name} is promoted on ${to ?? from}`,
     demote: `${name} is demoted on ${from ?? to}`,
     're-promote': `${name} is demoted and promoted again on ${from ?? to}`,
@@ -87,7 +91,7 @@ export function actionText(entry: ActionEntry): string {
 
 const keyOf = (entry: ActionEntry): string => JSON.stringify({ ...entry, reason: '' });
 
-/** What a change brings about: what would have been done anyway is left out. */
+/** Returns the actions that a change causes: those planned after it that were not already planned before it. */
 export function actionsCausedBy(before: Preview, after: Preview): readonly ActionEntry[] {
   const known = new Set(before.simulation.report.actions.map(keyOf));
   return after.simulation.report.actions.filter((entry) => !known.has(keyOf(entry)));

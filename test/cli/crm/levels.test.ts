@@ -1,4 +1,4 @@
-/** The commands of each level upon a file: what they change, say and answer. */
+/** Runs commands of each level on a CIB file, and checks their changes, output and exit codes. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -49,7 +49,7 @@ describe('a resource', () => {
     },
   );
 
-  it('is moved, banned and let go', async () => {
+  it('is moved, banned and cleared', async () => {
     expect((await crm('resource move g beta')).out).toContain('crm resource clear g');
     expect(await shown('cli-prefer-g')).toBe('location cli-prefer-g g role=Started inf: beta\n');
     expect((await crm('resource ban g alpha --for 1h')).code).toBe(0);
@@ -66,7 +66,7 @@ describe('a resource', () => {
     expect(await shown('cli-prefer-ms')).toBe('location cli-prefer-ms ms role=Promoted inf: beta\n');
   });
 
-  it('is found, with words that scripts look for', async () => {
+  it('is located, in the wording that scripts parse', async () => {
     expect((await crm('resource locate vip')).out).toBe('resource vip is NOT running\n');
     expect(await crm('resource locate nosuch')).toMatchObject({
       code: 105,
@@ -82,7 +82,7 @@ describe('a resource', () => {
   });
 });
 
-it('keeps attributes in the order in which somebody wrote them', async () => {
+it('keeps XML attributes in the order in which they were written', async () => {
   await crm('resource stop web');
   expect(await shown('vip')).toContain('op monitor timeout=20s interval=10s');
 });
@@ -94,7 +94,7 @@ it('puts a node to standby and back', async () => {
   expect((await crm('node show beta')).out).not.toContain('standby');
 });
 
-it('takes changes back, the last one first, and not those of somebody else', async () => {
+it('undoes changes, the newest first, and refuses after a change by another client', async () => {
   await crm('resource stop web');
   await crm('node standby beta');
   expect((await crm('undo')).out).toContain('standby');
@@ -109,7 +109,7 @@ it('takes changes back, the last one first, and not those of somebody else', asy
   });
 });
 
-it('leaves somebody behind who takes an unconfirmed commit back', async () => {
+it('starts a detached process that rolls back an unconfirmed commit', async () => {
   const said = await crm('configure', 'primitive x Dummy\ncommit --confirm 60s\n');
   expect(said).toMatchObject({ code: 0, out: expect.stringContaining('crm confirm') });
   const [guard = ''] = shell.started;
@@ -120,7 +120,7 @@ it('leaves somebody behind who takes an unconfirmed commit back', async () => {
   expect((await crm('confirm')).code).toBe(1);
 });
 
-it('tries without effect', async () => {
+it('changes nothing in a dry run', async () => {
   const before = readFileSync(shell.cib, 'utf8');
   expect((await crm('--dry-run resource stop web')).out).toContain('target-role');
   expect((await crm('--dry-run configure primitive x Dummy')).out).toContain('x starts on');
@@ -159,12 +159,12 @@ it('works on shadows, and makes one the configuration', async () => {
   expect(await shown('web')).toContain('Stopped');
 });
 
-it('makes up situations', async () => {
+it('simulates a scenario with cibstatus', async () => {
   const said = await shell.crm([], 'cibstatus\nnode alpha unclean\nrun\n');
   expect(said.out).toMatch(/vip starts on beta/);
 });
 
-it('says what would follow', async () => {
+it('previews events with what-if', async () => {
   expect((await crm('what-if node-down alpha')).out).toMatch(/vip .*beta[\s\S]*web .*beta/);
   expect((await crm('what-if fail web')).out).toContain('web is stopped and started again');
   const file = join(shell.folder, 'new.crm');
@@ -173,7 +173,7 @@ it('says what would follow', async () => {
 });
 
 describe('a file', () => {
-  it('is taken whole or not at all, and all that is wrong is said at once', async () => {
+  it('is loaded completely or not at all, and all its errors are reported at once', async () => {
     const file = join(shell.folder, 'web.crm');
     writeFileSync(
       file,
@@ -209,7 +209,7 @@ it('sets up the first node of a pair', async () => {
   );
   expect(readFileSync(join(files, 'authkeys'), 'utf8')).toMatch(/^auth 1\n1 sha256 \S{20,}/m);
   expect((await crm('cluster init -N beta -i eth0')).code).toBe(108);
-  // As crmsh is called; what was there is kept.
+  // These are the options of crmsh. The former ha.cf is kept as a backup.
   expect((await crm('cluster init --yes --name web --node alpha --node gamma')).code).toBe(0);
   expect(readFileSync(join(files, 'ha.cf'), 'utf8')).toMatch(/^node alpha gamma\nbcast eth0\n/m);
   expect(readFileSync(join(files, 'ha.cf.before'), 'utf8')).toMatch(/^node alpha beta$/m);

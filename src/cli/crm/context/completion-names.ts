@@ -1,4 +1,8 @@
-/** Names of resources and nodes for completion, a line each: `resource web`. The shells read it without any program. */
+/**
+ * Maintains a cache of resource and node names for tab completion in bash, zsh and fish. The crm shell rewrites it
+ * whenever it reads the CIB, so that the completion scripts need not start a program. Each line holds a kind and a
+ * name, such as `resource web`.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
@@ -6,10 +10,10 @@ import type { SystemAccess } from './system-access.ts';
 
 export const kindsOfNames = ['resource', 'primitive', 'group', 'node', 'id'] as const;
 
-/** As bash and zsh write it; fish has words of its own for it in completion-script.ts. */
+/** The path of the cache in the syntax of bash and zsh. `completion-script.ts` has its own spelling for fish. */
 export const namesFile = `\${XDG_STATE_HOME:-$HOME/.local/state}/pairbeat/crm-names`;
 
-/** A shell expands what it completes: nothing but plain names gets there. */
+/** A shell expands the words that it completes, so only names without special characters are written. */
 const plainName = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}$/;
 
 export function writeCompletionNames({ terminal: { environment } }: SystemAccess, { configuration }: Cib): void {
@@ -23,11 +27,11 @@ export function writeCompletionNames({ terminal: { environment } }: SystemAccess
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeFileSync(path, text.join(''), { mode: 0o600 });
   } catch {
-    // Without it only the tab key knows less.
+    // A cache that cannot be written only makes completion less helpful.
   }
 }
 
-/** Each with its kinds, one pair for each. */
+/** Returns a `[kind, name]` pair for each kind that a node, resource or constraint belongs to. */
 export const namesOf = ({
   nodes,
   resources,

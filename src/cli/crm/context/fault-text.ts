@@ -1,14 +1,18 @@
-/** What is wrong with a line, with the place in it: the words of crmsh first, then what to do about it. */
+/**
+ * Formats an error in a line of `crm configure` input. The text starts with an `ERROR:` line as in crmsh, followed by
+ * the input line with the wrong word underlined, and a hint. A statement may span several physical lines
+ * (`line.parts`), so the offset of the error is first mapped to one of them.
+ */
 import type { LineError } from '../configure/session.ts';
 import type { Line } from '../configure/tokenize.ts';
 
 export interface LineSource {
-  /** The file that is read. */
+  /** The file that the line comes from, if any. */
   readonly file?: string;
   readonly line: Line;
 }
 
-/** Wider than that, and a terminal breaks the line under which the caret stands. */
+/** A longer excerpt would wrap in a terminal, and the underline would no longer match it. */
 const maxColumns = 160;
 
 export function faultText({ message, at, length = 1, hint }: LineError, { file, line }: LineSource): string {
@@ -32,7 +36,7 @@ export function faultText({ message, at, length = 1, hint }: LineError, { file, 
   return head + lines.map((each) => `  ${each}\n`).join('');
 }
 
-/** The same for programs. */
+/** Returns the same information as fields for the JSON output. */
 export function faultData({ message, at, length, hint }: LineError, { file, line }: LineSource): object {
   const part = at === undefined ? line.parts[0] : line.parts.findLast((each) => each.at <= at);
   return {

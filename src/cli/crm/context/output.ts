@@ -1,4 +1,8 @@
-/** How the shell says what is wrong, and what is to be said besides: for a person on standard error, for a program as JSON. */
+/**
+ * Prints the crm shell's errors, warnings and long texts. Errors and warnings go to standard error with crmsh's
+ * `ERROR:` and `WARNING:` prefixes. With `--json`, an error in a `configure` line is printed as a JSON document
+ * instead.
+ */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { paint, type Tone, wrap } from '../../common/text.ts';
 import type { Remark } from '../configure/cursor.ts';
@@ -24,20 +28,23 @@ export function printRemarks(context: ShellContext, remarks: readonly Remark[], 
 
 const tones: Readonly<Record<string, Tone>> = { ERROR: 'bad', WARNING: 'doubtful' };
 
-/** Text that begins with `ERROR:` or `WARNING:`, which stands out at a terminal. */
+/** Prints to standard error. At a terminal, a leading `ERROR` or `WARNING` is coloured. */
 export function printError({ system: { terminal }, options }: ShellContext, text: string): void {
   const [word = ''] = /^[A-Z]+(?=:)/.exec(text) ?? [];
   const isPlain = options.preferences.output === 'plain';
   terminal.error(isPlain ? text : paint(terminal, tones[word], word) + text.slice(word.length));
 }
 
-/** A commit that holds, and what is to be known of it. */
+/** Prints a warning, if there is one. It prints nothing with `--json`. */
 export function printWarning(context: ShellContext, notice: string | undefined): void {
   if (notice === undefined || context.options.json) return;
   printError(context, wrap(`WARNING: ${notice}`, context.system.terminal.columns, '  ', ''));
 }
 
-/** What is longer than the terminal goes through the pager that somebody has chosen. */
+/**
+ * Prints a text. In an interactive shell, a text that is longer than the terminal goes through the user's pager, if one
+ * is set.
+ */
 export async function printPaged({ system, options, prompt: question }: ShellContext, text: string): Promise<void> {
   const [program, ...argv] = splitCommand(options.preferences.pager);
   const { rows = Number.POSITIVE_INFINITY } = system.output as { readonly rows?: number };

@@ -1,4 +1,7 @@
-/** `crm options`: what a user prefers, in a small file of his own. */
+/**
+ * The user's preferences for the crm shell, such as the editor. They are loaded from `~/.config/pairbeat/crm.conf` at
+ * the start, and changed and saved with the commands of the `options` level.
+ */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SystemAccess } from './system-access.ts';
@@ -9,17 +12,17 @@ interface Preference {
   readonly description: string;
 }
 
-/** Those of crmsh that mean something here. */
+/** The preferences that Pairbeat supports. Most have the same name in crmsh. */
 export const preferenceTable = {
-  editor: { defaultValue: '', description: 'the program of "configure edit"; EDITOR without one' },
+  editor: { defaultValue: '', description: 'set the editor for "configure edit"; the default is EDITOR' },
   pager: {
     defaultValue: '',
-    description: 'the program through which long answers go at a terminal, such as less; none without one',
+    description: 'set the pager for long output at a terminal, such as less; the default is none',
   },
   output: {
     values: ['plain', 'color'],
     defaultValue: 'color',
-    description: 'errors and warnings in colour at a terminal, or not',
+    description: 'choose whether errors and warnings are coloured at a terminal',
   },
   wait: {
     values: ['yes', 'no'],
@@ -29,12 +32,12 @@ export const preferenceTable = {
   'sort-elements': {
     values: ['yes', 'no'],
     defaultValue: 'yes',
-    description: 'show objects of a kind by name, or as they are stored',
+    description: 'sort objects of one kind by name instead of showing them in stored order',
   },
   confirm: {
     values: ['yes', 'no'],
     defaultValue: 'yes',
-    description: 'ask before a commit that stops something, at a terminal',
+    description: 'at a terminal, ask before a commit that stops a resource',
   },
 } as const satisfies Record<string, Preference>;
 
@@ -52,7 +55,7 @@ export function defaultPreferences(): Preferences {
 const preferencesPath = ({ terminal: { environment } }: SystemAccess): string =>
   join(environment['XDG_CONFIG_HOME'] || join(environment['HOME'] || '/root', '.config'), 'pairbeat', 'crm.conf');
 
-/** Lines `name = value`; what is not known is left out. */
+/** Reads lines of the form `name = value`, and skips unknown names. */
 export function loadPreferences(system: SystemAccess): Preferences {
   const preferences = defaultPreferences();
   let text = '';

@@ -1,6 +1,7 @@
 /**
- * What the shell works on: the configuration of the running cluster, a file, or a shadow of either. Commands read it here and
- * commit here, so that each change is shown before, can be tried without effect, and can be undone.
+ * The state of one run of the crm shell, which every command receives. It selects the CIB to work on (the cluster, a
+ * file or a shadow CIB), and holds the uncommitted work of the `configure` and `cibstatus` levels. All commands read
+ * and commit through it, so that `--dry-run` and `crm undo` work for each of them.
  */
 
 import { type CibSnapshot, commitCib, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
@@ -23,29 +24,32 @@ export interface CommitOutcome {
   readonly version: string;
   readonly notice?: string;
   readonly isHeldUp?: true;
-  /** What has changed, in lines for a person. */
+  /** The changes to the configuration, as lines of text. */
   readonly difference: readonly string[];
 }
 
 export interface CommitOptions {
-  /** Of who may take it back by itself. */
+  /** Identifies an unconfirmed commit to a file, for the process that rolls it back. */
   readonly token?: string | undefined;
-  /** The cluster takes it back after so long unless somebody confirms it. */
+  /** The cluster rolls the commit back after this time unless it is confirmed. */
   readonly confirmWithinMs?: number | undefined;
-  /** It is taken back by the same command: no step for "undo". */
+  /** The command reverts this commit itself, so it is not recorded for `crm undo`. */
   readonly skipUndo?: boolean;
-  /** The document as it was written; otherwise it follows the one before. */
+  /**
+   * The exact XML tree to commit. Without it, the tree is generated from the model, in the attribute order of the
+   * previous version.
+   */
   readonly root?: RawElement;
 }
 
 export interface ShellOptions {
-  /** `-c`, `CIB_file` or nothing: the cluster. */
+  /** The file named by `-c` or `CIB_file`. `undefined` means the cluster. */
   readonly file: string | undefined;
   readonly json: boolean;
   readonly dryRun: boolean;
-  /** Commits what is objected to, and asks nothing. */
+  /** Commits despite objections, and skips questions. */
   readonly force: boolean;
-  /** Waits until the cluster has done what follows from a change. */
+  /** After a change, waits until the cluster has settled. */
   readonly wait: boolean;
   readonly preferences: Preferences;
 }
@@ -56,15 +60,20 @@ const pollMs = 250;
 export class ShellContext {
   readonly system: SystemAccess;
   readonly options: ShellOptions;
-  /** The name of the shadow in use. */
+  /** The name of the shadow CIB in use. */
   shadow: string | undefined;
-  /** The draft of "configure", from its first line to the next commit or refresh. */
+  /**
+   * The draft of the `configure` level and the version that it is based on. It lasts until the next commit or refresh.
+   */
   editing: { readonly reading: CibSnapshot; readonly bench: WorkingCopy } | undefined;
-  /** Undefined where nobody is there who could answer. */
+  /** Asks the user a question. It is `undefined` unless the shell is interactive. */
   prompt: ((text: string) => Promise<string>) | undefined;
-  /** Present while one statement is a whole session: the commit behind it gives the one answer that a program reads. */
+  /**
+   * Collects warnings while `crm --json` runs a single statement, so that the commit after it can print one JSON
+   * document.
+   */
   deferredRemarks: Remark[] | undefined;
-  /** What "cibstatus" has made up. */
+  /** The hypothetical cluster state that the `cibstatus` level has built. */
   scenario: Cib | undefined;
   readonly #undo: UndoStack;
   #source: CibSource | undefined;
@@ -86,7 +95,11 @@ export class ShellContext {
     return this.#undo;
   }
 
-  /** What a misspelt name was perhaps to be. @param kind - node, resource or object. */
+  /**
+   * Returns the configured name that is closest to a misspelt one.
+   *
+   * @param kind - `node`, `resource` or `object`.
+   */
   nearestName(kind: string, written: string): string | undefined {
     const names = this.#lastRead === undefined ? [] : namesOf(this.#lastRead.configuration);
     const wanted = kind === 'object' ? 'id' : kind;
@@ -116,7 +129,7 @@ export class ShellContext {
     return snapshot;
   }
 
-  /** A cluster that is just starting has its configuration already, and tells nobody of it yet. */
+  /** Retries while the cluster is starting, because it then holds the lock on its CIB but does not serve it yet. */
   async #readText(): Promise<Result<CibReading>> {
     const endMs = Date.now() + startingMs;
     for (;;) {
@@ -135,7 +148,8 @@ export class ShellContext {
   }
 
   async workbench(): Promise<Result<WorkingCopy>> {
-    // Somebody at the prompt may have opened it long ago: until he changes something it is as things are now.
+    // An interactive user may have entered `configure` long ago. Until they change something, the draft follows the
+    // current CIB.
     const isIdle = this.prompt !== undefined && this.editing?.bench.session.isChanged === false;
     if (this.editing !== undefined && !isIdle) return success(this.editing.bench);
     const snapshot = await this.read();
@@ -144,7 +158,7 @@ export class ShellContext {
     return success(this.editing.bench);
   }
 
-  /** All of it or nothing. With `--dry-run` nothing, and the same answer. */
+  /** Commits `after` atomically, and records it for `crm undo`. With `--dry-run` it only computes the difference. */
   async commit(
     before: CibSnapshot,
     after: Cib,

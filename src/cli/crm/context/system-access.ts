@@ -1,4 +1,7 @@
-/** What the shell needs from outside; the entry point brings it, tests bring their own. */
+/**
+ * The interface through which the crm shell reaches the outside world: the terminal, the CIB, the installed agents and
+ * other programs. The `crm` entry point in `src/bin` supplies the real implementation, and tests supply a fake.
+ */
 import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
@@ -9,33 +12,36 @@ export interface SystemAccess {
   readonly terminal: Terminal;
   readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
   readonly output: NodeJS.WritableStream;
-  /** Ends what goes on, as Ctrl-C does; the next command begins with a fresh signal. */
+  /** Aborts the current command, as Ctrl-C does. The next command gets a new abort signal. */
   interrupt(): void;
   readonly version: string;
   readonly directories: Directories;
-  /** The name of this machine. */
+  /** The host name of this machine. */
   readonly localNode: string;
   readonly hasSystemd: boolean;
-  /** Network interfaces that lead to other machines. */
+  /** Returns the network interfaces that can reach other machines. */
   interfaces(): readonly string[];
-  /** The file that is named, or else the configuration of the cluster. */
+  /** Opens the named file, or the CIB of the cluster if there is none. */
   openCib(file: string | undefined): Promise<Result<CibSource>>;
   readonly askAgent: AskAgent;
-  /** What agents there are, and all that one says of itself. */
+  /** The installed resource agents and their metadata. */
   readonly agents: {
-    /** `ocf:heartbeat` and `systemd`, with the names in them. */
+    /** Returns the agent names of a class and provider. For `ocf` without a provider, it returns the providers. */
     list(standard: string, provider?: string): readonly string[];
     metadata(standard: string, provider: string, type: string): string | undefined;
   };
-  /** Whole or not at all, whatever happens, and readable for its owner alone. */
+  /** Replaces a file atomically, and makes it readable only by its owner. */
   readonly replaceFile: (path: string, text: string) => Result<void>;
-  /** A program with its output on this terminal; answers its exit code. Without an input of its own it has that of the shell. */
+  /**
+   * Runs a program with its output on this terminal, and returns its exit code. Without `input`, it inherits the
+   * shell's standard input.
+   */
   runProgram(program: string, argv: readonly string[], input?: string | Uint8Array): Promise<number>;
   programOutput(
     program: string,
     argv: readonly string[],
     input?: string | Uint8Array,
   ): Promise<{ readonly code: number; readonly output: string }>;
-  /** One that goes on when this one has ended. */
+  /** Starts another `crm` process with these arguments, which keeps running after this one has exited. */
   spawnDetached(argv: readonly string[]): void;
 }

@@ -1,6 +1,7 @@
 /**
- * What `crm undo` goes back to: each commit of this shell leaves the configuration before and after it in a folder that only its
- * user can read. The cluster's own store keeps versions too; this one also knows files, and what a person did last.
+ * The history behind `crm undo` and `crm history changes`. Each commit of the shell stores the CIB before and after it,
+ * as a numbered JSON file under `~/.local/state/pairbeat/undo`, which only the user can read. The cluster's store keeps
+ * versions too, but this history also covers CIB files, and contains only this user's changes.
  */
 
 import { createHash } from 'node:crypto';
@@ -25,9 +26,9 @@ export interface UndoEntry {
   readonly before: string;
   readonly after: string;
   readonly tool: string;
-  /** Wall clock. */
+  /** The time of the commit, in ISO 8601. */
   readonly at: string;
-  /** Of a commit that is to be confirmed. */
+  /** Present for a commit to a file that awaits `crm confirm`. */
   readonly token?: string;
 }
 
@@ -40,7 +41,10 @@ export class UndoStack {
     this.#system = system;
   }
 
-  /** Losing it costs an undo, not the commit: a home that cannot be written is no reason to fail. */
+  /**
+   * Records a commit, and deletes the oldest entries. A failure is ignored, because a read-only home directory must not
+   * fail the commit.
+   */
   push(source: string, entry: Omit<UndoEntry, 'at'>): void {
     const folder = this.#folderOf(source);
     try {
@@ -54,11 +58,11 @@ export class UndoStack {
       for (const old of names.slice(0, Math.max(0, names.length + 1 - maxEntries)))
         rmSync(join(folder, old), { force: true });
     } catch {
-      // Said when somebody wants to undo.
+      // `crm undo` will report that there is nothing to undo.
     }
   }
 
-  /** The newest last. */
+  /** Returns the entries for a CIB source, the newest last. */
   list(source: string): readonly UndoEntry[] {
     return this.#names(source).flatMap((name) => {
       try {
@@ -70,12 +74,12 @@ export class UndoStack {
     });
   }
 
-  /** The last ones have been undone. */
+  /** Removes the newest entries, after they have been undone. */
   drop(source: string, count: number): void {
     for (const name of this.#names(source).slice(-count)) rmSync(join(this.#folderOf(source), name), { force: true });
   }
 
-  /** A mark that stands until a commit is confirmed or taken back. */
+  /** Returns the path of a marker file that exists until a commit is confirmed or rolled back. */
   pendingPath(token: string): string {
     return join(this.#root(), `unconfirmed-${token}`);
   }
@@ -96,7 +100,7 @@ export class UndoStack {
   }
 
   #folderOf(source: string): string {
-    // "The cluster" is another one where its daemon has another directory.
+    // Every live source is named "the cluster", so the run directory tells different clusters apart.
     const name = `${this.#system.directories.runDir} ${source}`;
     return join(this.#root(), createHash('sha256').update(name).digest('hex').slice(0, 16));
   }

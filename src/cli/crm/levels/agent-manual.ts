@@ -1,4 +1,7 @@
-/** What an agent says of itself in XML, as a page that a person reads. */
+/**
+ * Turns the XML metadata of a resource agent into the page that `crm ra info` prints: its description, its parameters
+ * and its advised timeouts. The layout is that of crmsh. `data` has the same content for `--json`.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { wrap } from '../../common/text.ts';
 import { readElement } from './lenient-xml.ts';

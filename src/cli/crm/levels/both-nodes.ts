@@ -1,6 +1,7 @@
 /**
- * `cluster run`, `copy` and `diff`: the same on both nodes, over the ssh of whoever types it. A command is a program with its words: no
- * shell here reads it, and the one over there gets each word in quotation marks.
+ * `crm cluster run`, `copy` and `diff`, which run a command, copy a file or compare a file across the two nodes. They
+ * reach the peer over the user's own ssh. A command is split into a program and its arguments: no local shell
+ * interprets it, and each word is quoted for the remote shell.
  */
 
 import { readFileSync, statSync } from 'node:fs';
@@ -18,14 +19,14 @@ export const bothNodes: readonly Command[] = [
   {
     keyword: 'run',
     usage: '"COMMAND" [NODE ...]',
-    summary: 'a command on both nodes, or on one of them',
+    summary: 'run a command on both nodes, or on the named ones',
     examples: ['run "uptime"', 'run "systemctl status nginx" beta'],
     run: runOnNodes,
   },
   {
     keyword: 'copy',
     usage: 'FILE [NODE]',
-    summary: 'a file of this node to the same place on the other one',
+    summary: 'copy a file to the same path on the peer',
     examples: ['copy /etc/nginx/nginx.conf'],
     run: copyFile,
   },
@@ -33,7 +34,7 @@ export const bothNodes: readonly Command[] = [
     keyword: 'diff',
     usage: '[FILE] [NODE]',
     syntax: { options: flagsWithoutEffect('--checksum') },
-    summary: 'in what a file differs on the other node; without one, those of heartbeat',
+    summary: "compare a file with the peer's copy; without a file, compare the cluster's configuration files",
     examples: ['diff', 'diff /etc/nginx/nginx.conf'],
     run: diffFile,
   },
@@ -48,7 +49,7 @@ async function runOnNodes(call: Call): Promise<number> {
   const pair = await nodesOfPair(call);
   const stranger = named.find((name) => !pair.includes(name));
   if (stranger !== undefined)
-    return call.misuse(`${stranger} is no node of this pair; a command of several words stands in quotation marks`);
+    return call.misuse(`${stranger} is not a node of this pair. Put a command with arguments in quotation marks`);
   const ownNode = localNodeOf(call);
   const nodes = named.length > 0 ? named : pair;
   if (call.context.options.dryRun) return call.answer({ nodes }, `Would run on ${nodes.join(' and ')}: ${command}\n`);
@@ -62,7 +63,7 @@ async function runOnNodes(call: Call): Promise<number> {
     }),
   );
   const text = answers.map(({ node, code, output }) => {
-    const ended = code === exitCodes.ok ? '' : ` ended with ${code}`;
+    const ended = code === exitCodes.ok ? '' : `exited with ${code}`;
     return `${node}:${ended}\n${output === '' || output.endsWith('\n') ? output : `${output}\n`}`;
   });
   const isDone = answers.every(({ code }) => code === exitCodes.ok);
@@ -79,25 +80,25 @@ async function copyFile(call: Call): Promise<number> {
   const [file = '', named] = call.words;
   const node = await otherNode(call, named);
   if (node === undefined)
-    return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'to copy to', kind: 'node' } });
   const path = resolve(file);
   let bytes: Uint8Array;
   let mode: string;
   try {
     const { size, mode: bits } = statSync(path);
     if (size > copiedBytesMax)
-      return call.misuse(`${path} is larger than ${copiedBytesMax >> 20} MiB; rsync is made for that`);
+      return call.misuse(`${path} is larger than ${copiedBytesMax >> 20} MiB. Use rsync instead`);
     bytes = readFileSync(path);
     mode = (bits & 0o777).toString(8);
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path, error: (error as Error).message } });
   }
   if (call.context.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
-  // Whole or not at all over there too, and under a name that nobody else has.
+  // The peer writes a uniquely named temporary file and renames it, so that the copy is atomic.
   const command = `new=$(mktemp ${shellQuote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${shellQuote(path)} || { rm -f "$new"; false; }; }`;
   const { code } = await runOverSsh(call, node, command, bytes);
   if (code !== exitCodes.ok) return call.refuse({ code: 'crm-not-copied', fields: { path, node } });
-  return call.answer({ node, path, bytes: bytes.length }, `${path} is on ${node} now.\n`);
+  return call.answer({ node, path, bytes: bytes.length }, `${path} was copied to ${node}.\n`);
 }
 
 async function diffFile(call: Call): Promise<number> {
@@ -107,7 +108,7 @@ async function diffFile(call: Call): Promise<number> {
     return system.runProgram('pairbeat', ['check', '--peer', ...(call.context.options.json ? ['--json'] : [])]);
   const node = await otherNode(call, named);
   if (node === undefined)
-    return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'to compare with', kind: 'node' } });
   const path = resolve(file);
   const theirs = await runOverSsh(call, node, `cat ${shellQuote(path)}`);
   if (theirs.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });

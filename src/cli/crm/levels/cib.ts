@@ -1,4 +1,8 @@
-/** `cib`: shadows, copies of the configuration to work on without touching it. */
+/**
+ * The crm shell's `cib` level, which manages shadow CIBs. A shadow is a named copy of the CIB in a file. While one is
+ * in use, all commands read and change it instead of the cluster, until `cib commit` makes its configuration the real
+ * one.
+ */
 
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
@@ -16,7 +20,7 @@ import { answerAfterWaiting } from './wait.ts';
 
 export const cib: Level = {
   name: 'cib',
-  summary: 'shadows: copies of the configuration to try things on',
+  summary: 'manage shadow CIBs: copies of the configuration to experiment on',
   commands: [
     {
       keyword: 'new',
@@ -24,7 +28,7 @@ export const cib: Level = {
       // A shadow always includes the status section, which crmsh copies only for `withstatus`.
       syntax: { forms: ['NAME'], options: [forceOption, { names: ['empty'] }, { names: ['withstatus'] }] },
       hasNoDryRun: true,
-      summary: 'a copy of what is in force, or an empty one, and works on it from now on',
+      summary: 'create a shadow from the active configuration, or an empty one, and switch to it',
       examples: ['new test'],
       run: create,
     },
@@ -32,7 +36,7 @@ export const cib: Level = {
       keyword: 'use',
       usage: '[NAME]',
       syntax: { options: [{ names: ['withstatus'] }] },
-      summary: 'works on a shadow; without a name on the cluster again',
+      summary: 'switch to a shadow; without a name, switch back to the cluster',
       examples: ['use test', 'use'],
       run: (call) => {
         const [name] = call.words;
@@ -45,7 +49,7 @@ export const cib: Level = {
     {
       keyword: 'list',
       usage: '',
-      summary: 'the shadows that there are',
+      summary: 'list the shadows',
       examples: ['list'],
       run: (call) => {
         const folder = dirname(shadowPath(call.context.system, 'x'));
@@ -57,7 +61,7 @@ export const cib: Level = {
     {
       keyword: 'diff',
       usage: '[NAME]',
-      summary: 'what is different in a shadow',
+      summary: 'show how a shadow differs from the active configuration',
       examples: ['diff'],
       run: diff,
     },
@@ -66,7 +70,7 @@ export const cib: Level = {
       usage: '[NAME]',
       // This command never asks, so `force` needs no effect.
       syntax: { options: [forceOption] },
-      summary: 'makes a shadow the configuration of the cluster',
+      summary: 'make a shadow the configuration of the cluster',
       examples: ['commit test'],
       run: commit,
     },
@@ -74,7 +78,7 @@ export const cib: Level = {
       keyword: 'import',
       usage: 'FILE [NAME]',
       hasNoDryRun: true,
-      summary: 'makes a shadow of a configuration in a file, and works on it from now on',
+      summary: 'create a shadow from a CIB file, and switch to it',
       examples: ['import /var/lib/pacemaker/cib/cib.xml old'],
       run: importFile,
     },
@@ -82,7 +86,7 @@ export const cib: Level = {
       keyword: 'reset',
       usage: '[NAME]',
       hasNoDryRun: true,
-      summary: 'makes a shadow a copy of what is in force again',
+      summary: 'overwrite a shadow with the active configuration',
       examples: ['reset test'],
       run: (call) => {
         const name = call.words[0] ?? call.context.shadow;
@@ -94,7 +98,7 @@ export const cib: Level = {
       keyword: 'delete',
       usage: 'NAME',
       hasNoDryRun: true,
-      summary: 'forgets a shadow',
+      summary: 'delete a shadow',
       examples: ['delete test'],
       run: (call) => {
         const [name = ''] = call.words;
@@ -112,7 +116,10 @@ const isName = (text: string): boolean => /^[\w.-]+$/.test(text) && text !== 'li
 const invalidNameReason =
   'The name of a shadow may contain only letters, digits, "_", "-" and ".", and cannot be "live"';
 
-/** "../other" is a file of somebody else, and no shadow. */
+/**
+ * Returns whether a shadow exists. The name is checked first, so that `../other` cannot reach a file outside the
+ * directory.
+ */
 const isThere = ({ context }: Call, name: string): boolean =>
   isName(name) && existsSync(shadowPath(context.system, name));
 
@@ -151,7 +158,7 @@ function writeShadow(call: Call, name: string, text: string): number {
   return written.ok ? call.answer({ shadow: name }, '') : call.refuse(written.problem);
 }
 
-/** What an old cluster leaves behind is often compressed. */
+/** Also reads `.bz2` files, because Pacemaker compresses the CIBs that it saves. */
 async function importFile(call: Call): Promise<number> {
   const [file = '', named] = call.words;
   const name = named ?? basename(file).replace(/\.(xml|bz2|gz)\b/g, '');

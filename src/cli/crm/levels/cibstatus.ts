@@ -1,4 +1,8 @@
-/** `cibstatus`: a situation made up step by step, and what the cluster would do in it. */
+/**
+ * The crm shell's `cibstatus` level, which builds a hypothetical cluster state (a scenario) step by step. Its commands
+ * inject node failures, operation results, quorum and tickets into a copy of the CIB that exists only in this shell.
+ * `run` then shows what the scheduler would do. The real cluster is never changed.
+ */
 
 import { existsSync } from 'node:fs';
 import { withCibNodeNames } from '../../../admin/preview/prepare-simulation.ts';
@@ -33,13 +37,13 @@ const exitCodeNames: Readonly<Record<string, number>> = {
 
 export const cibstatus: Level = {
   name: 'cibstatus',
-  summary: 'a made-up situation: set nodes, quorum and results, then "run"',
+  summary: 'simulate a scenario: set node states, quorum and operation results, then "run"',
   commands: [
     {
       keyword: 'load',
       aliases: ['origin'],
       usage: '[FILE]',
-      summary: 'begins with the situation in a file, or with that of the cluster',
+      summary: "start a scenario from a CIB file, or from the cluster's current state",
       examples: ['load', 'load situation.xml'],
       run: loadScenario,
     },
@@ -47,7 +51,7 @@ export const cibstatus: Level = {
       keyword: 'save',
       usage: 'FILE',
       hasNoDryRun: true,
-      summary: 'writes the situation into a file',
+      summary: 'write the scenario to a file',
       examples: ['save situation.xml'],
       run: async (call) => {
         const cib = await situationOf(call);
@@ -61,7 +65,7 @@ export const cibstatus: Level = {
       keyword: 'show',
       usage: '',
       syntax: { options: flagsWithoutEffect('changed') },
-      summary: 'the nodes and resources as the situation has them',
+      summary: 'show the nodes and resources in the scenario',
       examples: ['show'],
       run: async (call) => {
         const cib = await situationOf(call);
@@ -79,7 +83,7 @@ export const cibstatus: Level = {
     {
       keyword: 'node',
       usage: 'NODE online|offline|unclean',
-      summary: 'a node is there, has left in order, or is lost',
+      summary: 'set a node to online, cleanly shut down (offline) or lost (unclean)',
       examples: ['node beta unclean'],
       run: (call) => {
         const [node = '', word = ''] = call.words;
@@ -90,7 +94,7 @@ export const cibstatus: Level = {
     {
       keyword: 'quorum',
       usage: 'true|false',
-      summary: 'whether there is quorum',
+      summary: 'set whether the cluster has quorum',
       examples: ['quorum false'],
       run: (call) => happen(call, { kind: 'quorum', have: call.words[0] === 'true' }),
     },
@@ -98,14 +102,14 @@ export const cibstatus: Level = {
       keyword: 'op',
       usage: 'OPERATION[:INTERVAL] RESOURCE RESULT [done|timeout|error] [NODE]',
       syntax: { forms: ['OPERATION RESOURCE RESULT [done|timeout|error|notsupported|cancelled] [NODE]'] },
-      summary: 'an agent has answered: a number, or such as success, unknown, not_running',
+      summary: 'record an operation result: an exit code, or a name such as success, unknown or not_running',
       examples: ['op monitor:10s web not_running alpha'],
       run: injectOperation,
     },
     {
       keyword: 'ticket',
       usage: 'TICKET grant|revoke|standby|activate',
-      summary: 'a ticket is given or taken',
+      summary: 'grant or revoke a ticket, or change its standby state',
       examples: ['ticket ticketA grant'],
       run: (call) => {
         const [ticket = '', word = ''] = call.words;
@@ -123,7 +127,7 @@ export const cibstatus: Level = {
       aliases: ['simulate'],
       usage: '',
       syntax: { options: simulationFlags },
-      summary: 'what the cluster would do in this situation',
+      summary: 'show what the cluster would do in the scenario',
       examples: ['run'],
       run: async (call) => {
         const cib = await situationOf(call);
@@ -177,7 +181,10 @@ async function injectOperation(call: Call): Promise<number> {
   return happen(call, { kind: 'operation', operation: spec });
 }
 
-/** As it has been made so far; it begins with what is so. */
+/**
+ * Returns the scenario so far. A new one starts from `text` or the current CIB, with all nodes online if that has no
+ * status.
+ */
 async function situationOf({ context }: Call, text?: string): Promise<Result<Cib>> {
   if (context.scenario !== undefined) return success(context.scenario);
   const snapshot = text === undefined ? await context.read() : context.parse(text);

@@ -1,6 +1,7 @@
 /**
- * `crm cluster start`, `stop`, `restart`, `enable` and `disable` control the cluster service. Without arguments they act on
- * this node. They reach the peer over ssh when it is named, or with `--all`.
+ * `crm cluster start`, `stop`, `restart`, `enable` and `disable`, which control the cluster service through systemd, or
+ * through the `heartbeat` command where there is none. Without arguments they act on this node. They reach the peer
+ * over ssh when it is named, or with `--all`.
  */
 
 import { ask } from '../../../client/connection.ts';

@@ -1,4 +1,7 @@
-/** The `cluster` level: commands that control the cluster service and that set up a pair. */
+/**
+ * The command table of the crm shell's `cluster` level. Its commands set up a pair, start and stop the cluster service,
+ * work on both nodes over ssh, and test a failover. Most of them are defined in the neighbouring files.
+ */
 
 import { success } from '../../../core/base/result.ts';
 import type { Level } from '../context/command.ts';
@@ -16,7 +19,7 @@ export const cluster: Level = {
   commands: [
     delegated({
       keyword: 'status',
-      summary: 'the pair as heartbeat sees it: nodes, links, protection',
+      summary: "show the daemon's view of the pair: nodes, links and protection",
       argv: ['status'],
     }),
     ...clusterServiceCommands,
@@ -24,23 +27,27 @@ export const cluster: Level = {
       keyword: 'wait_for_startup',
       aliases: ['wait-for-startup'],
       usage: '[SECONDS]',
-      summary: 'ends when heartbeat answers on this node, with 124 if it does not in time',
+      summary: 'wait until the daemon on this node answers; exit with 124 if it does not in time',
       examples: ['wait_for_startup 30'],
       run: (call) => waitForStart(call, Number(call.words[0] ?? '10') * 1000),
     },
     ...setupCommands,
     { ...deleteNodeCommand('remove'), aliases: ['delete'] },
-    delegated({ keyword: 'health', summary: 'whether anything is wrong, for monitoring', argv: ['check-health'] }),
+    delegated({
+      keyword: 'health',
+      summary: 'check the health of the pair, for a monitoring system',
+      argv: ['check-health'],
+    }),
     ...bothNodes,
     {
       keyword: 'rename',
       usage: 'NAME',
-      summary: 'another name for the cluster, which status and alerts show',
+      summary: 'change the cluster name that status output and alerts show',
       examples: ['rename web-pair'],
       run: (call) => {
         const [name = ''] = call.words;
         return commitChange(call, (cib) =>
-          success({ cib: withClusterName(cib, name), message: `The cluster is called ${name} now.\n` }),
+          success({ cib: withClusterName(cib, name), message: `The cluster is now named ${name}.\n` }),
         );
       },
     },

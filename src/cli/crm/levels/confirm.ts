@@ -1,6 +1,9 @@
 /**
- * A commit that is there for now. The cluster keeps the deadline itself, on both nodes. For a file there is a guard, a process of its own,
- * started before the commit: it does its work also when the terminal from which it came is gone.
+ * `crm confirm` and `crm undo`, and the rollback of a commit made with `commit --confirm`.
+ *
+ * Such a commit is rolled back unless it is confirmed in time, which protects an administrator who might lock
+ * themselves out. A running cluster keeps the deadline itself, on both nodes. For a CIB file, the shell starts a
+ * detached process before the commit, which rolls back even if the terminal is gone by then.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -31,16 +34,14 @@ export function startRollbackTimer(context: ShellContext, confirmMs: number): Ro
 
 export function deadlineText(leftMs: number, onEitherNode: boolean): string {
   const at = new Date(Date.now() + leftMs).toTimeString().slice(0, 8);
-  return `Committed for now. It is taken back at ${at} unless you say "crm confirm"${onEitherNode ? ', on either node' : ''}.\n`;
+  return `Committed, but not confirmed. The change is rolled back at ${at} unless you run "crm confirm"${onEitherNode ? ', on either node' : ''}.\n`;
 }
 
-/** What "status" says while a deadline runs; empty without one. */
+/** Returns the note that `crm status` prints while a commit awaits confirmation, or an empty text. */
 export function pendingText({ pending }: Pick<CibSnapshot, 'pending'>): string {
   if (pending === undefined) return '';
   const left = Math.max(1, Math.round(pending.leftMs / 1000));
-  return `The configuration is there for now (by ${pending.who || 'somebody'}, with ${pending.tool}).
-It is taken back in ${left} s unless somebody says "crm confirm".
-`;
+  return `The last commit is not confirmed (by ${pending.who || 'an unknown user'}, with ${pending.tool}).\nIt is rolled back in ${left} s unless "crm confirm" is run.\n`;
 }
 
 export async function confirm(call: Call): Promise<number> {
@@ -57,7 +58,7 @@ export async function confirm(call: Call): Promise<number> {
   return call.answer({ confirmed: waiting.length }, 'Confirmed: the change stays.\n');
 }
 
-/** The guard itself. */
+/** The body of the detached process: it waits, and then undoes the commit if its marker file still exists. */
 export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs: number): Promise<number> {
   const { undo, system } = call.context;
   await pause(afterMs, system.terminal.interrupted);
@@ -66,7 +67,10 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
   return undoCommits(call, (kept) => kept.token === token);
 }
 
-/** Puts back what was before the commits from the last that is meant on. Refused where somebody has changed something since. */
+/**
+ * Restores the configuration from before the selected commit, which undoes all later commits too. Without `--force`, it
+ * refuses if another client has changed the configuration since.
+ */
 export async function undoCommits(
   call: Call,
   isMeant: (kept: { readonly token?: string }, fromEnd: number) => boolean,
@@ -90,12 +94,12 @@ export async function undoCommits(
   const done = await context.commit(snapshot.value, restored, 'crm undo');
   if (!done.ok) return call.refuse(done.problem);
   if (!context.options.dryRun) {
-    // The undo itself is no step to go back to: the next one goes further back.
+    // The undo's own commit is dropped too, so that the next undo goes further back.
     context.undo.drop(source.value.name, kept.length - at + 1);
     for (const { token } of kept.slice(at))
       if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
-    // Nothing is left to be taken back, and what is committed from now on is no part of it. If that is not heard, the cluster takes back
-    // what is undone already.
+    // This undo has already reverted the unconfirmed commit. Confirming ends its deadline, so that later commits are
+    // not rolled back with it. If the confirmation is lost, the cluster only repeats the rollback.
     if (snapshot.value.pending?.before.startsWith(versionIn(before.value.cib)) === true)
       await source.value.confirm?.('crm undo');
   }
@@ -108,10 +112,13 @@ export async function undoCommits(
   );
 }
 
-/** Without the updates of its state, which no commit counts. */
+/**
+ * Returns the prefix `admin_epoch.epoch.` of a version. `num_updates` is left out, because it counts status changes and
+ * not commits.
+ */
 const versionIn = ({ attributes: { admin_epoch: high = '0', epoch = '0' } }: Cib): string => `${high}.${epoch}.`;
 
-/** What the cluster has taken back by itself is no step any more. */
+/** Removes the newest undo entries if the cluster has already rolled their commits back. */
 function dropRolledBackEntries(context: ShellContext, source: string, now: Cib): void {
   for (let last = context.undo.list(source).at(-1); last !== undefined; last = context.undo.list(source).at(-1)) {
     const [before, after] = [parseCib(last.before), parseCib(last.after)];

@@ -1,6 +1,7 @@
 /**
- * `cluster crash_test`: a rehearsal while somebody looks on. Everything leaves a node and may come back, or heartbeat is killed here.
- * It begins only when both nodes are well, and ends with what has become of each resource.
+ * `crm cluster crash_test`, a failover drill on the running cluster. It either puts the active node in standby and
+ * brings it back, or kills the local daemon and waits for systemd to restart it. It starts only if both nodes are
+ * online and the cluster has settled, and it reports where each resource ended up.
  */
 
 import { withAttributeChanges } from '../../../admin/attributes.ts';
@@ -28,8 +29,7 @@ export const crashTest: Command = {
     forms: ['[--switchover|--kill-heartbeat|--kill-corosync|--kill-pacemakerd|--kill-sbd]'],
     options: [forceOption],
   },
-  summary:
-    'a rehearsal: empties the node that serves and lets it back, or kills heartbeat here, and tells what became of the services',
+  summary: 'test a failover: put the active node in standby and back, or kill the local daemon, and report the result',
   examples: ['crash_test', 'crash_test --kill-heartbeat'],
   run: rehearse,
 };
@@ -51,11 +51,11 @@ async function rehearse(call: Call): Promise<number> {
   const reason = whyNotNow(before.value.cib);
   if (reason !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason } });
   const emptied = busyNode(before.value.cib, ownNode);
-  const what = kind === 'kill' ? `heartbeat on ${ownNode} is killed` : `everything leaves ${emptied}`;
-  if (context.options.dryRun) return call.answer({ kind }, `Would begin now: ${what}.\n`);
+  const what = kind === 'kill' ? `the daemon on ${ownNode} would be killed` : `all resources would leave ${emptied}`;
+  if (context.options.dryRun) return call.answer({ kind }, `Without --dry-run, ${what}.\n`);
   if (!isForced(call)) {
     if (context.prompt === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what } });
-    if (!/^y/i.test(await context.prompt(`Now ${what}; services are away for a moment. Do it? [y/n] `)))
+    if (!/^y/i.test(await context.prompt(`In this test ${what}, which can interrupt services. Continue? [y/n]`)))
       return exitCodes.error;
   }
   const begunMs = Date.now();
@@ -66,15 +66,17 @@ async function rehearse(call: Call): Promise<number> {
   return tell(call, { kind, tookMs, code, before: placesIn(before.value.cib), after: placesIn(after.value.cib) });
 }
 
-/** A rehearsal on a pair that is ill already shows nothing, and costs a service. */
+/**
+ * Returns why the test must not start. On a pair that already has a problem, it would prove nothing and risk an outage.
+ */
 function whyNotNow(cib: Cib): string | undefined {
   const preview = previewCluster(cib);
-  if (!preview.ok) return 'the configuration cannot be judged';
+  if (!preview.ok) return 'the scheduler cannot evaluate the configuration';
   const { nodesBefore, actions } = preview.value.simulation.report;
   const away = Object.entries(nodesBefore).find(([, state]) => state !== 'online');
   if (away !== undefined) return `${away[0]} is ${away[1].replaceAll('+', ', ')}`;
   const [open] = actions;
-  return open === undefined ? undefined : `the cluster is not at rest: ${actionText(open)}`;
+  return open === undefined ? undefined : `the cluster has not settled: ${actionText(open)}`;
 }
 
 function placesIn(cib: Cib): ReadonlyMap<string, string> {
@@ -89,13 +91,13 @@ function placesIn(cib: Cib): ReadonlyMap<string, string> {
   return new Map(cluster.resources.map(({ id }) => [id, nodes(id)]));
 }
 
-/** Emptying a node on which nothing runs would show nothing. */
+/** Returns a node that runs resources, preferably the local one. Standby on an idle node would test nothing. */
 function busyNode(cib: Cib, ownNode: string): string {
   const places = [...placesIn(cib).values()].filter((nodes) => nodes !== '');
   return places.some((nodes) => nodes.includes(ownNode)) ? ownNode : (places[0] ?? ownNode);
 }
 
-/** Standby and back. Whatever happens in between, also Ctrl-C: the node does not stay in standby. */
+/** Puts the node in standby and back. Standby is ended even if the wait fails or is interrupted. */
 async function emptyAndReturn(call: Call, node: string): Promise<number> {
   const left = await setStandby(call, node, 'on');
   const emptied = left === exitCodes.ok ? await waitUntilSettled(call) : left;
@@ -104,7 +106,7 @@ async function emptyAndReturn(call: Call, node: string): Promise<number> {
   return emptied === exitCodes.ok ? settled : emptied;
 }
 
-/** An error also where the other node does not know of it: nothing will move. */
+/** Also fails if the commit is stored on this node only, because nothing would move then. */
 async function setStandby(
   { context, request, refuse }: Call,
   name: string,
@@ -122,7 +124,7 @@ async function setStandby(
   return done.value.notice === undefined ? exitCodes.ok : exitCodes.error;
 }
 
-/** Until another process answers in its place, and nothing is left to do. */
+/** Kills the daemon, and waits until a new daemon process answers and the cluster has settled. */
 async function killAndWait(call: Call): Promise<number> {
   const { directories, terminal, runProgram } = call.context.system;
   const status = await ask(directories.runDir, 'status', {});
@@ -152,11 +154,11 @@ function tell(call: Call, { kind, tookMs, code, before, after }: Rehearsal): num
   const lines = resources
     .filter(({ from }) => from !== '')
     .map(({ resource, from, to }) => {
-      if (to === '') return `  ${resource} does NOT run any more: "crm explain ${resource}" says why`;
-      return from === to ? `  ${resource} runs on ${to}, as before` : `  ${resource} has gone from ${from} to ${to}`;
+      if (to === '') return ` ${resource} is NOT running any more: "crm explain ${resource}" shows why`;
+      return from === to ? `  ${resource} runs on ${to}, as before` : ` ${resource} has moved from ${from} to ${to}`;
     });
   const isPassed = code === exitCodes.ok && lost.length === 0;
   const verdict = isPassed ? 'Passed' : 'NOT passed';
-  const text = `${verdict}, after ${(tookMs / 1000).toFixed(1)} s:\n${lines.map((line) => `${line}\n`).join('')}"crm history latest" has every moment of it.\n`;
+  const text = `${verdict}, after ${(tookMs / 1000).toFixed(1)} s:\n${lines.map((line) => `${line}\n`).join('')}"crm history latest" shows the details.\n`;
   return call.answer({ kind, isPassed, tookMs, resources }, text, isPassed ? exitCodes.ok : exitCodes.error);
 }

@@ -1,4 +1,7 @@
-/** `history`: what has happened, from the journal of the pair, and how the configuration has changed. */
+/**
+ * The crm shell's `history` level. Past events come from the daemon's journal, which these commands read by running
+ * `pairbeat timeline`. `changes` instead lists this user's recent commits, from the history that `crm undo` uses.
+ */
 
 import { isSameNodeName } from '../../../admin/nodes.ts';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
@@ -30,31 +33,31 @@ const parseTimelineReport: JsonParser<{ readonly timeline?: { readonly incidents
 
 export const history: Level = {
   name: 'history',
-  summary: 'who did what, when and why; and what became of the configuration',
+  summary: 'show past events and configuration changes',
   commands: [
     delegated({
       keyword: 'events',
       aliases: ['log'],
       usage: '[--since TIME] [--peer JOURNAL]',
-      summary: 'all incidents of the last day, or since then',
+      summary: 'show the incidents of the last day, or since a given time',
       example: 'events --since 14:30',
       argv: ['timeline', '--since', '1d'],
     }),
-    delegated({ keyword: 'latest', summary: 'the last incident, moment by moment', argv: ['timeline', '--last'] }),
+    delegated({ keyword: 'latest', summary: 'show the last incident in detail', argv: ['timeline', '--last'] }),
     delegated({
       keyword: 'transitions',
       aliases: ['info'],
       usage: '[--count NUMBER]',
-      summary: 'the last failovers, and where their time went',
+      summary: 'show the last failovers, and how long each phase took',
       argv: ['timeline'],
     }),
-    about('resource', 'RESOURCE', 'what has happened to a resource in the last day'),
-    about('node', 'NODE', 'what has happened on a node in the last day'),
+    about('resource', 'RESOURCE', 'show the events of a resource in the last day'),
+    about('node', 'NODE', 'show the events on a node in the last day'),
     {
       keyword: 'changes',
       aliases: ['show', 'diff'],
       usage: '[COUNT]',
-      summary: 'the last changes of the configuration that were made here, as "undo" takes them back',
+      summary: 'show your last configuration changes on this node, numbered as for "undo"',
       examples: ['changes', 'changes 3'],
       run: changes,
     },
@@ -68,12 +71,17 @@ interface Moment {
   readonly fields?: { readonly resource?: unknown; readonly group?: unknown };
 }
 
-/** An address is told by itself, and known here by the name of its resource. */
+/**
+ * Returns the text of an event. The timeline names a resource by its address, which is replaced here with the resource
+ * ID.
+ */
 function textOf({ text = '', fields: { resource, group } = {} }: Moment): string {
   return typeof resource === 'string' && typeof group === 'string' ? text.replaceAll(resource, group) : text;
 }
 
-/** From the same journal as "events"; a name is looked for as a word. */
+/**
+ * Builds a command that filters the last day's timeline by node, or by a resource ID that occurs as a word in the text.
+ */
 function about(keyword: string, owner: string, summary: string): Command {
   return {
     keyword,
@@ -127,7 +135,7 @@ function incidentsIn(output: string): readonly Told[] | undefined {
 const timeText = (seconds: number): string => new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ');
 
 async function changes(call: Call): Promise<number> {
-  // A connection to the cluster that nobody asks anything would keep the process waiting.
+  // The source is only needed for its name. It is read once, so that its connection is used and closed.
   const snapshot = await call.context.read();
   const source = snapshot.ok ? await call.context.source() : snapshot;
   if (!source.ok) return call.refuse(source.problem);
@@ -144,5 +152,5 @@ async function changes(call: Call): Promise<number> {
         `${undo}. ${at}, ${tool}\n${difference.map((line) => `   ${line}\n`).join('')}`,
     )
     .join('');
-  return call.answer({ changes: told }, text === '' ? 'No change was made here.\n' : text);
+  return call.answer({ changes: told }, text === '' ? 'No changes are recorded for this user on this node.\n' : text);
 }

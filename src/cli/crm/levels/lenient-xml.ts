@@ -1,4 +1,8 @@
-/** The metadata of agents as a tree with its prose. Their authors write what they like: what does not fit is passed over. */
+/**
+ * A forgiving XML reader for the metadata of resource agents, used by `crm ra info`. Unlike the CIB parser, it keeps
+ * the text inside elements, and it tolerates the malformed XML that agents often print: it skips a stray closing tag,
+ * and closes elements that were left open.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 
 const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
@@ -17,7 +21,7 @@ interface Open {
   text: string;
 }
 
-/** `undefined`: there is no element in it. */
+/** Returns the first element of the document, or `undefined` if there is none. */
 export function readElement(text: string): RawElement | undefined {
   const root: Open = { name: '', attributes: {}, children: [], text: '' };
   const open: Open[] = [root];

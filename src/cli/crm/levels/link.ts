@@ -1,4 +1,8 @@
-/** `link`: how the two nodes reach each other. */
+/**
+ * The crm shell's `link` level, which takes the place of crmsh's `corosync` level. It shows and tests the heartbeat
+ * links between the nodes, and edits and distributes ha.cf, which defines them. Most of its commands run a `pairbeat`
+ * command.
+ */
 import { join } from 'node:path';
 import { ask } from '../../../client/connection.ts';
 import { age } from '../../common/text.ts';
@@ -9,28 +13,28 @@ import { delegated } from './delegated.ts';
 export const link: Level = {
   name: 'link',
   aliases: ['links', 'transport', 'corosync'],
-  summary: 'the heartbeat links between the nodes, and the files they come from',
+  summary: 'inspect the heartbeat links, and edit the files that define them',
   commands: [
     {
       keyword: 'status',
       aliases: ['show', 'list'],
       usage: '',
-      summary: 'each link, whether it works, and when the other node was last heard on it',
+      summary: 'show whether each link is up, and when it last received a packet from the peer',
       examples: ['status'],
       run: status,
     },
     delegated({
       keyword: 'test',
       usage: '[--seconds SECONDS]',
-      summary: 'sends over every link for some seconds, and counts what arrives',
+      summary: 'send test packets over every link, and count those that arrive',
       argv: ['link-test'],
     }),
-    delegated({ keyword: 'observe', summary: 'the packets of the pair, as they come', argv: ['observe'] }),
+    delegated({ keyword: 'observe', summary: "show the pair's packets as they arrive", argv: ['observe'] }),
     {
       keyword: 'edit',
       usage: '',
       hasNoDryRun: true,
-      summary: 'opens ha.cf in your editor, and checks it; "reload" and "push" are up to you',
+      summary: 'edit ha.cf and check it; then run "reload" and "push" yourself',
       examples: ['edit'],
       run: async (call) => {
         const { runProgram, directories } = call.context.system;
@@ -39,21 +43,21 @@ export const link: Level = {
         return code === 0 ? runProgram('pairbeat', ['check']) : code;
       },
     },
-    delegated({ keyword: 'check', summary: 'what is wrong in the files of this node', argv: ['check'] }),
+    delegated({ keyword: 'check', summary: "check this node's configuration files", argv: ['check'] }),
     delegated({
       keyword: 'diff',
-      summary: 'in what the files of the two nodes differ',
+      summary: 'compare the configuration files of the two nodes',
       argv: ['check', '--peer'],
     }),
     delegated({
       keyword: 'push',
-      summary: 'copies the files of this node to the other one',
+      summary: "copy this node's configuration files to the peer",
       argv: ['push-config'],
       hasNoDryRun: true,
     }),
     delegated({
       keyword: 'reload',
-      summary: 'has the files of this node read again',
+      summary: "reload this node's configuration files",
       argv: ['reload'],
       hasNoDryRun: true,
     }),
@@ -66,7 +70,7 @@ async function status(call: Call): Promise<number> {
   const peers = answer.value.nodes.filter(({ self }) => !self);
   const links = peers.flatMap((node) => node.links.map((each) => ({ node: node.name, ...each })));
   const lines = links.map(({ node, device, up, lastHeardMs }) => {
-    const heard = lastHeardMs === undefined ? 'never heard' : `heard ${age(lastHeardMs)} ago`;
+    const heard = lastHeardMs === undefined ? 'nothing received yet' : `last packet ${age(lastHeardMs)} ago`;
     return `${device} to ${node}: ${up ? 'up' : 'DOWN'}, ${heard}\n`;
   });
   return call.answer({ links }, lines.join(''));

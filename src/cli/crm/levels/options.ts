@@ -1,4 +1,7 @@
-/** `options`: what you prefer. */
+/**
+ * The crm shell's `options` level, which shows, sets and saves the user's preferences, such as the editor. They affect
+ * only the shell, and not the cluster. `context/preferences.ts` defines them.
+ */
 
 import { parseBoolean } from '../../../core/cib/values.ts';
 import type { Call, Command, Level } from '../context/command.ts';
@@ -10,7 +13,10 @@ import {
   savePreferences,
 } from '../context/preferences.ts';
 
-/** Preferences of crmsh that mean nothing here. */
+/**
+ * Preferences of crmsh that Pairbeat does not have. Setting one succeeds with a note, so that existing scripts keep
+ * working.
+ */
 const withoutEffect = [
   'add-quotes',
   'check-frequency',
@@ -23,12 +29,12 @@ const withoutEffect = [
 
 export const options: Level = {
   name: 'options',
-  summary: 'what you prefer: editor, colours, waiting, questions',
+  summary: 'set your preferences: editor, pager, colours, waiting, confirmations',
   commands: [
     {
       keyword: 'show',
       usage: '[NAME]',
-      summary: 'what is set',
+      summary: 'show the preferences',
       examples: ['show'],
       run: (call) => {
         const { preferences } = call.context.options;
@@ -44,7 +50,7 @@ export const options: Level = {
     {
       keyword: 'set',
       usage: 'NAME VALUE',
-      summary: 'sets one of them for this session; "save" keeps it',
+      summary: 'set a preference for this session; "save" keeps it',
       examples: ['set wait yes'],
       run: (call) => set(call, call.words[0] ?? '', call.words[1] ?? ''),
     },
@@ -52,7 +58,7 @@ export const options: Level = {
       keyword: 'save',
       usage: '',
       hasNoDryRun: true,
-      summary: 'keeps them for the next time',
+      summary: 'save the preferences for later sessions',
       examples: ['save'],
       run: (call) => {
         const saved = savePreferences(call.context.system, call.context.options.preferences);
@@ -62,14 +68,14 @@ export const options: Level = {
     {
       keyword: 'reset',
       usage: '',
-      summary: 'as they were in the beginning',
+      summary: 'reset the preferences to their defaults',
       examples: ['reset'],
       run: (call) => {
         Object.assign(call.context.options.preferences, defaultPreferences());
         return call.answer({}, '');
       },
     },
-    // `options editor nano`, as crmsh has it.
+    // As in crmsh, each preference is also a command: `options editor nano`.
     ...(Object.keys(preferenceTable) as PreferenceName[]).map(
       (name): Command => ({
         keyword: name,
@@ -83,9 +89,9 @@ export const options: Level = {
       (keyword): Command => ({
         keyword,
         usage: '[VALUE]',
-        summary: 'accepted for scripts written for crmsh; without effect',
+        summary: 'accepted for scripts written for crmsh; has no effect',
         examples: [],
-        run: (call) => call.answer({ [keyword]: null }, `${keyword} has no effect here.\n`),
+        run: (call) => call.answer({ [keyword]: null }, `${keyword} has no effect in Pairbeat.\n`),
       }),
     ),
   ],
@@ -102,13 +108,13 @@ function exampleOf(name: PreferenceName): string {
 }
 
 function set(call: Call, name: string, text: string): number {
-  if (isWithoutEffect(name)) return call.answer({ [name]: null }, `${name} has no effect here.\n`);
+  if (isWithoutEffect(name)) return call.answer({ [name]: null }, `${name} has no effect in Pairbeat.\n`);
   if (!isPreference(name)) return unknown(call, name);
   const { values } = preferenceTable[name] as { readonly values?: readonly string[] };
   const boolean = values?.includes('yes') ? parseBoolean(text) : undefined;
   const yesOrNo = boolean ? 'yes' : 'no';
   const value = boolean === undefined ? text : yesOrNo;
-  if (values !== undefined && !values.includes(value)) return call.misuse(`${name} takes ${values.join(' or ')}`);
+  if (values !== undefined && !values.includes(value)) return call.misuse(`${name} must be ${values.join(' or ')}`);
   call.context.options.preferences[name] = value;
   return call.answer({ [name]: value }, '');
 }

@@ -1,4 +1,7 @@
-/** Finds the names of the two nodes, and runs a command on the peer over the user's ssh. */
+/**
+ * Shared by the commands of the `cluster` level, which must work while no CIB is available. It finds the names of the
+ * two nodes without the CIB, and runs a command on the peer over the user's own ssh.
+ */
 
 import { readMemberNames } from '../../../admin/nodes.ts';
 import type { Call } from '../context/command.ts';
@@ -21,7 +24,7 @@ export function runOverSsh(
   return context.system.programOutput('ssh', ['-o', 'ConnectTimeout=10', '--', host, command], input);
 }
 
-/** Node names are compared in lower case. */
+/** Returns the name of this node in lower case, as the daemon spells all node names. */
 export const localNodeOf = ({ context }: Call): string => context.system.localNode.toLowerCase();
 
 /** Asks the daemon for the node names, or reads them from ha.cf when the daemon is not running. */

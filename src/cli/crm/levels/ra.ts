@@ -1,4 +1,7 @@
-/** `ra`: the resource agents that are installed here, and what they say of themselves. */
+/**
+ * The crm shell's `ra` level, which lists the resource agents installed on this node and shows their metadata. An agent
+ * is named `CLASS:PROVIDER:TYPE`, and only the class `ocf` has providers. These commands do not need a running cluster.
+ */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { parseAgentName } from '../configure/resources.ts';
 import type { Call, Level } from '../context/command.ts';
@@ -8,12 +11,12 @@ const classes = ['lsb', 'ocf', 'service', 'stonith', 'systemd'] as const;
 
 export const ra: Level = {
   name: 'ra',
-  summary: 'resource agents: which there are, and what they take',
+  summary: 'list and describe the installed resource agents',
   commands: [
     {
       keyword: 'classes',
       usage: '',
-      summary: 'the kinds of agents, and who provides them',
+      summary: 'list the agent classes and the OCF providers',
       examples: ['classes'],
       run: (call) => {
         const providers = call.context.system.agents.list('ocf');
@@ -27,7 +30,7 @@ export const ra: Level = {
       keyword: 'list',
       usage: 'CLASS [PROVIDER]',
       syntax: { forms: ['ocf [PROVIDER]', classes.join('|')] },
-      summary: 'the agents of a class',
+      summary: 'list the agents of a class',
       examples: ['list ocf heartbeat', 'list systemd'],
       run: (call) => {
         const [standard = '', provider] = call.words;
@@ -43,7 +46,7 @@ export const ra: Level = {
       keyword: 'providers',
       usage: 'TYPE',
       syntax: { forms: ['TYPE [ocf]'] },
-      summary: 'who provides an agent of that name',
+      summary: 'list the providers of an OCF agent',
       examples: ['providers Dummy'],
       run: (call) => {
         const { agents } = call.context.system;
@@ -60,7 +63,7 @@ export const ra: Level = {
       aliases: ['meta'],
       usage: '[CLASS:[PROVIDER:]]TYPE',
       syntax: { forms: ['AGENT'] },
-      summary: 'what an agent does, its parameters, and the times it advises',
+      summary: "show an agent's description, parameters and advised timeouts",
       examples: ['info IPaddr2', 'info ocf:pacemaker:ping'],
       run: (call) => {
         const text = metadataOf(call);
@@ -73,7 +76,7 @@ export const ra: Level = {
       keyword: 'validate',
       usage: '[CLASS:[PROVIDER:]]TYPE NAME=VALUE ...',
       syntax: { forms: ['AGENT [NAME=VALUE ...]'] },
-      summary: 'whether an agent knows these parameters and misses none',
+      summary: "check parameter names against an agent's metadata",
       examples: ['validate IPaddr2 ip=192.0.2.10'],
       run: (call) => {
         const [agent = '', ...pairs] = call.words;

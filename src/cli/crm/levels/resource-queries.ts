@@ -1,4 +1,8 @@
-/** Questions about resources. The words of "locate" are those that scripts look for. */
+/**
+ * The read-only commands of `crm resource`: `status`, `locate`, `scores`, `operations` and `constraints`. They run the
+ * scheduler on the current CIB and print parts of its result. Scripts parse the output of `locate`, so its wording is
+ * that of Pacemaker.
+ */
 
 import { requireNode } from '../../../admin/nodes.ts';
 import { type Preview, previewCluster } from '../../../admin/preview/preview.ts';
@@ -104,7 +108,7 @@ export async function operations(call: Call): Promise<number> {
   return call.answer({ operations: shown }, lines.join(''));
 }
 
-/** Locations first, then what it goes with, before and behind it. */
+/** Lists the constraints that name the resource, in the order of the configuration. */
 export async function constraints(call: Call): Promise<number> {
   const [id = ''] = call.words;
   const query = await prepareQuery(call, [id]);

@@ -1,4 +1,7 @@
-/** The first level: how the cluster is, why, and what if. */
+/**
+ * The top level of the crm shell: the commands that are typed directly after `crm`, such as `status`, `doctor` and
+ * `undo`. This file has their table, and implements `explain`, `doctor` and `verify`.
+ */
 
 import { requireNode } from '../../../admin/nodes.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
@@ -21,7 +24,7 @@ import { whatIf } from './what-if.ts';
 
 export const root: Level = {
   name: '',
-  summary: 'how the cluster is',
+  summary: 'show and check the state of the cluster',
   commands: [
     {
       keyword: 'status',
@@ -29,7 +32,7 @@ export const root: Level = {
       usage:
         '[full] [bynode] [inactive] [ops] [timing] [failcounts] [verbose] [quiet] [xml] [simple] [noheaders] [detail] [brief]',
       syntax: statusSyntax,
-      summary: 'nodes, resources, failures: what crm_mon shows',
+      summary: 'show nodes, resources and failures, as crm_mon does',
       examples: ['status', 'status bynode inactive'],
       run: status,
     },
@@ -38,7 +41,7 @@ export const root: Level = {
       aliases: ['why'],
       usage: 'RESOURCE [--on NODE]',
       syntax: { forms: ['RESOURCE'], options: [{ names: ['--on'], takesValue: true }] },
-      summary: 'why a resource is where it is, or does not run, and what to do about it',
+      summary: 'explain why a resource runs where it does or is stopped, and what to do about it',
       examples: ['explain web', 'explain web --on beta'],
       run: explainResource,
     },
@@ -47,14 +50,14 @@ export const root: Level = {
     {
       keyword: 'doctor',
       usage: '',
-      summary: 'looks for the mistakes that pairs are lost by; each with its reason and the command that mends it',
+      summary: 'check the configuration for common causes of outages, and suggest a fix for each',
       examples: ['doctor'],
       run: doctor,
     },
     {
       keyword: 'verify',
       usage: '',
-      summary: 'whether the configuration is valid; nothing is said when it is',
+      summary: 'validate the configuration; print nothing if it is valid',
       examples: ['verify'],
       run: verify,
     },
@@ -63,7 +66,7 @@ export const root: Level = {
       usage: '[COUNT]',
       // The second form is for the process that `commit --confirm` leaves behind. Its number is a delay in milliseconds.
       syntax: { forms: ['[COUNT]', '--unconfirmed TOKEN COUNT'] },
-      summary: 'takes the last changes of the configuration back',
+      summary: 'undo your last configuration changes',
       examples: ['undo', 'undo 2'],
       run: (call) => {
         const [first, token = '', afterMs = '0'] = call.words;
@@ -76,7 +79,7 @@ export const root: Level = {
       keyword: 'confirm',
       usage: '',
       hasNoDryRun: true,
-      summary: 'a change that was committed with --confirm is to stay',
+      summary: 'keep a change that was committed with --confirm',
       examples: ['confirm'],
       run: confirm,
     },
@@ -105,7 +108,7 @@ const notRunning: Finding = {
   id: 'not-running',
   severity: 'warning',
   about: 'cluster',
-  reason: 'No cluster runs on this node: everything else here is about the configuration that it keeps.',
+  reason: 'The cluster is not running on this node. The other findings are about its stored configuration.',
   fix: 'systemctl start heartbeat',
 };
 
@@ -125,7 +128,7 @@ async function doctor(call: Call): Promise<number> {
     ({ id, severity, about, reason, fix }) =>
       `${severity}: ${about} [${id}]\n  ${reason}\n${fix === '' ? '' : `  -> ${fix}\n`}`,
   );
-  const text = found.length === 0 ? 'Nothing to object to.\n' : fitToTerminal(call.context, blocks.join(''));
+  const text = found.length === 0 ? 'No problems found.\n' : fitToTerminal(call.context, blocks.join(''));
   return call.answer({ findings: found }, text, code);
 }
 

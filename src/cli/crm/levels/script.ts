@@ -1,4 +1,8 @@
-/** `script`: ready configurations, filled in and committed as if somebody had typed them. */
+/**
+ * The crm shell's `script` level. A cluster script is a template for a common setup, such as a virtual IP address (see
+ * `configure/cluster-scripts.ts`). `run` fills it in with `NAME=VALUE` arguments, and passes the resulting statements
+ * to the `configure` level as if the user had typed them.
+ */
 
 import { pairNodesOf } from '../../../admin/nodes.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
@@ -11,12 +15,12 @@ import { commit } from './configure-commit.ts';
 export const script: Level = {
   name: 'script',
   aliases: ['wizard'],
-  summary: 'ready configurations: an address, a service, a file system, a mirror, fencing',
+  summary: 'configure common setups from templates: an address, a service, a file system, a mirror, fencing',
   commands: [
     {
       keyword: 'list',
       usage: '',
-      summary: 'which there are',
+      summary: 'list the scripts',
       examples: ['list'],
       run: (call) => {
         const found = clusterScripts.map(({ name, summary }) => ({ name, summary }));
@@ -30,7 +34,7 @@ export const script: Level = {
       keyword: 'show',
       aliases: ['describe'],
       usage: 'SCRIPT',
-      summary: 'what it wants to know',
+      summary: 'show the parameters of a script',
       examples: ['show virtual-ip'],
       run: show,
     },
@@ -38,7 +42,7 @@ export const script: Level = {
       keyword: 'run',
       usage: 'SCRIPT NAME=VALUE ...',
       syntax: { forms: ['SCRIPT [NAME=VALUE ...]'] },
-      summary: 'writes the configuration and commits it; with --dry-run only shows it',
+      summary: 'generate the configuration and commit it; with --dry-run only show it',
       examples: clusterScripts.map(({ example }) => `run ${example}`),
       run,
     },
@@ -55,7 +59,7 @@ function recipeNamed(call: Call): ClusterScript | number {
   return call.refuse({ code: 'crm-no-such-object', fields });
 }
 
-/** The names of the nodes: some want a value for each. */
+/** Returns the node names, because some scripts have a parameter for each node. */
 async function nodesFor(call: Call): Promise<readonly string[] | number> {
   const snapshot = await call.context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
@@ -72,7 +76,7 @@ async function show(call: Call): Promise<number> {
     const needed = standard === undefined ? '*' : standard === '' ? '' : ` [${standard}]`;
     return `  ${`${name}${needed}`.padEnd(24)} ${meaning}\n`;
   });
-  const text = `${recipe.name}: ${recipe.summary}\n\n${lines.join('')}\n(*: needed)  crm script run ${recipe.example}\n`;
+  const text = `${recipe.name}: ${recipe.summary}\n\n${lines.join('')}\n(*: required)  crm script run ${recipe.example}\n`;
   return call.answer({ name: recipe.name, ingredients }, text);
 }
 
@@ -89,7 +93,7 @@ async function run(call: Call): Promise<number> {
   const unknown = Object.keys(given).find((name) => !ingredients.some((each) => each.name === name));
   if (unknown !== undefined)
     return call.misuse(
-      `${recipe.name} does not know "${unknown}"; it takes ${ingredients.map(({ name }) => name).join(', ')}`,
+      `${recipe.name} has no parameter "${unknown}". Its parameters are ${ingredients.map(({ name }) => name).join(', ')}`,
     );
   const missing = ingredients.filter(({ name, standard }) => standard === undefined && !given[name]);
   if (missing.length > 0) return call.misuse(`${missing.map(({ name }) => `${name}=`).join(', ')} is missing`);
@@ -105,8 +109,12 @@ async function run(call: Call): Promise<number> {
     session.draft.restore(before);
     return reportFault(call.context, fault, sourceOfLine(line));
   }
-  // Whoever has begun something commits both himself.
-  if (hasDraft) return call.answer({}, 'It is in your draft: "show changed", then "commit".\n');
+  // A commit would also include the user's own uncommitted changes, so it is left to them.
+  if (hasDraft)
+    return call.answer(
+      {},
+      'The statements were added to your draft. Review it with "show changed", then run "commit".\n',
+    );
   const code = await commit({ ...call, words: [] });
   if (code !== exitCodes.ok || call.context.options.dryRun) session.draft.restore(before);
   return code;

@@ -1,4 +1,7 @@
-/** `status`: what `crm_mon -1` shows, in the words of crmsh. */
+/**
+ * `crm status`. It translates crmsh's keywords, such as `bynode`, into options of `crm_mon -1`, and runs the same
+ * renderer as that command. It also adds a note if a commit awaits confirmation.
+ */
 import { statusCommand } from '../../common/cluster-status/print-status.ts';
 import { runCrmCommand } from '../../common/pacemaker/command.ts';
 import type { Call } from '../context/command.ts';
@@ -27,7 +30,7 @@ export const statusSyntax: Syntax = {
   options: flagsWithoutEffect('verbose', 'quiet'),
 };
 
-/** Formats that programs read. */
+/** Returns whether the keyword selects a machine-readable format, to which no note may be added. */
 const isForPrograms = (word: string): boolean => /^(xml|html|simple)$/.test(word);
 
 export async function status(call: Call): Promise<number> {
@@ -44,7 +47,7 @@ export async function status(call: Call): Promise<number> {
   ];
   const system = Object.create(terminal, { environment: { value: environment } });
   const code = await runCrmCommand('crm_mon', statusCommand, argv, system);
-  // Without a cluster nothing waits.
+  // Only the running cluster reports an unconfirmed commit, and the note is only for people.
   if (code !== 0 || file !== undefined || context.options.json || words.some(isForPrograms)) return code;
   const snapshot = await context.read();
   if (snapshot.ok) terminal.out(pendingText(snapshot.value));

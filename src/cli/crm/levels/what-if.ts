@@ -1,4 +1,8 @@
-/** `what-if`: something happens, on paper, and the cluster answers. */
+/**
+ * `crm what-if`, which shows how the cluster would react to an event: a failed node, link, ping target or resource, or
+ * a configuration change from a file. It runs the scheduler on a copy of the CIB with and without the event, and prints
+ * the additional actions and the expected outages. Nothing is changed.
+ */
 
 import { readFileSync } from 'node:fs';
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
@@ -21,7 +25,7 @@ export const whatIf: Command = {
   keyword: 'what-if',
   aliases: ['whatif'],
   usage: 'node-down NODE | link-down LINK | ping-lost ADDRESS | fail RESOURCE[:OPERATION] | apply FILE',
-  summary: 'what the cluster would do if that happened; nothing is touched',
+  summary: 'show what the cluster would do after an event, without changing anything',
   examples: ['what-if node-down alpha', 'what-if fail web', 'what-if apply new.crm'],
   run: async (call) => {
     const [event = '', subject = ''] = call.words;
@@ -30,7 +34,7 @@ export const whatIf: Command = {
     const now = previewCluster(snapshot.value.cib);
     if (!now.ok) return call.refuse(now.problem);
     if (event === 'link-down') return linkDown(call, subject);
-    // On a configuration without a status it happens to a cluster in which everything has been started.
+    // For a CIB without a status section, the event happens to a cluster that has started all its resources.
     const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : snapshot.value.cib;
     const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
@@ -51,7 +55,7 @@ export const whatIf: Command = {
       actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
       ...actions.map((action) => `  ${actionText(action)}`),
       ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
-      ...(down.length === 0 ? [] : [`Nobody would serve: ${down.join(', ')}.`]),
+      ...(down.length === 0 ? [] : [`These resources would not run anywhere: ${down.join(', ')}.`]),
       ...(cluster.options.fencing || event !== 'node-down' ? [] : [unprotected]),
     ];
     return call.answer({ event, subject, actions, outages, down }, lines.map((line) => `${line}\n`).join(''));
@@ -79,7 +83,7 @@ async function thenFor(
   }
 }
 
-/** Heartbeat speaks over all links at once: as long as one is left, nothing is decided by it. */
+/** Keepalives are sent over all links at once, so the loss of one link has no effect while another works. */
 async function linkDown(call: Call, link: string): Promise<number> {
   // Only a running daemon knows the links, so the name cannot be checked for a CIB in a file.
   const status =
@@ -87,12 +91,14 @@ async function linkDown(call: Call, link: string): Promise<number> {
   const links = status?.ok ? status.value.nodes.flatMap((node) => node.links) : [];
   if (links.length > 0 && !links.some((known) => known.device === link || known.link === link))
     return call.refuse({ code: 'crm-no-such-object', fields: { id: link, kind: 'link' } });
-  const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.
-If ${link} is the last one, both nodes take each other for dead: see "crm what-if node-down NODE".\n`;
+  const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.\nIf ${link} is the last one, each node declares its peer dead: see "crm what-if node-down NODE".\n`;
   return call.answer({ event: 'link-down', subject: link, actions: [] }, text);
 }
 
-/** `web`, `web:monitor`: where it runs, its agent says that it does not any more. */
+/**
+ * Previews the failure of an operation, given as `web` or `web:start`, on the node where the resource runs. The default
+ * is a monitor that reports "not running".
+ */
 function failing(cib: Cib, subject: string): Result<Preview> {
   const [resource = '', task = 'monitor'] = subject.split(':');
   if (!isOperationName(task)) return noSuchObject(task, 'operation');
@@ -112,7 +118,10 @@ function failing(cib: Cib, subject: string): Result<Preview> {
   return previewCluster(cib, { injections });
 }
 
-/** The attributes in which ping helpers count what a node reaches, one target less on the nodes that have them. */
+/**
+ * Previews the loss of a ping target. Each ping resource that lists it lowers its node attribute by its multiplier, on
+ * all nodes.
+ */
 function previewPingLoss(cib: Cib, target: string): Result<Preview> {
   const multipliers = new Map<string, number>();
   for (const leaf of cib.configuration.resources.flatMap(primitivesWithin)) {

@@ -1,4 +1,8 @@
-/** Asks the daemon whether it holds resources back for an absent peer. The scheduler cannot tell that from the CIB. */
+/**
+ * Asks the daemon whether it is holding resources back because they may still run on an absent peer. The scheduler
+ * cannot see that in the CIB. `crm explain` reports it, and `crm --wait` uses it to avoid waiting for a fencing that
+ * will not happen.
+ */
 import { ask } from '../../../client/connection.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 

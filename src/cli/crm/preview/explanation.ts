@@ -1,4 +1,7 @@
-/** `explain`: why a resource is where it is, or nowhere, as one would tell a colleague. */
+/**
+ * Builds the text of `crm explain`: why a resource runs where it does, or why it does not run. The scheduler supplies
+ * the main sentence and the advice. This file adds a line for each node that lists the scores behind the decision.
+ */
 
 import type { Preview } from '../../../admin/preview/preview.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -11,7 +14,7 @@ export interface PlacementExplanation {
   readonly resource: string;
   readonly sentence: string;
   readonly advice?: string;
-  /** How each node stands, a sentence each. */
+  /** For each node, a sentence about its scores or about why it is ineligible. */
   readonly nodes: readonly { readonly node: string; readonly text: string }[];
 }
 
@@ -25,16 +28,16 @@ export function explainPlacement(
   if (own === undefined) return undefined;
   const group = groupOf(decision.cluster.cib, name);
   const whole = group === undefined ? undefined : explain(decision, group, only);
-  // A group is placed as a whole, unless it is one of its members that makes trouble.
+  // A group is placed as a whole, so its explanation is used, unless that explanation is about one of its members.
   const isWhole = whole?.sentence.startsWith(`${group} `) === true;
   const found = isWhole ? whole : own;
-  const said = isWhole ? `${name} goes with its group: ${whole.sentence}` : own.sentence;
+  const said = isWhole ? `${name} is placed with its group: ${whole.sentence}` : own.sentence;
   const sentence = assumesNodesUp ? `With both nodes up: ${said}` : said;
   return {
     resource: name,
     sentence,
     ...(found.advice === undefined ? {} : { advice: found.advice }),
-    // Where nothing speaks for or against a node, only who has asked for it is told.
+    // A node without any score is listed only if the user has asked about it.
     nodes: found.nodes.flatMap(({ node }) => {
       const text = nodeScoreText(decision, found, node) ?? (only === undefined ? undefined : `${node}: ${neutral}.`);
       return text === undefined ? [] : [{ node, text }];
@@ -47,7 +50,7 @@ export const explanationText = ({ sentence, advice, nodes }: PlacementExplanatio
     .map((line) => `${line}\n`)
     .join('');
 
-const neutral = 'nothing speaks for or against it';
+const neutral = 'no score applies';
 
 function nodeScoreText(
   { cluster }: Decision,
@@ -57,7 +60,7 @@ function nodeScoreText(
   const { closed, score } = nodes.find(({ node }) => node === name) ?? {};
   const node = cluster.nodes.find((each) => each.name === name);
   if (closed !== undefined) return closed.startsWith(name) ? `${closed}.` : `${name}: ${closed}.`;
-  // What its own members wish of each other is no reason of its own.
+  // The colocations between the resource's own members do not explain its placement.
   const isOwn = ({ why }: ScoreEntry): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
   const here = distinctEntries(wishes.filter((wish) => wish.node === node && wish.score !== 0 && !isOwn(wish)));
   const forbidding = here.filter(({ score: points }) => points <= -infinity);
@@ -71,7 +74,7 @@ function nodeScoreText(
   return `${name}: ${reasons.join(', ')}${sum}.`;
 }
 
-/** Whoever reads it wants to know with whom. */
+/** Describes a score of -INFINITY. For a colocation, it names the other resource. */
 function banText({ configuration }: Cib, why: Reason): string {
   const other = why.fields?.['with'];
   if (why.rule !== 'colocation' || other === undefined) return describeReason(why);
@@ -85,7 +88,7 @@ function groupOf({ configuration }: Cib, id: string): string | undefined {
   return groups.find((group) => group.kind === 'group' && group.members.some((member) => member.id === id))?.id;
 }
 
-/** The same reason may come from each member of a group. */
+/** Keeps one entry per rule and constraint, because each member of a group may contribute the same one. */
 function distinctEntries(wishes: readonly ScoreEntry[]): readonly ScoreEntry[] {
   const seen = new Map<string, ScoreEntry>();
   for (const wish of wishes) {
@@ -99,8 +102,8 @@ const sources: Readonly<Record<string, string>> = {
   stickiness: 'because it runs there (resource-stickiness)',
   location: 'by the location constraint {by}',
   colocation: 'by the colocation {by}',
-  group: 'for the sake of its group',
-  health: 'for the health of the node',
+  group: 'from its group',
+  health: 'from the health of the node',
   'promotion-score': 'by the promotion score of its agent',
   order: 'by the order {by}',
 };

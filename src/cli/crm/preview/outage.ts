@@ -1,17 +1,20 @@
-/** How long a planned action keeps a service away: as its last stop and start took, and at most as long as they may take. */
+/**
+ * Estimates how long a planned move or restart interrupts a resource, for the preview of a commit and for `what-if`.
+ * The usual time is the duration of its last recorded stop and start. The longest time is the sum of their timeouts.
+ */
 import type { Cib, Operation, Primitive } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
 import type { ActionEntry } from '../../../core/scheduler/report/report.ts';
 
 export interface Outage {
   readonly resource: string;
-  /** Absent where no stop and start of it are on record. */
+  /** Absent if the history has no stop and start of the resource. */
   readonly usualMs?: number;
   readonly longestMs: number;
 }
 
 const interrupting = new Set(['stop', 'move', 'restart', 'recover']);
-/** What an operation may take where nothing is said. */
+/** The timeout of an operation for which none is configured. */
 const defaultTimeoutMs = 20_000;
 
 export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly Outage[] {
@@ -36,7 +39,7 @@ export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly O
 export function outageText({ resource, usualMs, longestMs }: Outage): string {
   const seconds = (ms: number): string => `${ms < 10_000 ? (ms / 1000).toFixed(1) : Math.round(ms / 1000)} s`;
   const usual = usualMs === undefined ? '' : `about ${seconds(usualMs)}, `;
-  return `${resource} is away for ${usual}${seconds(longestMs)} at most`;
+  return `${resource} is down for ${usual}${seconds(longestMs)} at most`;
 }
 
 function primitiveNamed({ configuration }: Cib, id: string): Primitive | undefined {
@@ -61,7 +64,7 @@ function defaultTimeout({ configuration }: Cib): number | undefined {
   return value === undefined ? undefined : parseDurationMs(value);
 }
 
-/** Any node will do where the one in question has none on record. */
+/** Returns how long an operation last took, preferably on `node`, or else on any node. */
 function lastDurationMs({ status }: Cib, id: string, task: string, node: string | undefined): number | undefined {
   const nodes = [...status.nodes].sort((one, other) => Number(other.uname === node) - Number(one.uname === node));
   for (const { history } of nodes) {

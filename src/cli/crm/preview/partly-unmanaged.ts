@@ -1,7 +1,15 @@
-/** Warns when only a part of a group is unmanaged, because the rest of it is still stopped and moved. */
+/**
+ * Builds the warning that the crm shell prints when a command unmanages only some members of a group, or puts only some
+ * into maintenance. The cluster can still stop and move the other members, which may take the service down.
+ */
 import type { Cib } from '../../../core/cib/model.ts';
 
-/** `ids`: the resources that a command has just made unmanaged. `command`: how to do the same for a whole group. */
+/**
+ * Returns one warning for each affected group.
+ *
+ * @param ids - the resources that a command has just made unmanaged.
+ * @param command - returns the command line that does the same for a whole group.
+ */
 export function partlyUnmanagedWarnings(
   { configuration }: Cib,
   ids: readonly string[],
@@ -16,7 +24,7 @@ export function partlyUnmanagedWarnings(
     return [
       `This applies only to ${named.join(', ')}, not to the rest of the group ${group.id}. If heartbeat stops on its node, ` +
         'the managed members are stopped or moved while the unmanaged ones stay, which can take the service down. ' +
-        `To leave the whole group alone, run "${command(group.id)}".`,
+        `To include the whole group, run "${command(group.id)}".`,
     ];
   });
 }

@@ -7,6 +7,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import { replaceCib } from '../../../admin/cib-session.ts';
 import { openCib } from '../../../admin/open-cib.ts';
 import type { CibCommitted, CibSource } from '../../../client/cib-source.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
@@ -92,7 +93,7 @@ async function write(target: CibSource, cib: Cib, { output, replace }: ImportOpt
   const before = await target.read();
   if (!before.ok) return before;
   if (replace !== true && !isEmpty(before.value.text)) return alreadyExists;
-  return target.commit(printCib(cib), before.value.base, 'pairbeat import');
+  return replaceCib(target, before.value.base, cib, 'pairbeat import');
 }
 
 function isEmpty(text: string): boolean {

@@ -1,4 +1,4 @@
-/** What `-w` and `explain` say when maintenance ends while the peer, which left resources running, is away. */
+/** The output of `-w` and `explain` when maintenance ends while the peer, which left resources running, is absent. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
@@ -34,7 +34,7 @@ beforeEach(async () => {
 });
 afterEach(() => room.remove());
 
-/** On a live cluster. The administrator interrupts the command as soon as it waits. */
+/** Runs a command on a live cluster, and interrupts it as soon as it waits. */
 async function crm(line: string): Promise<CrmResult> {
   const said = { out: '', error: '' };
   const interrupt = new AbortController();
@@ -80,7 +80,7 @@ it.each([
   expect((await crm('-w maintenance off')).error).toContain('waiting: beta is fenced');
 });
 
-it('explain says first what holds the plan back', async () => {
+it('explain starts with the reason why the plan is held back', async () => {
   await crm('maintenance off');
   daemon.status = statusWith([alarm], 'condition-peer-left');
   expect((await crm('explain web')).out).toMatch(/^web may still run on beta\.\nUntil then, .*\nweb moves/);

@@ -1,4 +1,4 @@
-/** The same on both nodes: which words reach which machine. */
+/** `crm cluster run` and `copy`: which arguments reach which node. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ beforeEach(() => {
 });
 afterEach(() => room.remove());
 
-it('runs a command here and there, each word by itself', async () => {
+it('runs a command on both nodes, with each word as a separate argument', async () => {
   const said = await room.crm(['cluster', 'run', `ls -l "it's; rm x"`]);
   expect(said).toMatchObject({ code: 0, out: 'alpha:\nls\nbeta:\nssh\n' });
   expect(asked.map(({ program, words }) => [program, words.at(-1)])).toEqual([
@@ -29,13 +29,13 @@ it('runs a command here and there, each word by itself', async () => {
   ]);
 });
 
-it('runs it on one of them, and on no stranger', async () => {
+it('runs a command on a named node, and refuses a host that is not in the pair', async () => {
   expect((await room.crm(['cluster', 'run', 'uptime', 'beta'])).out).toBe('beta:\nssh\n');
   expect(await room.crm(['cluster', 'run', 'ls', '-l'])).toMatchObject({ code: 64, out: '' });
   expect(asked).toHaveLength(1);
 });
 
-it('knows its own node however its name is written, and copies nothing over itself', async () => {
+it('recognizes the local node in any case, and does not copy a file onto itself', async () => {
   writeFileSync(join(room.folder, 'home', 'ha.d', 'ha.cf'), 'node Alpha Beta\n');
   const file = join(room.folder, 'file');
   writeFileSync(file, 'content');
@@ -43,7 +43,7 @@ it('knows its own node however its name is written, and copies nothing over itse
   expect((await room.crm(['cluster', 'run', 'uptime', 'Beta'])).out).toBe('beta:\nssh\n');
 });
 
-it('leaves the rest of a script to the shell: ssh would read it', async () => {
+it('gives ssh an empty input, so that it does not consume the rest of a script', async () => {
   const given: unknown[] = [];
   room.programOutput = async (_program, _words, input) => {
     given.push(input);
@@ -53,7 +53,7 @@ it('leaves the rest of a script to the shell: ssh would read it', async () => {
   expect(given).toEqual(['', '']);
 });
 
-it('copies a file whole, with its mode', async () => {
+it('copies a file completely, with its mode', async () => {
   const file = join(room.folder, 'a file');
   writeFileSync(file, 'content', { mode: 0o640 });
   expect((await room.crm(['cluster', 'copy', file])).out).toContain('is on beta now');
@@ -63,7 +63,7 @@ it('copies a file whole, with its mode', async () => {
   expect(readFileSync(file, 'utf8')).toBe('content');
 });
 
-it('touches nothing beside the file over there, whatever happens', async () => {
+it('changes no other file on the peer, even if the copy fails', async () => {
   const file = join(room.folder, "it's");
   writeFileSync(file, 'content', { mode: 0o640 });
   writeFileSync(`${file}.new`, 'of somebody else');

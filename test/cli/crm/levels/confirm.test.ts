@@ -1,4 +1,4 @@
-/** A commit for a time: where the cluster keeps the deadline nobody waits here, and either node can confirm. */
+/** `commit --confirm` on a running cluster, which keeps the deadline itself, so that either node can confirm. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => room.remove());
 
-/** The configuration of a cluster, as far as this is about it. */
+/** Runs a command against a fake live CIB that supports unconfirmed commits. */
 async function crm(argv: readonly string[], input = ''): Promise<CrmResult> {
   const said = { out: '', error: '' };
   const file = cibFile(room.cib);
@@ -47,7 +47,7 @@ async function crm(argv: readonly string[], input = ''): Promise<CrmResult> {
   return { code: await runCrm(argv, { ...system, openCib }), ...said };
 }
 
-it('leaves the deadline to the cluster, and confirms there', async () => {
+it('leaves the deadline to the cluster, and sends the confirmation to it', async () => {
   const committed = await crm(['configure'], 'primitive a Dummy\ncommit --confirm 60s\n');
   expect(committed).toMatchObject({ code: 0, out: expect.stringContaining('"crm confirm", on either node') });
   expect([within, room.started]).toEqual([60_000, []]);
@@ -55,13 +55,13 @@ it('leaves the deadline to the cluster, and confirms there', async () => {
   expect((await crm(['confirm'])).code).toBe(1);
 });
 
-it('refuses a time that the cluster would not take', async () => {
+it('refuses a deadline that the cluster would not accept', async () => {
   const refused = await crm(['configure'], 'primitive a Dummy\ncommit --confirm 30h\n');
   expect(refused).toMatchObject({ code: 1, error: expect.stringContaining('from 1s to 24h') });
   expect(within).toBeUndefined();
 });
 
-it('is over when it is undone: what is committed next is no part of it', async () => {
+it('ends the deadline when the commit is undone, so that later commits are not rolled back', async () => {
   await crm(['configure'], 'primitive a Dummy\ncommit\n');
   await crm(['configure'], 'primitive b Dummy\ncommit --confirm 60s\n');
   await crm(['configure'], 'primitive c Dummy\ncommit\n');

@@ -39,7 +39,7 @@ it.each([
   ['gamma', 'ha.cf names'],
   ['3', 'ha.cf names'],
   ['delta', 'delta'],
-  ['beta gamma', 'one node'],
+  ['beta gamma', 'Unexpected argument'],
 ])('"crm node delete %s" is refused', async (words, text) => {
   const { code, said } = await live('node', 'delete', ...words.split(' '));
   expect([code === 0, said]).toEqual([false, expect.stringContaining(text)]);

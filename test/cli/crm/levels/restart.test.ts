@@ -1,4 +1,4 @@
-/** What commands wait for where commits stay on one node. */
+/** How `restart` and `-w` wait when a commit is stored on one node only. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
@@ -7,7 +7,7 @@ import { success } from '../../../../src/core/base/result.ts';
 import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
 let room: ShellFixture;
-/** What "target-role" of each was with each commit. */
+/** The `target-role` values in each commit. */
 let roles: string[];
 beforeEach(async () => {
   room = new ShellFixture();
@@ -62,7 +62,7 @@ async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promi
 
 const notice = 'Only this node has it.';
 
-it('stops all that are named, waits for nothing where the other node is up without it, and leaves their roles as they were', async () => {
+it('stops all named resources and restores their roles, without waiting, if the peer is up but lacks the commit', async () => {
   const said = await crm(['resource', 'restart', 'a', 'b'], { notice, isHeldUp: true });
   expect(said).toMatchObject({ code: 1, error: expect.stringContaining(notice) });
   expect(roles).toEqual(['Stopped,Stopped', 'Started']);
@@ -73,7 +73,7 @@ it('restarts on a node that is alone', async () => {
   expect(said).toMatchObject({ code: 0, out: 'Restarted: a.\n', error: expect.stringContaining(notice) });
 });
 
-it('gives a program one answer, after the wait that it asked for', async () => {
+it('prints one JSON document, after the wait', async () => {
   const done = await crm(['--json', '-w', 'resource', 'stop', 'a'], { notice });
   expect(done.code).toBe(0);
   expect(JSON.parse(done.out)).toMatchObject({ changed: true, notice, status: { code: 0 } });

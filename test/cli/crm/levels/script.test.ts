@@ -1,4 +1,4 @@
-/** Ready configurations: each of them can be committed as it is, and the doctor has nothing against it. */
+/** Each cluster script can be committed with its example values, and `crm doctor` finds no problem in the result. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { clusterScripts } from '../../../../src/cli/crm/configure/cluster-scripts.ts';
 import { ShellFixture } from '../shell-fixture.ts';
@@ -11,21 +11,21 @@ beforeEach(async () => {
 afterEach(() => room.remove());
 
 it.each(clusterScripts.map(({ name, example }) => [name, example] as const))(
-  '%s makes what it says',
+  '%s creates the configuration that it describes',
   async (name, example) => {
     const before = (await room.crm(['configure', 'show'])).out;
     expect((await room.crm(['--dry-run', 'script', 'run', ...example.split(' ')])).code).toBe(0);
     expect((await room.crm(['configure', 'show'])).out).toBe(before);
     expect(await room.crm(['script', 'run', ...example.split(' ')])).toMatchObject({ code: 0, error: '' });
     expect((await room.crm(['configure', 'show'])).out).not.toBe(before);
-    // With fencing, as everybody should have it.
+    // Fencing is configured first, as in any real cluster.
     const fencing = clusterScripts.find((each) => each.name === 'fencing')!.example;
     if (name !== 'fencing') await room.crm(['script', 'run', ...fencing.split(' ')]);
     expect((await room.crm(['doctor'])).out).not.toMatch(/^error/m);
   },
 );
 
-it('wants what it needs, and takes nothing that it does not know', async () => {
+it('refuses a missing required parameter and an unknown one', async () => {
   expect((await room.crm(['script', 'run', 'virtual-ip'])).error).toContain('ip= is missing');
   expect((await room.crm(['script', 'run', 'virtual-ip', 'ipp=1'])).error).toContain('does not know "ipp"');
   expect((await room.crm(['script', 'run', 'virtual-op'])).error).toContain('did you mean virtual-ip?');

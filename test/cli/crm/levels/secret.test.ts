@@ -1,4 +1,4 @@
-/** Passwords of resources: hidden where things are shown, and told to who asks for them. */
+/** Passwords of resources are hidden in `configure show`, and printed by `secret show`. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
@@ -14,7 +14,7 @@ afterEach(() => room.remove());
 
 const crm = (line: string): Promise<CrmResult> => room.crm(line.split(' '));
 
-it('sets, shows and deletes one', async () => {
+it('sets, shows and deletes a password', async () => {
   expect((await crm('resource secret st show password')).error).toContain('unstash password');
   expect((await crm('resource secret st set password geheim')).out).toBe('st has a new password, on both nodes.\n');
   expect((await crm('configure show st')).out).not.toContain('geheim');
@@ -23,7 +23,7 @@ it('sets, shows and deletes one', async () => {
   expect((await crm('resource secret st delete password')).code).toBe(105);
 });
 
-it('says when a name does not hide its value', async () => {
+it('warns if `configure show` would not hide a parameter of that name', async () => {
   expect((await crm('resource secret st set community public')).out).toContain('"show obscure:community" does');
   expect((await crm('configure show obscure:comm*')).out).toMatch(/^node 1: alpha[\s\S]*community="\*{6}"/);
 });
