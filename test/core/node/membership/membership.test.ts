@@ -181,6 +181,6 @@ describe('the node machine', () => {
   it('insists that time runs forward', () => {
     const node = LoneNode.settled();
     node.nowUs -= 1;
-    expect(() => node.pass(0).says()).toThrow('time runs forward');
+    expect(() => node.pass(0).says()).toThrow('time must not run backwards');
   });
 });
