@@ -61,7 +61,7 @@ describe('a handover', () => {
     expect(pair.ranTwice.size).toBe(0);
   });
 
-  it('asked for on both nodes at once: the lower name’s goes on, the other is told', () => {
+  it('requested on both nodes at once proceeds for the lower name and fails for the other', () => {
     const pair = TwoNodes.settled();
     pair.command('node1', standby, 1).command('node2', standby, 2).run(200);
     expect(pair.states).toBe('stopped stopped | running running');
@@ -69,7 +69,7 @@ describe('a handover', () => {
     expect(pair.members.node2.replies).toEqual(['2 ok', '2 peer-asked-first final']);
   });
 
-  it('to a node that cannot start the group ends with the group back at home', () => {
+  it('to a node that cannot start the group ends with the group back on the giver', () => {
     const pair = TwoNodes.settled();
     pair.outcome = (name, { action }) => (name === 'node2' && action === 'start' ? 'failed' : 'done');
     pair.command('node1', standby).run(300);
@@ -93,7 +93,7 @@ describe('a start that fails', () => {
     expect(pair.ranTwice.size).toBe(0);
   });
 
-  it('on both nodes ends quietly: nobody tries again, and nothing more is said of it', () => {
+  it('on both nodes is not retried, and causes no further messages', () => {
     const pair = new TwoNodes();
     pair.outcome = (_, { action, group }) =>
       action === 'status' ? 'not-running' : action === 'start' && group === 'vip' ? 'failed' : 'done';
@@ -132,7 +132,7 @@ describe('a node that dies', () => {
     }
   });
 
-  it('only as a daemon, and is back within the deadtime, has lost nothing', () => {
+  it('only as a daemon, and restarts within the deadtime, keeps its groups', () => {
     const pair = TwoNodes.settled();
     pair.members.node1.alive = false;
     pair.run(150);
@@ -143,7 +143,7 @@ describe('a node that dies', () => {
 });
 
 describe('a graceful stop', () => {
-  it('hands each group over as it stops, and says goodbye after the last', () => {
+  it('hands each group over as it stops, and sends shutdone after the last', () => {
     const pair = TwoNodes.settled({}).command('node1', takeover).run(200);
     pair.story.length = 0;
     pair.durationMs = (_, { action, group }) => (action === 'stop' && group === 'vip' ? 100 : 5);
@@ -175,8 +175,8 @@ describe('a graceful stop', () => {
   });
 });
 
-describe('an own pause', () => {
-  it('is noticed by whatever event comes first: addresses released, then all stopped, then a new life', () => {
+describe('a stall', () => {
+  it('is detected by the first event: addresses are released, groups are stopped, and the node rejoins', () => {
     const pair = TwoNodes.settled();
     const { engine } = pair.members.node1;
     const nowUs = pair.nowUs + ms(900);
@@ -204,7 +204,7 @@ describe('an own pause', () => {
   });
 });
 
-describe('a split', () => {
+describe('a split brain', () => {
   const split = (): TwoNodes => {
     const pair = TwoNodes.settled();
     pair.network = bothLinksDead;
@@ -246,7 +246,7 @@ describe('a split', () => {
 });
 
 describe('a node that boots behind a link that works one way only', () => {
-  it('waits as long as the other talks to its earlier life', () => {
+  it('waits while the peer still addresses its earlier incarnation', () => {
     const pair = TwoNodes.settled().crash('node1').run(1000);
     pair.network = (from) => from !== 'node1';
     pair.restartDaemon('node1').run(5000);

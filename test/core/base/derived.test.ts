@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { byKey, derived } from '../../../src/core/base/derived.ts';
 
-it('finds out once for each object, in whatever order it is asked', () => {
+it('computes the value once for each object, in any order of calls', () => {
   const isLong = vi.fn((list: readonly number[]) => list.length > 1);
   const ask = derived(isLong);
   const [short, long] = [[1], [1, 2]];

@@ -35,11 +35,11 @@ const gate = setup({
 const push = (stored: StoredSnapshot<Turns>) => advance<Turns, typeof gate>(gate, stored, { type: 'push' });
 
 describe('a life cycle as plain functions', () => {
-  it('begins with what it is given', () => {
+  it('starts with the given input', () => {
     expect(begin<Turns, typeof gate>(gate, { turns: 5 })).toEqual({ value: 'shut', context: { turns: 5 } });
   });
 
-  it('moves on, and names its actions with parameters that see the changed context', () => {
+  it('makes a transition, and returns actions whose parameters see the new context', () => {
     const moved = push(begin(gate, { turns: 0 }));
     expect(moved.snapshot).toEqual({ value: 'open', context: { turns: 1 } });
     expect(moved.actions).toEqual([{ type: 'ring', params: { times: 1 } }]);
@@ -51,23 +51,23 @@ describe('a life cycle as plain functions', () => {
     expect(push(open)).toEqual({ snapshot: open, actions: [], changed: false });
   });
 
-  it('tells an action without a move from nothing at all', () => {
+  it('distinguishes an action without a transition from no change', () => {
     const shut = begin<Turns, typeof gate>(gate, { turns: 0 });
     const noted = advance<Turns, typeof gate>(gate, shut, { type: 'noted' });
     expect(noted.snapshot).toEqual(shut);
     expect(noted.changed).toBe(true);
   });
 
-  it('passes through a state that only decides', () => {
+  it('passes through a transient state', () => {
     expect(push(begin(gate, { turns: 2 })).snapshot.value).toBe('worn');
   });
 
-  it('answers the same again, and something else in the same state with another context', () => {
+  it('caches a transition, and distinguishes the same state with another context', () => {
     const values = [1, 2, 1, 2].map((turns) => push(begin(gate, { turns })).snapshot.value);
     expect(values).toEqual(['open', 'worn', 'open', 'worn']);
   });
 
-  it('goes on from a snapshot that was stored as text, without touching the stored one', () => {
+  it('resumes from a serialized snapshot without changing it', () => {
     const stored = JSON.parse(JSON.stringify(begin(gate, { turns: 0 }))) as StoredSnapshot<Turns>;
     expect(push(stored).snapshot.context.turns).toBe(1);
     expect(stored).toEqual({ value: 'shut', context: { turns: 0 } });
@@ -75,13 +75,13 @@ describe('a life cycle as plain functions', () => {
 });
 
 describe('assertions', () => {
-  it('end loudly with the invariant that was broken', () => {
+  it('throw with the text of the broken invariant', () => {
     expect(() => assert(0, 'S2: nothing without evidence')).toThrow(BrokenInvariant);
     expect(() => assert(undefined, 'S2: nothing without evidence')).toThrow('S2: nothing without evidence');
     expect(() => assert('yes', 'unused')).not.toThrow();
   });
 
-  it('name a value that no switch foresaw', () => {
+  it('name the value that a switch did not handle', () => {
     expect(() => unreachable({ type: 'new' } as never, 'step')).toThrow('step: impossible value {"type":"new"}');
   });
 });

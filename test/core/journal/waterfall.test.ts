@@ -189,7 +189,7 @@ describe('failover waterfall', () => {
     ]);
   });
 
-  it('that follows a handover is one of its own, with its own words and time', () => {
+  it('that follows a handover is a separate failover, with its own kind and time', () => {
     const failedThere: StartEvidence = {
       kind: 'peerConfirmedStopped',
       peerGeneration: 1,
@@ -215,7 +215,7 @@ describe('failover waterfall', () => {
     ]);
   });
 
-  it('is none when what starts was configured after the start of the node', () => {
+  it('is not reported for resources that were configured after the node started', () => {
     const boot: JournalRecord = { kind: 'boot', us: 0, node: node1 };
     const started = [start(26_000_000, 'vip'), result(26_280_000, 'vip', { finishedUs: 26_280_000 })];
     expect(failovers([boot, { kind: 'configured', us: 25_000_000 }, ...started], 0)).toEqual([]);
@@ -243,7 +243,7 @@ describe('failover waterfall', () => {
     expect(only([...crash, ...later]).totalMs).toBe(302);
   });
 
-  it('has six phases without gap or overlap, whatever the records say', () => {
+  it('has six phases without gap or overlap, for any records', () => {
     const times = fc.nat(10_000_000);
     const records = fc.array(
       fc.oneof<fc.Arbitrary<FailoverRecord>[]>(

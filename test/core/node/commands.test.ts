@@ -66,7 +66,7 @@ describe('a single group', () => {
     expect(giving.asked).toEqual(['ask_resources vip']);
   });
 
-  it('cannot be handed over between us and a real Heartbeat, which counts by class', () => {
+  it('cannot be handed over with a Heartbeat 3 peer, which moves only whole classes', () => {
     const node = both();
     node.state.peer.product = 'heartbeat';
     node.command({ verb: 'standby', scope: 'all', groups: ['web'] });
@@ -77,7 +77,7 @@ describe('a single group', () => {
 });
 
 describe('a message of a script', () => {
-  it('is sent to the cluster, and told to the hooks here as well', () => {
+  it('is sent to the cluster, and also passed to the local hooks', () => {
     const node = LoneNode.settled().command({ verb: 'say', message: messageOf('hello', { words: 'good morning' }) });
     expect(node.said).toEqual(['hello']);
     expect(node.replies).toEqual(['1 ok final']);
@@ -87,7 +87,7 @@ describe('a message of a script', () => {
   });
 });
 
-describe('addnode and delnode, said by a real Heartbeat', () => {
+describe('addnode and delnode from a Heartbeat 3 peer', () => {
   it.each([
     ['addnode', 'node3', ['peer-adds-node']],
     ['addnode', 'node1 NODE2', []],
@@ -119,7 +119,7 @@ describe('takeover', () => {
     expect(node.forget().pass(5000).said).toEqual([]);
   });
 
-  it('asks no more once the peer has begun, however long that takes, and says when it cannot stop the group', () => {
+  it('stops asking once the peer has begun, and reports a failed stop on the peer', () => {
     const node = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'stopping' }).forget();
     expect(node.pass(120_000).said).toEqual([]);
     expect(node.says({ web: 'stopFailed' }).replies).toEqual(['1 peer-stop-failed final']);
@@ -149,7 +149,7 @@ describe('takeover', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('asked of us gives what the other means: its local is our foreign', () => {
+  it('from the peer mirrors the scope: its local is our foreign', () => {
     const hbTakeover = (scope: string) => ({
       fields: [
         { name: 't', value: 'hb_takeover' },
@@ -163,7 +163,7 @@ describe('takeover', () => {
 });
 
 describe('cleanup', () => {
-  it('stops once more what could not be stopped, and starts it here again when that succeeds', () => {
+  it('retries a failed stop, and starts the group here again if that succeeds', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.command(standby).asks('other', 'vip').pass(100);
@@ -187,7 +187,7 @@ describe('cleanup', () => {
     expect(node.command(cleanup).says().states).toBe('running stopped');
   });
 
-  it('takes an operator’s word for what a silent peer could not stop, and names the operator in the evidence', () => {
+  it('confirms that a silent peer no longer runs a group whose stop failed, and names the user in the evidence', () => {
     const node = LoneNode.settled().says({ web: 'stopFailed' }).silent();
     expect(node.states).toBe('running stopped');
     node.command({ verb: 'cleanup', group: 'web' });
@@ -196,9 +196,9 @@ describe('cleanup', () => {
     expect(node.ofType('operation').at(-1)!.evidence).toEqual({ kind: 'operator', who: 'root' });
   });
 
-  it('forgets an operator’s word about a silent peer when the peer speaks for itself again', () => {
+  it('loses that confirmation when the peer reports again', () => {
     const node = LoneNode.settled().says({ web: 'stopFailed' }).silent();
-    // There is nobody to start it, so the word waits.
+    // Without an agent host nothing starts, so the confirmation stays unused.
     node.give({ type: 'hostLost', reason: 'killed' });
     node.command({ verb: 'cleanup', group: 'web' });
     node.heard(true).says({ web: 'stopFailed' }).silent();
@@ -206,7 +206,7 @@ describe('cleanup', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('takes nobody’s word while the peer is there to ask', () => {
+  it('confirms nothing about a peer that is up', () => {
     const node = LoneNode.settled().says({ web: 'stopFailed' }).command({ verb: 'cleanup', group: 'web' });
     expect(node.replies).toEqual(['1 cleanup-at-peer final']);
     expect(node.silent().states).toBe('running stopped');
@@ -214,7 +214,7 @@ describe('cleanup', () => {
 });
 
 describe('a SPLIT record', () => {
-  it('is put away by an operator, also on disk', () => {
+  it('is cleared by an administrator, also on disk', () => {
     const node = LoneNode.settled().says({ vip: 'running*' });
     expect(node.state.split?.groups).toEqual(['vip']);
     node.forget().command({ verb: 'acknowledgeSplit' });

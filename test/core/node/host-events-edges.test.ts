@@ -1,4 +1,4 @@
-/** Guards about the agent host and pauses, each shown to matter by a wrong version of it that nothing else caught. */
+/** Tests edge cases of agent host events and stalls, each of which catches a mutation that no other test did. */
 import { describe, expect, it } from 'vitest';
 import { answering, emptyHello, inventoryOf, LoneNode, ms, vip } from './lone-node.ts';
 
@@ -7,11 +7,11 @@ describe('at boot', () => {
     expect(new LoneNode().boot().state.split).toBeUndefined();
   });
 
-  it('a host that has never seen a keepalive has not watched over anything, however young the machine is', () => {
+  it('an agent host that has never seen a keepalive does not count as guarding, even just after a reboot', () => {
     const node = new LoneNode();
     node.nowUs = ms(200);
     node.boot({ adopted: true, inventory: inventoryOf(vip), lastBeatUs: 0 });
-    // It is held, and nobody has decided yet that it may stay: that takes a question to it, and the peer.
+    // The group is held, but whether it may stay depends on a probe and on the peer.
     expect(node.logged).toEqual(['found-running-at-boot']);
     expect(node.operations).toContain('status vip#0');
     expect(node.state.groups[0]!.ownership).toBe('unknown');
@@ -34,7 +34,7 @@ describe('a host that comes back', () => {
     return node;
   };
 
-  it('with something of a group whose start had failed: it is stopped', () => {
+  it('with a resource of a group whose start had failed stops that group', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'failed' });
     node.boot().heard().says();
@@ -42,7 +42,7 @@ describe('a host that comes back', () => {
     expect(returns(node).operations).toEqual(['stop vip#1', 'stop vip#0']);
   });
 
-  it('with something of a group that is offered: it is stopped', () => {
+  it('with a resource of an offered group stops that group', () => {
     const node = LoneNode.settled();
     node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
     expect(node.states).toBe('offered stopped');
@@ -50,7 +50,7 @@ describe('a host that comes back', () => {
   });
 });
 
-it('a group that is just being stopped when the node has slept is let go of like the others', () => {
+it('a group that is stopping during a stall is released like the others', () => {
   const node = LoneNode.settled();
   node.answer = answering({ 'stop vip#1': 'hold' });
   node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HostHello } from '../../../src/core/node/agents.ts';
 import { answering, emptyHello, inventoryOf, LoneNode, ms, resourceOf, vip, web } from './lone-node.ts';
 
-/** A host that runs `vip`, and whose guardian watched until just now. */
+/** An agent host that runs `vip`, and whose guardian was active until now. */
 const guarded = (node: LoneNode): Partial<HostHello> => ({
   adopted: true,
   inventory: inventoryOf(vip),
@@ -10,7 +10,7 @@ const guarded = (node: LoneNode): Partial<HostHello> => ({
 });
 
 describe('boot', () => {
-  it('asks of everything whether it runs here, and starts nothing of a group before its answers are in', () => {
+  it('probes every resource, and starts no group before its probes have finished', () => {
     const node = new LoneNode();
     node.answer = () => 'hold';
     node.boot().heard().says();
@@ -25,7 +25,7 @@ describe('boot', () => {
   });
 
   it.each(['running', 'failed', 'timeout', 'unknown'] as const)(
-    'releases the whole group when the answer for its address is %s and nobody is heard',
+    'releases the whole group when the probe of its address returns %s and the peer is not heard',
     (outcome) => {
       const node = new LoneNode();
       node.answer = answering({ 'status vip#0': outcome });
@@ -38,7 +38,7 @@ describe('boot', () => {
     },
   );
 
-  it('adopts what a guarded host runs: nothing stops, nothing starts, nothing is asked', () => {
+  it('adopts the resources of a guarded agent host without a stop, start or probe', () => {
     const node = new LoneNode();
     node.boot(guarded(node)).heard().says();
     expect(node.states).toBe('running stopped');
@@ -74,7 +74,7 @@ describe('boot', () => {
     expect(node.states).toBe('stopped stopped');
   });
 
-  it('does not adopt other resources, or what was in flight', () => {
+  it('does not adopt changed resources, or those with an interrupted operation', () => {
     const whole = inventoryOf(vip);
     const busy = new LoneNode();
     busy.boot({ ...guarded(busy), inventory: inventoryOf(vip, 'unknown') });
@@ -82,7 +82,7 @@ describe('boot', () => {
     const other = whole.map((entry) => ({ ...entry, resource: resourceOf('other') })).slice(0, 1);
     const node = new LoneNode();
     node.boot({ ...guarded(node), inventory: other });
-    // What haresources does not name any more is stopped: nobody else would.
+    // A resource that is no longer in haresources is stopped, since nothing else would stop it.
     node.heard().says().says();
     expect(node.changes).toEqual(['stop vip#0', 'start vip#0', 'start vip#1']);
   });
@@ -97,7 +97,7 @@ describe('boot', () => {
     }
   });
 
-  it('remembers that the peer could not stop a group, and a SPLIT that nobody has acknowledged', () => {
+  it('remembers a failed stop on the peer, and an unacknowledged split brain', () => {
     const node = new LoneNode().boot({}, { stuckAtPeer: ['web'], splitGroups: ['vip'] });
     expect(node.state.split?.groups).toEqual(['vip']);
     expect(node.pass(1000).states).toBe('running stopped');
@@ -105,7 +105,7 @@ describe('boot', () => {
     expect(node.persisted('stuck-at-peer.json')).toEqual(['{"groups":[]}']);
   });
 
-  it('remembers what was taken on silence, of what it adopts', () => {
+  it('remembers which adopted groups were taken over without fencing', () => {
     const node = new LoneNode();
     node.boot(guarded(node), { takenOnSilence: ['vip', 'web', 'gone'] });
     expect(node.state.groups.map(({ takenUnfenced }) => takenUnfenced)).toEqual([true, false]);
@@ -146,7 +146,7 @@ describe('the agent host', () => {
     expect(node.alarms).not.toContain('host-lost');
   });
 
-  it('back with what we know to run: nothing happens', () => {
+  it('that returns with the expected inventory changes nothing', () => {
     const node = LoneNode.settled();
     node.give({ type: 'hostLost', reason: 'gone' });
     for (const state of ['running', 'unknown'] as const)
@@ -168,7 +168,7 @@ describe('the agent host', () => {
     );
   });
 
-  it('whose guardian let everything go while it was away: the same as a pause', () => {
+  it('whose guardian released everything in the meantime is treated as a stall', () => {
     const node = LoneNode.settled();
     node.give({ type: 'hostReady', hello: { ...emptyHello, guardianActed: true } });
     expect(node.stage).toBe('paused');
@@ -185,7 +185,7 @@ describe('the agent host', () => {
   });
 });
 
-describe('an own pause', () => {
+describe('a stall', () => {
   const paused = (): LoneNode => {
     const node = LoneNode.settled();
     node.give({ type: 'ownPause', gapUs: ms(900) });
@@ -207,7 +207,7 @@ describe('an own pause', () => {
     expect(node.stage).toBe('paused');
   });
 
-  it('believes nothing until the new generation is there, then only what is said to it', () => {
+  it('ignores the peer until the new generation is stored, and then accepts only reports addressed to it', () => {
     const node = paused();
     node.heard().says({ web: 'offered', vip: 'offered' }).silent().pass(10_000);
     expect(node.operations.filter((words) => words.startsWith('start'))).toEqual([]);
@@ -228,7 +228,7 @@ describe('an own pause', () => {
     expect(node.pass(1).states).toBe('running running');
   });
 
-  it('waits with the new incarnation until all is stopped; what cannot be stopped does not hold it up', () => {
+  it('rejoins only after all stops have ended, even if one has failed', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'hold' });
     node.give({ type: 'ownPause', gapUs: ms(900) });
@@ -240,7 +240,7 @@ describe('an own pause', () => {
     expect(node.ofType('rejoin')).toHaveLength(1);
   });
 
-  it('ends a silence that was ours: the peer is taken for gone only after it was waited for', () => {
+  it("discards the peer's silence, so that the peer is waited for again", () => {
     const node = paused();
     node.give({ type: 'rejoined', generation: 101 });
     node.silent();
@@ -248,7 +248,7 @@ describe('an own pause', () => {
     expect(node.states).toBe('stopped stopped');
   });
 
-  it('also makes a peer that had said goodbye one that may have come back', () => {
+  it('also makes the node wait for a peer that had left, since it may have returned', () => {
     const node = LoneNode.settled().message({ fields: [{ name: 't', value: 'shutdone' }] });
     node.give({ type: 'ownPause', gapUs: ms(900) });
     node.give({ type: 'rejoined', generation: 101 });
@@ -256,8 +256,8 @@ describe('an own pause', () => {
   });
 });
 
-describe('what is found later', () => {
-  it('an address that somebody else answers for is an alarm, and goes on running', () => {
+describe('problems that are detected later', () => {
+  it('an address conflict raises an alarm, and the group keeps running', () => {
     const node = LoneNode.settled();
     const conflict = {
       operationId: 1,
@@ -279,7 +279,7 @@ describe('what is found later', () => {
     expect(node.alarms).toEqual([]);
   });
 
-  it('a write that failed is made good a second later: a stale record would be believed by the next daemon', () => {
+  it('a failed write is repeated after a second, so that the next daemon finds no outdated record', () => {
     const node = LoneNode.settled();
     const names = ['failed-stops.json', 'split.json', 'taken-on-silence.json', 'stuck-at-peer.json'];
     node.give({ type: 'recordPersisted', recordId: 1, ok: false });

@@ -21,7 +21,7 @@ describe('a graceful stop', () => {
     expect(node.stage).toBe('left');
   });
 
-  it('says goodbye three times, then exits without keeping the host', () => {
+  it('sends shutdone three times, then exits without keeping the agent host', () => {
     const node = leaving();
     expect(node.said.filter((words) => words === 'shutdone')).toHaveLength(1);
     expect(node.ofType('exit')).toEqual([]);
@@ -31,7 +31,7 @@ describe('a graceful stop', () => {
     expect(node.ofType('advertise').at(-1)!.status).toBe('dead');
   });
 
-  it('beside a real Heartbeat goes on as active until it ends: `dead` would be a death, what follows a return', () => {
+  it('stays active until the end with a Heartbeat 3 peer, which would take `dead` for a death', () => {
     const node = new LoneNode().boot().heard();
     node.message(messageOf('status', { st: 'active', dt: '12c', seq: '1' }));
     node.forget().give({ type: 'stopRequested' });

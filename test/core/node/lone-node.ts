@@ -1,6 +1,6 @@
 /**
- * One node machine with a peer and an agent host that a test plays by hand: every message of the peer is written out,
- * operations are answered at once unless the test says otherwise. Nothing is random, time moves only when told to.
+ * One node machine whose peer and agent host are scripted by the test. The test writes out each message of the peer,
+ * and operations are answered at once unless it holds them. Nothing is random, and time advances only on request.
  */
 
 import { groupKey, linkId, nodeName } from '../../../src/core/base/types.ts';
@@ -32,7 +32,7 @@ export const node2 = nodeName('node2');
 export const uuids = { node1: '11'.repeat(16), node2: '22'.repeat(16) };
 export const eth0 = linkId('ucast/eth0/10.0.0.2');
 
-/** `10.0.0.1` is an address of our own agent, a word is a service. */
+/** `10.0.0.1` becomes an address resource, and any other text a service. */
 export function resourceOf(written: string): ResourceConfiguration {
   const isAddress = /^\d/.test(written);
   return { written, kind: 'script', type: isAddress ? 'IPaddr' : written, args: isAddress ? [written] : [] };
@@ -90,7 +90,7 @@ export type Untimed<Event> = Event extends { readonly nowUs: number } ? Omit<Eve
 export class LoneNode {
   nowUs = ms(10_000);
   readonly state: NodeState;
-  /** Everything since the last `forget`. */
+  /** The effects since the log was last cleared. */
   readonly effects: NodeEffect[] = [];
   answer: (operation: Operation) => Answer = usualAnswer;
   held: Operation[] = [];
@@ -104,7 +104,7 @@ export class LoneNode {
     this.state = createNode(nodeOptions(self, changes), 100);
   }
 
-  /** A member with an idle peer: what it owns runs here, what the peer owns the peer runs. */
+  /** Returns a member with an idle peer. Each node runs its own groups. */
   static settled(changes: Partial<NodeOptions> = {}, self: 'node1' | 'node2' = 'node1'): LoneNode {
     const node = new LoneNode(changes, self).boot().heard();
     const theirs = node.state.groups.filter((group) => group.configuration.owner !== node.state.options.self);
@@ -116,7 +116,7 @@ export class LoneNode {
     return this.take(stepNode(this.state, { ...event, nowUs: this.nowUs } as NodeEvent));
   }
 
-  /** Carries out what a step asked for. */
+  /** Executes the effects of a step. */
   take(effects: readonly NodeEffect[]): NodeEffect[] {
     const all = [...effects];
     this.effects.push(...effects);
@@ -175,7 +175,10 @@ export class LoneNode {
     return this;
   }
 
-  /** A keepalive of the peer: its letters (what is not named stays as it was), by default having read all we said. */
+  /**
+   * Delivers a keepalive of the peer with these ownership states; others stay unchanged. By default it acknowledges our
+   * last report.
+   */
   says(
     states: Record<string, OwnershipState | `${OwnershipState}*`> = {},
     more: Partial<Report> & { readonly fields?: Record<string, string>; readonly pbto?: number } = {},
@@ -206,7 +209,7 @@ export class LoneNode {
     return this.message({ fields: [addressed, ...status.fields, ...encodeReport(said)] });
   }
 
-  /** Somebody works on a group there. */
+  /** Makes a group unmanaged on the peer. */
   peerUnmanages(key: string): this {
     this.peerUnmanaged.add(key);
     return this.says();
@@ -232,7 +235,7 @@ export class LoneNode {
     return this;
   }
 
-  /** Time passes, and every timer of the node is met. */
+  /** Advances time, and fires the node's timers on the way. */
   pass(durationMs: number): this {
     const endUs = this.nowUs + ms(durationMs);
     for (
@@ -270,7 +273,7 @@ export class LoneNode {
     return this.effects.flatMap((effect) => (effect.type === 'operation' ? [wordsOf(effect.operation)] : []));
   }
 
-  /** The same without the questions. */
+  /** The operations without probes and monitors. */
   get changes(): string[] {
     return this.operations.filter((words) => !words.startsWith('status'));
   }
@@ -287,14 +290,17 @@ export class LoneNode {
     return this.effects.flatMap((effect) => (effect.type === 'log' ? [effect.message.code] : []));
   }
 
-  /** `ask_resources me`, `shutdone`; `resource`, which goes with every change, is left out. */
+  /**
+   * The sent messages, such as `ask_resources me` or `shutdone`. `resource`, which accompanies every change, is left
+   * out.
+   */
   get said(): string[] {
     return this.ofType('send')
       .map(({ message }) => [textOf(message, 't'), textOf(message, 'info')].join(' ').trim())
       .filter((words) => words !== 'resource');
   }
 
-  /** `ask_resources web`: type and named groups of what was said about handovers. */
+  /** The handover messages with their groups, such as `ask_resources web`. */
   get asked(): string[] {
     return this.ofType('send')
       .filter(({ message }) => ['ask_resources', 'hb_takeover'].includes(textOf(message, 't') ?? ''))
@@ -324,7 +330,7 @@ export class LoneNode {
     return uuids[this.state.options.peer as 'node1' | 'node2'];
   }
 
-  /** The peer in a new life: its versions count from the beginning. */
+  /** Gives the peer a new incarnation, whose report versions start again. */
   peerRestarts(): this {
     this.peerGeneration++;
     this.peerVersion = 0;
@@ -335,12 +341,12 @@ export class LoneNode {
 
 export const wordsOf = ({ action, group, index }: Operation): string => `${action} ${group}#${index}`;
 
-/** Answers by the words of an operation; the others as usual. */
+/** Answers the listed operations as given, and all others as usual. */
 export function answering(answers: Record<string, Answer>): (operation: Operation) => Answer {
   return (operation) => answers[wordsOf(operation)] ?? usualAnswer(operation);
 }
 
-/** Of agents that take in no parameters while they run. */
+/** The results of agents that cannot reload their parameters. */
 function usualAnswer({ action }: Operation): Answer {
   if (action === 'status') return 'not-running';
   return action === 'reload-agent' ? 'failed' : 'done';

@@ -26,13 +26,13 @@ function nodeWith(...resources: readonly (readonly string[])[]): LoneNode {
 
 const told = (node: LoneNode): string[] => addressesToAdvertise(node.state).split(' ');
 
-describe('what a node tells of its own addresses', () => {
-  it('is the port, and all at which another machine can reach it', () => {
+describe('the addresses that a node advertises', () => {
+  it('are the port and every address that another machine can reach', () => {
     const node = nodeWith(['web']);
     expect(told(node)).toEqual(['694', ...own.filter((address) => !/^(fe80|127)/.test(address))]);
   });
 
-  it('never has an address of a service, whatever its agent is and however it is written', () => {
+  it('never include a service address, whatever its agent and spelling', () => {
     for (const resources of [
       [
         ['IPaddr', '192.0.2.100/24/eth0'],
@@ -52,7 +52,7 @@ describe('what a node tells of its own addresses', () => {
     }
   });
 
-  it('keeps the address of a group that is taken away to itself: it may still be configured', () => {
+  it('exclude the address of a removed group, which may still be configured', () => {
     const node = nodeWith(['IPaddr', '192.0.2.100']);
     const { self: _self, peer: _peer, uuid: _uuid, ...settings } = node.state.options;
     node.give({ type: 'reconfigure', settings: { ...settings, groups: [vip] } });

@@ -17,7 +17,7 @@ const all = (ownership: string): string => Array(count).fill(ownership).join(' '
 const saying = <State extends string>(ownership: State) =>
   Object.fromEntries(groups.map(({ key }) => [key, ownership]));
 
-/** Nothing that it begins from now on ends by itself. */
+/** Returns an idle node whose further operations are held until the test answers them. */
 function atRest(self: 'node1' | 'node2'): LoneNode {
   const node = LoneNode.settled({ groups }, self).pass(100).forget();
   node.answer = () => 'hold';
@@ -25,7 +25,7 @@ function atRest(self: 'node1' | 'node2'): LoneNode {
 }
 
 describe('a step with a hundred groups', () => {
-  it('begins some of them at a takeover, and the next steps the rest without any time passing', () => {
+  it('starts some of them in a takeover, and the following steps start the rest without delay', () => {
     const node = atRest('node2').silent();
     expect(node.held.length).toBeGreaterThan(0);
     expect(node.held.length).toBeLessThan(20);
@@ -53,19 +53,19 @@ describe('a step with a hundred groups', () => {
     expect(isDone()).toBe(true);
   });
 
-  it('begins all that is offered: the offer ends when the report has been acknowledged', () => {
+  it('starts all offered groups at once, because an offer ends when it is acknowledged', () => {
     expect(atRest('node2').says(saying('offered')).states).toBe(all('starting'));
   });
 });
 
-describe('answers of agents', () => {
+describe('agent results', () => {
   const answer = (node: LoneNode, { id }: Operation, more = {}, outcome: 'done' | 'failed' = 'done'): string[] => {
     const result = { id, outcome, startedUs: node.nowUs, finishedUs: node.nowUs };
     return node.give({ type: 'operationResult', result, ...more }).map(({ type }) => type);
   };
   const starting = (): LoneNode => atRest('node2').silent().pass(0).forget();
 
-  it('are said together a moment later while many are to come, and the last ones at once', () => {
+  it('are published in batches while many are pending, and the last ones at once', () => {
     const node = starting();
     const operations = [...node.held];
     for (const operation of operations.slice(0, 50)) expect(answer(node, operation)).not.toContain('advertise');
@@ -74,12 +74,12 @@ describe('answers of agents', () => {
     expect(answer(node, operations.at(-1)!)).toContain('advertise');
   });
 
-  it('have their consequences at once when something has failed', () => {
+  it('are settled at once after a failure', () => {
     const node = starting();
     expect(answer(node, node.held[0]!, { isFollowed: true }, 'failed')).toContain('advertise');
   });
 
-  it('that wait for the next one have their consequences also when that never comes', () => {
+  it('that wait for a following result are settled even if it never arrives', () => {
     const node = LoneNode.settled();
     node.answer = () => 'hold';
     node.says({ web: 'offered' });
@@ -89,7 +89,7 @@ describe('answers of agents', () => {
 });
 
 describe('a pair with a hundred groups', () => {
-  it('gives all of them away, takes them back, and over after a crash; none runs twice', () => {
+  it('hands all of them over, takes them back, and takes over after a crash, without running one twice', () => {
     const pair = TwoNodes.settled({ groups });
     expect(pair.states).toBe(`${all('running')} | ${all('stopped')}`);
     expect(pair.command('node1', { verb: 'standby', scope: 'all' }).run(300).states).toBe(

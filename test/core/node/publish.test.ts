@@ -13,8 +13,8 @@ const holdsOf = (node: LoneNode) =>
     .filter(({ message }) => textOf(message, 't') === 'resource')
     .map(({ message }) => `${textOf(message, 'rsc_hold')} ${textOf(message, 'isstable')}`);
 
-describe('what is said of this node', () => {
-  it('is said at once when it changes, with a version that grows by one, and not otherwise', () => {
+describe('the report of this node', () => {
+  it('is published at once with the next version when it changes, and not otherwise', () => {
     const node = LoneNode.settled();
     node.says({ web: 'offered' });
     const states = reportsOf(node).map(({ groups }) => groups.map(({ ownership }) => ownership).join(' '));
@@ -26,7 +26,7 @@ describe('what is said of this node', () => {
     expect(node.effects).toEqual([]);
   });
 
-  it('is said again, in the same version, when the peer’s next word has been read', () => {
+  it('is published again in the same version to acknowledge a new report of the peer', () => {
     const node = LoneNode.settled();
     const { reportVersion } = node.state;
     node.says();
@@ -35,7 +35,7 @@ describe('what is said of this node', () => {
     expect(report).toMatchObject({ version: reportVersion, ack: node.state.peer.report!.version, ackGeneration: 50 });
   });
 
-  it('is said in a new version also when something was changed and changed back at once', () => {
+  it('gets a new version even if a state changed and changed back within one step', () => {
     const node = LoneNode.settled();
     node.says();
     const { reportVersion, groups } = node.state;
@@ -43,11 +43,11 @@ describe('what is said of this node', () => {
     const { owner } = group!;
     for (const each of [owner === node1 ? node2 : node1, owner]) changeOwner(group!, each);
     node.says({ web: 'offered' });
-    // Otherwise this node would wait for ever for the other one to have read it.
+    // Otherwise this node would wait forever for the peer's acknowledgement.
     expect(group!.withdrawnAtVersion).toBe(reportVersion + 1);
   });
 
-  it('is not said anew for an offer that came and went in one step', () => {
+  it('gets no new version for an offer that was made and withdrawn within one step', () => {
     const node = LoneNode.settled();
     node.says();
     const { reportVersion, groups } = node.state;
@@ -56,7 +56,7 @@ describe('what is said of this node', () => {
     expect(node.state.reportVersion).toBe(reportVersion);
   });
 
-  it('carries stage, owner and mark of every group, and what the configuration is', () => {
+  it('carries the stage, the owner and unfenced flag of every group, and the configuration digest', () => {
     const node = LoneNode.settled().silent();
     const { fields, deadtimeMs, status } = node.ofType('advertise').at(-1)!;
     expect(decodeReport({ fields })).toMatchObject({
@@ -69,12 +69,12 @@ describe('what is said of this node', () => {
     expect([deadtimeMs, status, textOf({ fields }, 'pbdig')]).toEqual([300, 'active', '0123456789abcdef']);
   });
 
-  it('begins a new count of what was acknowledged with each life of the peer', () => {
+  it('restarts its acknowledgement with each incarnation of the peer', () => {
     const node = LoneNode.settled().peerRestarts().heard();
     expect(reportsOf(node).at(-1)).toMatchObject({ ack: 0, ackGeneration: 51 });
   });
 
-  it('says up until it is a member, and dead when it has left', () => {
+  it('has the status up until the node is a member, and dead when it has left', () => {
     const node = new LoneNode().boot();
     expect(node.ofType('advertise').at(-1)!.status).toBe('up');
     node.heard().says();
@@ -86,7 +86,7 @@ describe('what is said of this node', () => {
   });
 });
 
-describe('the classic resource message', () => {
+describe("Heartbeat's resource message", () => {
   it('follows the class of what is held, once for each change, stable when nothing moves', () => {
     const node = new LoneNode().boot().heard().says();
     expect(holdsOf(node)).toEqual(['none 0', 'local 0', 'local 1']);
@@ -96,7 +96,7 @@ describe('the classic resource message', () => {
     expect(holdsOf(node)).toEqual(['all 0', 'foreign 1']);
   });
 
-  it('says none when everything is given away, and still holds what could not be stopped', () => {
+  it('claims none when everything is handed over, but still claims a group whose stop failed', () => {
     const standby = { verb: 'standby', scope: 'all' } as const;
     const empty = LoneNode.settled().command(standby).asks('other', 'vip');
     expect(holdsOf(empty).at(-1)).toBe('none 1');
@@ -105,14 +105,14 @@ describe('the classic resource message', () => {
     expect(holdsOf(stuck.command(standby).asks('other', 'vip').pass(1000)).at(-1)).toBe('local 1');
   });
 
-  it('carries the report as well: whichever arrives first will do', () => {
+  it('also carries the report', () => {
     const node = new LoneNode().boot();
     const { message } = node.ofType('send')[0]!;
     expect(decodeReport(message)).toEqual(reportsOf(node)[0]);
   });
 });
 
-describe('that a group is being stopped for the other node', () => {
+describe('the start of a stop for a handover', () => {
   const saidOf = (node: LoneNode) =>
     node
       .ofType('advertise')
@@ -123,12 +123,12 @@ describe('that a group is being stopped for the other node', () => {
     return node.command({ verb: 'standby', scope: 'all' }).forget().asks('other', 'vip');
   }
 
-  it('is said at once of a service', () => {
+  it('is published at once for a service', () => {
     const node = giving('10.0.0.1', 'apache');
     expect([saidOf(node), holdsOf(node)]).toEqual([['stopping true'], ['local 0']]);
   });
 
-  it('waits for the next keepalive if it is an address, whose end is said at once', () => {
+  it('waits for the next keepalive for an address, whose finished stop is published at once', () => {
     const node = giving('10.0.0.1');
     expect([saidOf(node), holdsOf(node)]).toEqual([['stopping false'], []]);
     node.result(node.held[0]!, 'done');

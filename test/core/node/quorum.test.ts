@@ -1,4 +1,4 @@
-/** May a node alone decide what runs? */
+/** Tests when a node without its peer has quorum. */
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../src/core/node/fencing/settings.ts';
 import { quorumOf } from '../../../src/core/node/quorum.ts';
@@ -29,7 +29,7 @@ describe('a node that starts alone', () => {
     expect(saysOf(bootedAlone(options))).toBe(wanted);
   });
 
-  it('has quorum once the other one is known to be off', () => {
+  it('has quorum once the peer is known to be off', () => {
     const node = bootedAlone({ fencing });
     node.give({ type: 'fenceDeviceProbed', device: 'board', ok: true, detail: '', power: 'off' }).toString();
     expect(saysOf(node.pass(600))).toBe('true quorum-alone');

@@ -1,6 +1,6 @@
 /**
- * Two whole engines, joined by one link in memory under a virtual clock, each with an agent host that knows what runs.
- * Nothing is random: packets take 0.1 ms, an operation 5 ms, the disk 2 ms, unless the test says otherwise.
+ * Two complete engines connected by one in-memory link under a virtual clock, each with a fake agent host. Nothing is
+ * random: by default a packet takes 0.1 ms, an operation 5 ms, and a write 2 ms.
  */
 
 import type { Problem } from '../../../src/core/base/result.ts';
@@ -32,7 +32,7 @@ interface Member {
   generation: number;
   /** The daemon runs. */
   alive: boolean;
-  /** What the host started and did not stop, `vip#0`. */
+  /** The resources that the host has started and not stopped, such as `vip#0`. */
   readonly running: Set<string>;
   /** Generations of the other node that are on this node's disk. */
   readonly peers: Map<string, PersistedPeer>;
@@ -57,31 +57,34 @@ export class TwoNodes {
   network: (from: Name) => boolean = () => true;
   /** Whether a ping node answers that node. */
   reaches: (node: Name, address: string) => boolean = () => true;
-  /** What drbdadm ends with there. */
+  /** The exit code of drbdadm on that node. */
   drbdadm: (node: Name, resource: string) => number | undefined | 'never' = () => 0;
-  /** What a fence device does and what it says: independent of each other. By default it kills the target and says so. */
+  /**
+   * The behaviour and, independently, the reply of a fence device. By default it powers the target off and confirms
+   * that.
+   */
   device: (node: Name, effect: FenceEffect) => DeviceDeed = () => ({ kills: true, says: 'confirmed', afterMs: 20 });
-  /** Whether a device answers that node when it is only asked. */
+  /** Whether a device replies to that node's probe. */
   answers: (node: Name, device: string) => boolean = () => true;
-  /** What a device truly says of a machine: one whose daemon is dead may have power. */
+  /** The true power state of a machine, which may be on although its daemon is dead. */
   power: (node: Name) => FencePower = (node) => (this.members[node].alive ? 'on' : 'off');
   private readonly calledBack = new Set<string>();
   outcome: (node: Name, operation: Operation) => OperationOutcome = (node, { action, group, index }) =>
     action !== 'status' ? 'done' : this.members[node].running.has(`${group}#${index}`) ? 'running' : 'not-running';
   durationMs: (node: Name, operation: Operation) => number = () => 5;
   readonly members: Record<Name, Member>;
-  /** `10005 node1 start vip#0`: milliseconds since the beginning, in order. */
+  /** The events in order, with milliseconds since the start: `10005 node1 start vip#0`. */
   readonly story: string[] = [];
-  /** What was written down, in order; the disk takes `diskMs`. */
+  /** The records written to disk, in order. A write takes `diskMs`. */
   readonly records: string[] = [];
   diskMs = 2;
-  /** Resources that ran on both at one moment. */
+  /** The resources that have run on both nodes at once. */
   readonly ranTwice = new Set<string>();
   private readonly changes: Partial<Record<Name, Partial<NodeOptions>>>;
   private readonly planned: { atUs: number; order: number; act: () => void }[] = [];
   private order = 0;
 
-  /** `node2`: what is different there. */
+  /** `node2` holds the settings that differ on that node. */
   constructor(changes: Partial<NodeOptions> = {}, node2: Partial<NodeOptions> = {}) {
     this.changes = { node1: changes, node2: { ...changes, ...node2 } };
     this.members = { node1: this.member('node1', 100), node2: this.member('node2', 100) };
@@ -95,7 +98,7 @@ export class TwoNodes {
     return this;
   }
 
-  /** A pair that has come to rest: each runs what it owns. */
+  /** Returns an idle pair in which each node runs its own groups. */
   static settled(changes: Partial<NodeOptions> = {}, node2: Partial<NodeOptions> = {}): TwoNodes {
     const pair = new TwoNodes(changes, node2).boot('node1', 'node2').run(500);
     pair.story.length = 0;
@@ -109,7 +112,7 @@ export class TwoNodes {
     return this;
   }
 
-  /** The daemon alone dies; the host keeps what runs. A restarted one is told of it. */
+  /** Restarts only the daemon. The agent host keeps the resources and reports them to the new daemon. */
   restartDaemon(name: Name, hello: Partial<HostHello> = {}, fencedPeer?: FenceProof, more: Inheritance = {}): this {
     const { generation, running, peers } = this.members[name];
     const reborn = this.member(name, generation + 1, [...peers.values()]);
@@ -131,7 +134,7 @@ export class TwoNodes {
     return this;
   }
 
-  /** The machine boots with a state directory from earlier: this was its generation, and that is what it knows. */
+  /** Boots the machine with an older state directory, with the given generation and stored peers. */
   restore(name: Name, generation: number, peers: readonly PersistedPeer[] = []): this {
     this.members[name] = this.member(name, generation, peers, `entropy of ${name} after ${this.nowUs}`);
     return this.boot(name);
@@ -183,7 +186,7 @@ export class TwoNodes {
     return this.members[name].engine.node.membership.value;
   }
 
-  /** What was done to resources, without times. */
+  /** The operations on resources, without times. */
   get deeds(): string[] {
     return this.story.map((line) => line.slice(line.indexOf(' ') + 1));
   }
@@ -229,7 +232,7 @@ export class TwoNodes {
     this.give(name, { to: 'transport', event: { type: 'start', nowUs } });
   }
 
-  /** What its disk says of the rule of the pair. */
+  /** Returns the fencing rule on the node's disk. */
   private rule(name: Name): { readonly fencingRule?: FencingRule } {
     const written = this.records.findLast((record) => record.startsWith(`${name} fencing-rule.json `));
     return written === undefined
@@ -249,7 +252,7 @@ export class TwoNodes {
   private carryOut(name: Name, effect: EngineEffect): void {
     const member = this.members[name];
     const { engine } = member;
-    /** For this daemon only: a later one gets no answers of its. */
+    /** Delivers a result only to this daemon, not to a later one. */
     const answer = (delayMs: number, event: () => EngineEvent) =>
       this.plan(delayMs, () => {
         if (this.members[name].engine === engine) this.give(name, event());

@@ -12,7 +12,7 @@ const program = (file: string, kind: 'respawn' | 'failfast' = 'respawn'): Respaw
 });
 const exited = (exitCode: number): RespawnExit => ({ kind: 'exited', exitCode });
 
-/** Plays events at given seconds; what comes out is a short text per effect. */
+/** Plays events at the given seconds, and returns a short text for each effect. */
 function scene(...services: RespawnConfiguration[]) {
   const state = createRespawnState();
   let nowUs = 0;
@@ -30,7 +30,7 @@ function scene(...services: RespawnConfiguration[]) {
       nowUs += afterSeconds * second;
       return step({ type: 'ended', id: id(file), end });
     },
-    /** To the next deadline. */
+    /** Advances to the next deadline. */
     timer: () => {
       nowUs = respawnDeadline(state)!;
       return step({ type: 'timer' });
@@ -42,7 +42,7 @@ function scene(...services: RespawnConfiguration[]) {
 }
 
 describe('respawn', () => {
-  test('starts in the order of the lines, and what runs already is not started again', () => {
+  test('starts programs in the order of their lines, and does not restart running ones', () => {
     const [a, b, c] = [program('/a'), program('/b'), program('/c')];
     const one = scene(a, b, c);
     expect(one.configure(a, b)).toEqual(['spawn /a', 'spawn /b']);
@@ -57,7 +57,7 @@ describe('respawn', () => {
     expect(one.configure(a)).toEqual(['SIGTERM /a']);
   });
 
-  test('starts again at once after a long life, after a second after a short one', () => {
+  test('restarts at once after a long run, and after a second after a short one', () => {
     const one = scene(program('/a'));
     one.configure(program('/a'));
     expect(one.ends('/a', exited(0), 30)).toEqual(['service-ended', 'spawn /a']);
@@ -74,7 +74,7 @@ describe('respawn', () => {
     expect(one.retry()).toEqual([]);
   });
 
-  test('the eleventh short life in a row is the last; one long life begins the count anew', () => {
+  test('gives up after the eleventh consecutive short run, and resets the count after a long one', () => {
     const one = scene(program('/a'));
     one.configure(program('/a'));
     const shortLives = (count: number): string[] => {
@@ -114,7 +114,7 @@ describe('failfast', () => {
     expect(one.phases()).toEqual(['reboot-failed']);
   });
 
-  test('exit code 0 starts it again, 100 leaves it alone, and never started is no death', () => {
+  test('restarts after exit code 0, not after 100, and does not reboot if the program never started', () => {
     const one = scene(program('/a', 'failfast'));
     one.configure(program('/a', 'failfast'));
     expect(one.ends('/a', exited(0), 60)).toEqual(['service-ended', 'spawn /a']);
@@ -123,7 +123,7 @@ describe('failfast', () => {
     expect(one.ends('/a', exited(100))).toEqual(['service-finished']);
   });
 
-  test('being stopped is no death', () => {
+  test('does not reboot when the program is stopped on purpose', () => {
     const one = scene(program('/a', 'failfast'));
     one.configure(program('/a', 'failfast'));
     expect(one.configure()).toEqual(['SIGTERM /a']);
@@ -144,7 +144,7 @@ describe('stopping', () => {
     expect(one.phases()).toEqual([]);
   });
 
-  test('one that does not end is killed, and one that not even that ends does not hold up the others', () => {
+  test('kills a program that does not exit, and moves on if even that fails', () => {
     const all = [program('/a'), program('/b')];
     const one = scene(...all);
     one.configure(...all);
@@ -154,7 +154,7 @@ describe('stopping', () => {
     expect(one.phases()).toEqual(['stopping']);
   });
 
-  test('what does not run is simply forgotten', () => {
+  test('drops a program that is not running', () => {
     const all = [program('/a'), program('/b')];
     const one = scene(...all);
     one.configure(...all);
@@ -164,7 +164,7 @@ describe('stopping', () => {
     expect(one.phases()).toEqual([]);
   });
 
-  test('wanted again meanwhile: started when it has ended, or not stopped at all', () => {
+  test('restarts or keeps a program that is configured again during the stop', () => {
     const all = [program('/a'), program('/b')];
     const one = scene(...all);
     one.configure(...all);

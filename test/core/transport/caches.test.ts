@@ -1,4 +1,4 @@
-/** What is kept to save work on the wire's bytes changes no byte and no field. */
+/** Tests that the caches of the encoder and the decoder change no byte and no field. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createPacketMemo, encodeHead, encodePacket, openPacket } from '../../../src/core/transport/auth/packet.ts';
@@ -21,8 +21,8 @@ const messages = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-describe('fields that are known from the last status', () => {
-  it('read like fields that are not, whatever changes between', () => {
+describe('fields cached from the last status', () => {
+  it('decode like uncached fields, whatever else changes', () => {
     fc.assert(
       fc.property(messages, fc.array(fc.nat({ max: 3 }), { maxLength: 12 }), (said, order) => {
         const memo = createFieldMemo();
@@ -38,7 +38,7 @@ describe('fields that are known from the last status', () => {
     );
   });
 
-  it('are the same objects, so that nobody need compare them', () => {
+  it('are the same objects, so that they need no comparison', () => {
     const memo = createFieldMemo();
     const read = (seq: string) => {
       const bytes = encodeNetstringBody({ fields: [status, { name: 'seq', value: seq }, { name: 'ttl', value: '3' }] });
@@ -50,7 +50,7 @@ describe('fields that are known from the last status', () => {
     expect(second[1]?.value).toBe('10');
   });
 
-  it('do not make a packet whole that is cut off', () => {
+  it('do not make a truncated packet valid', () => {
     const memo = createFieldMemo();
     const bytes = encodeNetstringBody({ fields: [status, { name: 'a', value: 'b' }] });
     decodeNetstring(bytes, bytes.length, memo);
@@ -71,12 +71,12 @@ describe('a head that is encoded already', () => {
   });
 });
 
-describe('a keepalive that says what the last one said', () => {
-  it('has the bytes that it would have if it were made anew, also where its number grows longer', () => {
+describe('an unchanged keepalive', () => {
+  it('has the same bytes as a newly encoded one, also when its sequence number gains a digit', () => {
     const state = started('node1');
     const numbers: (string | undefined)[] = [];
     for (let count = 0; count < 20; count++) {
-      // The clock goes on in between, and what is kept is of no use once.
+      // The clock advances in between, which invalidates the cache once.
       const environment = { type: 'environment', wallSeconds: 1_900_000_000, loadAverage: '1.0' } as const;
       if (count === 10) step(state, environment);
       for (const effect of step(state, { type: 'timer', nowUs: state.nextKeepaliveUs })) {
@@ -112,7 +112,7 @@ describe('a copy of the last status', () => {
     expect(openPacket(bytes, keys('sha256', 'another secret'), counting, memo).ok).toBe(false);
   });
 
-  it('is none when a single bit differs', () => {
+  it('is not treated as a copy when a single bit differs', () => {
     const memo = createPacketMemo();
     openPacket(bytes, authentication, hashes, memo);
     for (let at = 0; at < bytes.length; at++) {

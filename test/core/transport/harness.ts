@@ -1,6 +1,6 @@
 /**
- * Two transports joined by links in memory under a virtual clock. A test says what each link does to each packet;
- * the rest (persisting, draining, timers) is answered as a daemon would.
+ * Two transports connected by in-memory links under a virtual clock. A test decides what each link does to each packet.
+ * Persisting, draining and timers are handled as the daemon would.
  */
 
 import { type LinkId, linkId, nodeName } from '../../../src/core/base/types.ts';
@@ -56,12 +56,12 @@ export function started(
   return state;
 }
 
-/** As if the peer had acknowledged this deadtime: the node may then be silent for so long. */
+/** Sets the deadtime as if the peer had acknowledged it. */
 export function agreeOnDeadtime(state: TransportState, deadtimeMs: number): void {
   state.ownDeadtime = { deadtimeMs, longer: undefined };
 }
 
-/** What the packets of `effects` say, each once however many links it left on. */
+/** Returns the messages in the packets of `effects`, each once regardless of the number of links. */
 export function sentMessages(effects: readonly TransportEffect[], link: LinkId = linkA): Message[] {
   return effects.flatMap((effect) =>
     effect.type === 'transmit' && effect.link === link ? [messageIn(effect.bytes)] : [],
@@ -84,14 +84,14 @@ export function typesOf(effects: readonly TransportEffect[]): string[] {
   );
 }
 
-/** Everything that a packet may only change with a valid MAC, as text. */
+/** Returns a text of all state that only a packet with a valid MAC may change. */
 export function digestOf(state: TransportState): string {
   const { options: _options, accounts: _accounts, nowUs: _nowUs, ...rest } = state;
   return JSON.stringify(rest, (_key, value: unknown) => (value instanceof Map ? [...value] : value));
 }
 
 export interface Delivery {
-  /** Set on what goes by the detour. */
+  /** Set for a packet on the detour. */
   readonly to?: string;
   readonly from: 'node1' | 'node2';
   readonly link: LinkId;
@@ -117,7 +117,7 @@ export class Pair {
   nowUs = ms(1000);
   readonly persistDelayUs = { node1: ms(2), node2: ms(2) };
   readonly recorded: Delivery[] = [];
-  /** Delays after which copies arrive; none: lost. */
+  /** Returns the delays after which copies arrive. An empty list loses the packet. */
   network: (delivery: Delivery) => readonly number[] = () => [100];
   readonly members: { readonly node1: Member; readonly node2: Member };
   private readonly scheduled: Scheduled[] = [];
@@ -155,12 +155,12 @@ export class Pair {
     this.give(name, { type: 'send', nowUs: this.nowUs, message });
   }
 
-  /** A process that does not run: its timers are late, its packets wait. */
+  /** Stalls the node: its timers are late and its packets queue up. */
   pause(name: 'node1' | 'node2'): void {
     this.members[name].paused = true;
   }
 
-  /** First the overdue timer, then what waited in the sockets, as a daemon does after a pause. */
+  /** Runs the overdue timer and then the queued packets, as a daemon does after a stall. */
   resume(name: 'node1' | 'node2'): void {
     const member = this.members[name];
     member.paused = false;
@@ -249,7 +249,7 @@ export class Pair {
   }
 }
 
-/** A lively pair, and everything that was said. */
+/** Returns a connected pair with a recording of all its packets. */
 export function recordedPair(): Pair {
   const pair = new Pair({ links: [linkA, linkB] });
   let turn = 0;
@@ -263,7 +263,7 @@ export function recordedPair(): Pair {
   return pair;
 }
 
-/** On behalf of node1. */
+/** Delivers a packet as if node1 had sent it. */
 export function arrive(
   state: TransportState,
   { bytes, link }: Pick<Delivery, 'bytes' | 'link'>,

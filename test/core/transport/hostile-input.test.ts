@@ -1,4 +1,6 @@
-/** Packets of strangers, and of a keyholder that has gone wrong: neither may move, break or bloat the transport. */
+/**
+ * Tests that packets from attackers, or from a faulty peer with the key, cannot change, crash or bloat the transport.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodePacket } from '../../../src/core/transport/auth/packet.ts';
@@ -129,7 +131,7 @@ const message = fc
     }),
   );
 
-/** Without it most scripts would end before anything was believed. */
+/** Establishes contact first. Otherwise most generated messages would be rejected early. */
 const greeting: Message = {
   fields: [
     { name: 'srcuuid', value: new Uint8Array(16).fill(0x22) },
@@ -157,7 +159,7 @@ function deliver(state: TransportState, said: Message, nowUs: number): void {
   }
 }
 
-it('survives every message that a keyholder can write', () => {
+it('survives every message that a sender with the key can write', () => {
   let believed = 0;
   fc.assert(
     fc.property(

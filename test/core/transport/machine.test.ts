@@ -46,7 +46,7 @@ describe('keepalives', () => {
     });
   });
 
-  it('say what was advertised, and say it at once when asked to', () => {
+  it('carry the advertised content, and are sent at once on request', () => {
     const state = started('node1');
     const fields = [
       { name: 'pbhold', value: 'all' },
@@ -120,7 +120,7 @@ describe('messages of the node', () => {
     expect([textOf(sent!, 'pbto'), textOf(sent!, 'pbsees')]).toEqual(['64', 'up']);
   });
 
-  it('cannot pretend to be keepalives or transport messages, nor bring their own stamp', () => {
+  it("cannot pose as keepalives or control messages, nor set the transport's fields", () => {
     const state = started('node1');
     for (const type of ['status', 'NS_ackmsg'])
       expect(sentMessages(step(state, { type: 'send', nowUs: ms(1001), message: messageOf(type) }))).toEqual([]);
@@ -166,7 +166,7 @@ describe('two nodes', () => {
     });
   });
 
-  it('hand every status to the node, after saying that the peer is heard', () => {
+  it('deliver every status to the node, after the peerHeard event', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(1010));
     const types = typesOf(pair.members.node1.effects);
     expect(types.slice(0, 3)).toEqual(['peerHeard', 'linkState', 'message status']);
@@ -211,7 +211,7 @@ describe('two nodes', () => {
 });
 
 describe('a node without a peer', () => {
-  it('keeps beating and believes nobody', () => {
+  it('keeps sending keepalives and accepts no packets', () => {
     const { peer: _peer, ...alone } = optionsFor('node1');
     const state = createTransport(alone);
     step(state, { type: 'start', nowUs: 0 });

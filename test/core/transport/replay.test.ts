@@ -22,8 +22,8 @@ import {
 const pair = recordedPair();
 const fromNode1 = pair.recorded.filter(({ from }) => from === 'node1');
 
-describe('what was recorded', () => {
-  it('has no effect when it is sent again to the node that took it', () => {
+describe('a replayed packet', () => {
+  it('has no effect on the node that has already received it', () => {
     const { state } = pair.members.node2;
     pair.run(ms(30));
     const digest = digestOf(state);
@@ -37,11 +37,11 @@ describe('what was recorded', () => {
     expect(pair.heard('node2', 'message')).toHaveLength(heard);
   });
 
-  it('has no effect on the next life of that node, which remembers the generation and answers to another one', () => {
+  it("has no effect on the next incarnation of that node, which remembers the peer's generation", () => {
     const persistedPeers = [{ node: nodeName('node1'), uuid: uuids.node1, generation: 100 }];
     const state = started('node2', { generation: 101, links: [linkA, linkB], persistedPeers }, pair.nowUs);
     for (const delivery of fromNode1) {
-      // All that a recording can do is to make a node that has not heard its peer wait a little longer.
+      // A replay can only make a node that has not heard its peer wait a little longer.
       const moved = nodeEvents(arrive(state, delivery, pair.nowUs)).filter(({ type }) => type !== 'peerDoesNotHearUs');
       expect(moved).toEqual([]);
     }
@@ -75,7 +75,7 @@ describe('what was recorded', () => {
   });
 
   it('is acted on once in any order and with any number of copies', () => {
-    // A receiver in its first life, with the generation that the sender has accepted: all of these are fresh to it.
+    // The receiver has the generation that the sender has accepted, so all of these packets are fresh to it.
     const talking = new Pair().start('node1', 'node2').run(ms(50));
     for (let number = 1; number <= 12; number++) {
       talking.send('node1', messageOf('resource', { n: String(number) }));

@@ -1,10 +1,10 @@
-import type { TuningFor } from '../../config/tuning.ts';
-
 /**
  * The fencing settings of the node machine: the devices that this node may use against its peer, and the timeouts. The
  * daemon derives them from ha.cf or the CIB. The core knows a device only by name; its address and password stay in the
  * agent host.
  */
+import type { TuningFor } from '../../config/tuning.ts';
+
 export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   /** The devices in configured order. If empty, fencing is configured but this node has no device for its peer. */
   readonly devices: readonly FenceDeviceSettings[];

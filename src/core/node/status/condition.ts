@@ -91,7 +91,7 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
   return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
 }
 
-/** In the words of the planner, which only the coordinator has heard. Of a clone it names the instances. */
+/** Returns the scheduler's reason why the resource is not running. Only the coordinator has it. */
 export function whyIdle(state: NodeState, key: string): string | undefined {
   return traitsOf(state).idleReason(state, key);
 }

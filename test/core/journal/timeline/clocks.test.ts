@@ -5,16 +5,16 @@ import type { Epoch, MessageTime } from '../../../../src/core/journal/timeline/e
 
 const second = 1_000_000;
 
-function epoch(wallSeconds: number, said: MessageTime[], heard: MessageTime[]): Epoch {
+function epoch(wallSeconds: number, sent: MessageTime[], received: MessageTime[]): Epoch {
   const segment = { kind: 'segment', us: 0, format: 1, number: 1, bootId: 'b', wallSeconds } as const;
   const rest = { moments: [], held: [], episodes: [], lastUs: 100 * second };
-  return { bootId: 'b', node: 'n', peer: 'p', segment, sent: said, received: heard, ...rest };
+  return { bootId: 'b', node: 'n', peer: 'p', segment, sent, received, ...rest };
 }
 
 /** Messages once a second in both directions; `theirs = ours - offset`, running apart by the drift. */
 function pair(offsetUs: number, drift: number, delaysUs: readonly number[]) {
   const theirTime = (us: number) => Math.round(us * (1 + drift) - offsetUs);
-  const [said, heard, theirSaid, theirHeard]: [MessageTime[], MessageTime[], MessageTime[], MessageTime[]] = [
+  const [sent, received, theirSent, theirReceived]: [MessageTime[], MessageTime[], MessageTime[], MessageTime[]] = [
     [],
     [],
     [],
@@ -22,16 +22,16 @@ function pair(offsetUs: number, drift: number, delaysUs: readonly number[]) {
   ];
   delaysUs.forEach((delayUs, at) => {
     const us = at * second;
-    said.push({ generation: 7, sequence: at, us });
-    theirHeard.push({ generation: 7, sequence: at, us: theirTime(us + delayUs) });
-    theirSaid.push({ generation: 9, sequence: at, us: theirTime(us + 500) });
-    heard.push({ generation: 9, sequence: at, us: us + 500 + (delaysUs[(at * 7 + 3) % delaysUs.length] ?? 0) });
+    sent.push({ generation: 7, sequence: at, us });
+    theirReceived.push({ generation: 7, sequence: at, us: theirTime(us + delayUs) });
+    theirSent.push({ generation: 9, sequence: at, us: theirTime(us + 500) });
+    received.push({ generation: 9, sequence: at, us: us + 500 + (delaysUs[(at * 7 + 3) % delaysUs.length] ?? 0) });
   });
-  return { ours: epoch(1000, said, heard), theirs: epoch(1000, theirSaid, theirHeard), theirTime };
+  return { ours: epoch(1000, sent, received), theirs: epoch(1000, theirSent, theirReceived), theirTime };
 }
 
 describe('two clocks compared by messages', () => {
-  it('are never farther from the truth than is stated, whatever the delays and the drift', () => {
+  it('differ by no more than the stated uncertainty from the true offset, for any delay and drift', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: -1e10, max: 1e10 }),
@@ -49,7 +49,7 @@ describe('two clocks compared by messages', () => {
     );
   });
 
-  it('are compared the better the faster a message was', () => {
+  it('have a smaller uncertainty with faster messages', () => {
     const slow = pair(5 * second, 0, [300_000, 200_000, 400_000]);
     const fast = pair(5 * second, 0, [300_000, 300, 400]);
     expect(compareClocks(slow.ours, slow.theirs).at(0).uncertaintyUs).toBeGreaterThan(100_000);
@@ -70,10 +70,10 @@ describe('two clocks compared by messages', () => {
     }
   });
 
-  it('are taken from the wall, and that is said, when messages went one way only', () => {
+  it('are taken from the wall, and that is sent, when messages went one way only', () => {
     const { ours, theirs } = pair(0, 0, [100, 100]);
-    const deaf = { ...ours, heard: [] };
+    const oneWay = { ...ours, received: [] };
     const shifted = { ...theirs, segment: { ...theirs.segment, wallSeconds: 1003 } };
-    expect(compareClocks(deaf, shifted).at(0)).toMatchObject({ by: 'wall', offsetUs: 3 * second, messages: 2 });
+    expect(compareClocks(oneWay, shifted).at(0)).toMatchObject({ by: 'wall', offsetUs: 3 * second, messages: 2 });
   });
 });

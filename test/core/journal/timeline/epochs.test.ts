@@ -9,7 +9,7 @@ const second = 1_000_000;
 const web = { written: 'web', kind: 'script', type: 'web', args: [] } as const;
 const node2 = nodeName('node2');
 
-/** Records of node1; every step one second after the one before, unless it says when. */
+/** Reads records of node1. Steps are one second apart unless they have a time. */
 function told(
   ...steps: readonly { readonly at?: number; readonly event: object; readonly effects?: readonly NodeEffect[] }[]
 ) {
@@ -50,7 +50,7 @@ const done = (id: number, at: number, outcome = 'done') => ({
 const codes = (epoch: Epoch | undefined): string[] =>
   (epoch?.moments ?? []).map(({ code }) => code.slice('moment-'.length));
 
-describe('what a journal tells', () => {
+describe('the epochs of a journal', () => {
   it.each([
     [{ said: 'report' }, false],
     [{ digest: 'of an earlier release' }, false],
@@ -64,7 +64,7 @@ describe('what a journal tells', () => {
     expect(JSON.stringify(reader.end()).includes('moment-core-broke')).toBe(isBroken);
   });
 
-  it('has the fencing of a silent peer: each attempt, what became of it, and the start that waited for it', () => {
+  it('show each fence attempt, its outcome, and the start that waited for it', () => {
     const fenced = (at: number, confirmed: boolean): NodeEffect => ({
       type: 'record',
       record: {
@@ -106,7 +106,7 @@ describe('what a journal tells', () => {
     expect(epoch?.moments.find(({ code }) => code === 'moment-fence-failed')?.fields).toMatchObject({
       detail: 'no answer',
     });
-    // Ten seconds between the last word and the silence: one story all the same.
+    // Ten seconds between the last keepalive and the silence still make one incident.
     expect(mergeEpochs(epoch!, []).incidents).toMatchObject([{ kind: 'crash', from: 'node2', totalMs: 13_000 }]);
   });
 
@@ -122,7 +122,7 @@ describe('what a journal tells', () => {
     expect(epoch?.held).toEqual([{ resource: 'web', fromUs: 2 * second, toUs: 8 * second, end: 'stopped' }]);
   });
 
-  it('does not know what a failed start left, and says until when the guardian had let go', () => {
+  it('open no span for a failed start, and close spans when the guardian has acted', () => {
     const [epoch] = told(
       boot(false),
       { at: 1, event: { type: 'timer' }, effects: [operation(1, 'start')] },
@@ -145,7 +145,7 @@ describe('what a journal tells', () => {
     ]);
   });
 
-  it('calls nothing owned by both that may run on both', () => {
+  it('report no overlap for a resource that may run on both nodes', () => {
     const runs = (evidence: object) => {
       const start = { ...operation(1, 'start'), evidence } as NodeEffect;
       return told(boot(false), { at: 1, event: { type: 'timer' }, effects: [start] }, done(1, 2), {
@@ -158,7 +158,7 @@ describe('what a journal tells', () => {
     expect(both({ kind: 'shared', configuration: 'a' })).toEqual([]);
   });
 
-  it('calls owned by both what was a clone once', () => {
+  it('report an overlap for a resource that is no longer a clone', () => {
     const start = (id: number, kind: string): NodeEffect =>
       ({ ...operation(id, 'start'), evidence: { kind } }) as never;
     const timer = (at: number, ...effects: NodeEffect[]) => ({ at, event: { type: 'timer' } as const, effects });
@@ -171,7 +171,7 @@ describe('what a journal tells', () => {
     expect(mergeEpochs(runs()[0]!, runs()).both).toMatchObject([{ resource: 'web', ms: 3000 }]);
   });
 
-  it('begins anew with every boot of the machine', () => {
+  it('begin with every boot of the machine', () => {
     const reader = createEpochReader();
     for (const bootId of ['a', 'a', 'b']) {
       reader.take({ kind: 'segment', us: 5, format: 1, number: 1, bootId, wallSeconds: 1000 });

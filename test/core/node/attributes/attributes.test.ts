@@ -69,7 +69,7 @@ describe('pingd', () => {
     pair.reaches = (_name, address) => address !== '10.9.0.3';
     pair.run(500);
     expect(own(pair)).toEqual({ pingd: '200', uplink: '0' });
-    // They do not count for anything else.
+    // These hosts do not count as ping nodes of the pair.
     expect(pair.members.node2.engine.node.peer.report?.pings).toEqual({ live: 2 });
   });
 });
@@ -116,14 +116,14 @@ describe('attributes', () => {
     expect(told(pair)['a#8']).toBe('new');
   });
 
-  it('are told whole to a peer that has begun anew', () => {
+  it('are sent in full to a restarted peer', () => {
     const pair = TwoNodes.settled({ reach });
     setDampenedAttribute(pair.members.node1.engine.node, 'master-db', '10', 0);
     pair.run(200).restartDaemon('node2').run(1000);
     expect(told(pair)['master-db']).toBe('10');
   });
 
-  it('hold on when the daemon is replaced while its resources run, and not over a start of the node', () => {
+  it('survive a restart of the daemon while its resources run, but not a start of the node', () => {
     const left = [
       { name: 'master-db', value: '10' },
       { name: 'token', value: '1', isHidden: true },
@@ -134,7 +134,7 @@ describe('attributes', () => {
     expect(new LoneNode().boot({}, { attributes: left }).state.attributes.own.size).toBe(0);
   });
 
-  it('count at once on both nodes when one of them has waited for long enough', () => {
+  it('take effect on both nodes as soon as the dampening has ended on one', () => {
     const pair = TwoNodes.settled({ reach });
     const nodes = [pair.members.node1.engine.node, pair.members.node2.engine.node] as const;
     for (const node of nodes) setDampenedAttribute(node, 'way', '100', 0);
@@ -147,7 +147,7 @@ describe('attributes', () => {
     expect(nodes.map(({ attributes }) => attributes.own.get('way'))).toEqual(['0', '0']);
   });
 
-  it('that are private are known on both nodes and count nowhere', () => {
+  it('that are private are replicated but never take effect', () => {
     const pair = TwoNodes.settled({ reach });
     changeAttribute(pair.members.node1.engine.node, { name: 'token', value: '1', isHidden: true });
     pair.run(200);
@@ -156,7 +156,7 @@ describe('attributes', () => {
     expect(pair.members.node2.engine.node.attributes.peerHidden.get('token')).toBe('1');
   });
 
-  it('count on from what is there', () => {
+  it('can be incremented', () => {
     const { state } = LoneNode.settled();
     const count = (value: string) => {
       changeAttribute(state, { name: 'fails', value });
@@ -165,7 +165,7 @@ describe('attributes', () => {
     expect([count('fails++'), count('value+=5'), count('value++'), count('a++')]).toEqual(['1', '6', '7', 'a++']);
   });
 
-  it('of a peer that knows keepalives only are those of the last one', () => {
+  it('of a peer that sends them only in keepalives come from its last keepalive', () => {
     const pair = TwoNodes.settled({ reach });
     const { attributes } = pair.members.node2.engine.node;
     attributes.incoming = { ...attributes.incoming, upTo: 0 };

@@ -10,8 +10,8 @@ const said = (node: LoneNode) =>
       [dest, ...message.fields.map(({ name, value }) => `${name}=${String(value)}`)].join(' '),
     );
 
-describe('does a helper run on the other node', () => {
-  it('is asked with the message of Heartbeat, and answered by what comes back', () => {
+describe('a query whether a client runs on the peer', () => {
+  it("uses Heartbeat's message, and is answered from the peer's reply", () => {
     const node = LoneNode.settled().command(ask, 7);
     expect(said(node)).toEqual(['node2 t=query-cstatus cn=ipfail from_id=1']);
     expect(node.replies).toEqual([]);
@@ -21,7 +21,7 @@ describe('does a helper run on the other node', () => {
     expect(node.replies).toEqual(['7 ok final', '8 client-offline final']);
   });
 
-  it('is answered once: neither a second answer nor one to nobody counts', () => {
+  it('is answered once, and ignores duplicate and unsolicited replies', () => {
     const node = LoneNode.settled().command(ask);
     const answer = messageOf('respond-cstatus', { cn: 'ipfail', to_id: '1', cs: 'online' });
     node
@@ -31,19 +31,19 @@ describe('does a helper run on the other node', () => {
     expect(node.replies).toEqual(['1 ok final']);
   });
 
-  it('is no at once when the node is not there', () => {
+  it('fails at once when the peer is down', () => {
     const node = LoneNode.settled().silent().forget().command(ask);
     expect(node.replies).toEqual(['1 client-offline final']);
     expect(said(node)).toEqual([]);
   });
 
-  it('keeps no more than a few questions that nobody answers', () => {
+  it('keeps only a few unanswered queries', () => {
     const node = LoneNode.settled();
     for (let round = 0; round < 100; round++) node.command(ask, round);
     expect(node.state.questions.waiting.size).toBeLessThanOrEqual(16);
   });
 
-  it('is answered to a real Heartbeat that asks us', () => {
+  it('from a Heartbeat 3 peer is answered', () => {
     const query = (client: string) => messageOf('query-cstatus', { cn: client, from_id: '11550' });
     const node = LoneNode.settled({ clients: ['ipfail'] })
       .message(query('ipfail'))

@@ -13,14 +13,14 @@ const ask = (pair: TwoNodes, resource = 'data0', timeoutMs = 1000): TwoNodes =>
   pair.command('node1', { verb: 'outdatePeer', resource, timeoutMs });
 
 describe('dopd', () => {
-  it('has the resource outdated on the peer, and says so', () => {
+  it('outdates the resource on the peer and reports success', () => {
     const pair = ask(settled()).run(100);
     expect(pair.deeds).toEqual(['node2 drbdadm outdate data0']);
     expect(pair.members.node1.replies).toEqual(['1 ok final']);
   });
 
-  it('answers as a real one for every exit code of drbdadm that was observed', () => {
-    const text = readFileSync(join(import.meta.dirname, '../../../../data/heartbeat-3.0.6/ipfail.json'), 'utf8');
+  it("replies like Heartbeat's dopd for every observed exit code of drbdadm", () => {
+    const text = readFileSync(join(import.meta.dirname, '../../../data/heartbeat-3.0.6/ipfail.json'), 'utf8');
     const { said } = JSON.parse(text) as { said: { when: string; fields: Record<string, string> }[] };
     const observed = said.filter(({ fields }) => fields['t'] === 'outdate_rc');
     expect(observed.length).toBeGreaterThan(5);
@@ -34,7 +34,7 @@ describe('dopd', () => {
     }
   });
 
-  it('failed, when drbdadm did not run to its end', () => {
+  it('fails when drbdadm did not finish', () => {
     const pair = settled();
     pair.drbdadm = () => undefined;
     ask(pair).run(100);
@@ -43,7 +43,7 @@ describe('dopd', () => {
     ]);
   });
 
-  it('failed, when the peer has not switched it on: nothing is run there', () => {
+  it('fails without running anything when the peer has dopd disabled', () => {
     const pair = settled();
     (pair.members.node2.engine.node.options as { clients?: readonly string[] }).clients = [];
     ask(pair).run(100);
@@ -51,16 +51,19 @@ describe('dopd', () => {
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(20);
   });
 
-  it('is refused here when it is not switched on', () => {
+  it('is refused when dopd is disabled on this node', () => {
     const pair = ask(settled({})).run(100);
     expect(pair.members.node1.replies).toEqual(['1 dopd-off final']);
   });
 
-  it.each(['-v', '--help', 'a b', 'a;b', '../x', '', '$(x)', 'a'.repeat(129)])('asks nobody about %j', (resource) => {
-    const pair = ask(settled(), resource).run(100);
-    expect(pair.members.node1.replies).toEqual(['1 dopd-resource final']);
-    expect(pair.deeds).toEqual([]);
-  });
+  it.each(['-v', '--help', 'a b', 'a;b', '../x', '', '$(x)', 'a'.repeat(129)])(
+    'sends no request for %j',
+    (resource) => {
+      const pair = ask(settled(), resource).run(100);
+      expect(pair.members.node1.replies).toEqual(['1 dopd-resource final']);
+      expect(pair.deeds).toEqual([]);
+    },
+  );
 
   it('runs nothing for a name of the peer that could be an option', () => {
     const pair = settled();
@@ -84,30 +87,30 @@ describe('dopd', () => {
     expect(pair.members.node2.log.filter((code) => code === 'dopd-refused')).toHaveLength(3);
   });
 
-  it('says that a peer which is gone cannot be reached', () => {
+  it('reports a peer that is down as unreachable', () => {
     const pair = settled().crash('node2').run(1000);
     ask(pair).run(1);
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(5);
   });
 
-  it('says so as soon as it is known, when the peer dies after the question', () => {
+  it('reports the peer as unreachable as soon as it is declared dead after the request', () => {
     const pair = ask(settled().crash('node2'), 'data0', 60_000).run(1000);
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(5);
   });
 
-  it('says that a peer which was quiet since the question cannot be reached, even before it is dead', () => {
+  it('reports a peer that has been silent since the request as unreachable, even before its deadtime', () => {
     const pair = ask(settled().crash('node2'), 'data0', 150).run(200);
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(5);
   });
 
-  it('failed, when a peer that lives does not answer in time', () => {
+  it('fails when a live peer does not reply in time', () => {
     const pair = settled();
     pair.drbdadm = () => 'never';
     ask(pair, 'data0', 700).run(1000);
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(20);
   });
 
-  it('tells the peer when the agent host was lost in the middle of it', () => {
+  it('reports a failure to the peer when the agent host is lost during the operation', () => {
     const pair = settled();
     pair.drbdadm = () => 'never';
     ask(pair, 'data0', 60_000).run(50);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { checkScriptMessage, readScriptMessage } from '../../../../src/core/node/clients/script-messages.ts';
 import { type Message, messageOf } from '../../../../src/core/transport/codec/message.ts';
 
-describe('what a script may put into the FIFO', () => {
+describe('a message that a script writes to the FIFO', () => {
   it.each<[Message, object]>([
     [messageOf('ask_resources', { rsc_hold: 'foreign', info: 'me' }), { verb: 'standby', scope: 'foreign' }],
     [messageOf('ask_resources', { info: 'me', rsc_hold: 'all', pbask: 'a b' }), { scope: 'all', groups: ['a', 'b'] }],
@@ -51,13 +51,13 @@ describe('what a script may put into the FIFO', () => {
     ['size', messageOf('hello', Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`f${at}`, ''])))],
     ['binary', { fields: [...messageOf('hello').fields, { name: 'uuid', value: new Uint8Array(3) }] }],
     ['protocol', { fields: [{ name: 't', value: 'status' }, ...messageOf('hello').fields] }],
-  ])('refuses by %s what would forge or flood', (reason, message) => {
+  ])('is refused for the reason %s if it could forge or flood', (reason, message) => {
     expect(readScriptMessage(message)).toMatchObject({
       problem: { code: 'script-message-refused', fields: { reason } },
     });
   });
 
-  it('may be said for a tool: weight and site', () => {
+  it('may set a weight or a site', () => {
     expect(checkScriptMessage(messageOf('setweight', { node: 'node2', weight: '50' }))).toBeUndefined();
     expect(checkScriptMessage(messageOf('resource', { rsc_hold: 'all' }))).toBeDefined();
   });

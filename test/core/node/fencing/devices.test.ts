@@ -1,4 +1,4 @@
-/** Fence devices are asked before they are needed, and what they answer is told, once. */
+/** Tests that fence devices are probed before they are needed, and that each change of their health is logged once. */
 import { describe, expect, it } from 'vitest';
 import { noteHealth, probeFenceDevices } from '../../../../src/core/node/fencing/devices.ts';
 import { healthOf } from '../../../../src/core/node/fencing/fencing-state.ts';
@@ -23,7 +23,7 @@ const answers = (node: LoneNode, device: string, ok: boolean): LoneNode => {
 const alarm = 'fence-device-failing ipmi';
 
 describe('fence devices', () => {
-  it('are all asked at boot, about the peer, and again when the interval has passed', () => {
+  it('are all probed at boot, for the peer, and again after the interval', () => {
     const node = booted();
     expect(node.ofType('probeFenceDevice')).toEqual([
       { type: 'probeFenceDevice', device: 'ipmi', target: node2, timeoutMs: 10_000 },
@@ -36,7 +36,7 @@ describe('fence devices', () => {
     expect(asked(node.pass(2000))).toEqual(['ipmi', 'pdu']);
   });
 
-  it('are asked once where the interval is 0, and nobody waits where there is none', () => {
+  it('are probed once with an interval of 0, and no timer is armed without devices', () => {
     expect(asked(booted({ probeIntervalMs: 0 }).pass(2 * hourMs))).toEqual(['ipmi', 'pdu']);
     expect([...booted({ probeIntervalMs: 0 }).state.timers.armed.keys()]).not.toContain('fence devices');
     expect([...booted({ devices: [] }).state.timers.armed.keys()]).not.toContain('fence devices');
@@ -45,7 +45,7 @@ describe('fence devices', () => {
     expect([...never.state.timers.armed.keys()]).not.toContain('fence devices');
   });
 
-  it('are not asked by a node that has left', () => {
+  it('are not probed by a node that has left', () => {
     const node = booted().pass(1000);
     node.give({ type: 'stopRequested' });
     node.pass(5000).forget();
@@ -53,7 +53,7 @@ describe('fence devices', () => {
     expect(asked(node.pass(2 * hourMs))).toEqual([]);
   });
 
-  it('that fail are an alarm and one line, are asked again after a minute, and one line tells that they work', () => {
+  it('that fail raise an alarm, are probed again after a minute, and are logged once when they fail and recover', () => {
     const node = answers(booted().heard().says().forget(), 'ipmi', false);
     expect(healthOf(node.state.fencing, 'ipmi')).toMatchObject({ state: 'failing', detail: 'no route' });
     expect(healthOf(node.state.fencing, 'pdu').state).toBe('unknown');
@@ -69,13 +69,13 @@ describe('fence devices', () => {
     expect(node.logged.filter((code) => code === 'fence-device-works')).toHaveLength(1);
   });
 
-  it('that work from the beginning are not worth a line', () => {
+  it('that work from the start are not logged', () => {
     const node = answers(booted().forget(), 'ipmi', true);
     expect(node.logged).toEqual([]);
     expect(healthOf(node.state.fencing, 'ipmi').state).toBe('ok');
   });
 
-  it('that nobody has configured are not listened to', () => {
+  it('that are not configured are ignored', () => {
     const node = answers(booted(), 'foreign', false);
     expect(node.state.fencing.devices.size).toBe(0);
     expect(node.alarms).toEqual([]);

@@ -1,4 +1,4 @@
-/** A pair with fence devices, and questions that the tests of fencing ask of it. */
+/** A pair with fence devices, and the queries that the fencing tests share. */
 
 import type { FenceProof, StartEvidence } from '../../../../src/core/node/evidence.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
@@ -15,7 +15,7 @@ export const fencing: FencingSettings = {
   probeIntervalMs: 0,
 };
 
-/** `off`: nobody has booted yet. */
+/** With `off`, neither node has booted yet. */
 export function pairWith(changes: Partial<FencingSettings> = {}, power: 'settled' | 'off' = 'settled'): TwoNodes {
   const options = { fencing: { ...fencing, ...changes } };
   return power === 'off' ? new TwoNodes(options) : TwoNodes.settled(options);
@@ -27,7 +27,7 @@ export function evidenceOf(pair: TwoNodes, name: Name, key: string): StartEviden
 
 export const hasLogged = (pair: TwoNodes, name: Name, code: string): boolean => pair.members[name].log.includes(code);
 
-/** What is on its disk, as the next daemon would read it. */
+/** Returns the proof on the node's disk, as the next daemon would read it. */
 export function lastProof(pair: TwoNodes, name: Name): FenceProof | undefined {
   const line = pair.records.findLast((record) => record.startsWith(`${name} fenced-peer.json `));
   const content = line === undefined ? {} : JSON.parse(line.split(' ').slice(2).join(' '));

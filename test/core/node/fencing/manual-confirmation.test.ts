@@ -1,4 +1,4 @@
-/** F18: what an operator says of the other node is held against what the fence device says. */
+/** Tests that an administrator's confirmation that the peer is off is checked against the fence devices. */
 import { describe, expect, it } from 'vitest';
 import { protectionOf } from '../../../../src/core/node/status/protection.ts';
 import { evidenceOf, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
@@ -8,7 +8,7 @@ const says = (pair: Pair, force?: string): Pair =>
   pair.command('node2', { verb: 'confirmOff', node: 'node1', ...(force === undefined ? {} : { force }) }).run(300);
 const lastReply = (pair: Pair): string | undefined => pair.members.node2.replies.at(-1);
 
-/** node2 has booted beside a cut; node1 runs everything. */
+/** Returns a partitioned pair in which node2 has booted and node1 runs everything. */
 function besideACut(): Pair {
   const pair = pairWith();
   pair.crash('node2').run(1000);
@@ -18,15 +18,15 @@ function besideACut(): Pair {
   return pair;
 }
 
-describe('an operator who says that a node is off', () => {
-  it('is refused while the device says that it is ON', () => {
+describe('a manual confirmation that a node is off', () => {
+  it('is refused while the device reports ON', () => {
     const pair = says(besideACut());
     expect(lastReply(pair)).toBe('1 confirm-off-device-says-on final');
     pair.run(5000);
     expect(pair.deeds).toEqual([]);
   });
 
-  it('and says it again has it switched off first: nothing runs twice, whoever was right', () => {
+  it('fences the node if it is repeated, so that nothing runs twice', () => {
     const pair = says(says(besideACut()));
     expect(lastReply(pair)).toBe('1 ok final');
     pair.run(1000);
@@ -35,7 +35,7 @@ describe('an operator who says that a node is off', () => {
     expect([...pair.ranTwice]).toEqual([]);
   });
 
-  it('is told when that fails, and it is not tried behind his back afterwards (S7)', () => {
+  it('reports a failure of that fencing, which is not retried afterwards (S7)', () => {
     const pair = besideACut();
     pair.device = () => ({ kills: false, says: 'failed', afterMs: 5 });
     says(says(pair));
@@ -44,25 +44,25 @@ describe('an operator who says that a node is off', () => {
     expect(pair.deeds).toEqual(['node2 fence node1 with ipmi']);
   });
 
-  it('has to say it only once where a long time has passed since he was refused', () => {
+  it('does not count as repeated long after the refusal', () => {
     const pair = says(besideACut()).run(301_000);
     expect(lastReply(says(pair))).toBe('1 confirm-off-device-says-on final');
   });
 
-  it('is believed against the device with a reason, which is logged', () => {
+  it('overrides the device if it has a reason, which is logged', () => {
     const pair = says(besideACut(), 'the outlets are swapped');
     expect(lastReply(pair)).toBe('1 ok final');
     expect(evidenceOf(pair, 'node2', 'vip')).toEqual({ kind: 'operator', who: 'root' });
   });
 
-  it('is believed where the device cannot tell: it may have lost its power with the machine', () => {
+  it('is accepted if the device does not know the power state', () => {
     const pair = besideACut();
     pair.answers = () => false;
     expect(lastReply(says(pair))).toBe('1 ok final');
     expect(starts(pair)).toContain('node2 start vip#0');
   });
 
-  it('speaks while an attempt is under way: its end is waited for', () => {
+  it('waits for a running attempt', () => {
     const pair = pairWith();
     pair.device = () => ({ kills: false, says: 'failed', afterMs: 500 });
     pair.network = () => false;
@@ -73,7 +73,7 @@ describe('an operator who says that a node is off', () => {
     expect(pair.members.node1.replies).toEqual(['1 confirm-off-device-says-on final']);
   });
 
-  it('is told that the other one is there when it is heard meanwhile', () => {
+  it('is refused if the peer is heard in the meantime', () => {
     const pair = besideACut();
     pair.answers = () => true;
     pair.command('node2', { verb: 'confirmOff', node: 'node1' });
@@ -83,8 +83,8 @@ describe('an operator who says that a node is off', () => {
   });
 });
 
-describe('a node that has started and hears nobody', () => {
-  it('serves when the device says that the other one is OFF: both were switched off', () => {
+describe('a node that boots without hearing its peer', () => {
+  it('starts its resources when the device reports the peer as OFF', () => {
     const pair = pairWith();
     pair.network = () => false;
     pair.run(2000);
@@ -95,14 +95,14 @@ describe('a node that has started and hears nobody', () => {
     expect(evidenceOf(pair, 'node2', 'vip')).toMatchObject({ kind: 'peerFenced', device: 'ipmi', verified: true });
   });
 
-  it('looks again until it is so, and fences nobody', () => {
+  it('polls until the peer is OFF, and does not fence it', () => {
     const pair = besideACut().run(60_000);
     expect(pair.deeds).toEqual([]);
     pair.crash('node1').run(31_000);
     expect(pair.deeds[0]).toMatch(/^node2 start/);
   });
 
-  it('waits whatever a daemon before it had proven, if that was longer ago than its deadtime', () => {
+  it('waits despite the proof of a previous daemon, if the gap was longer than its deadtime', () => {
     const pair = besideACut();
     const proof = lastProof(pair, 'node1');
     expect(proof).toBeDefined();
@@ -115,7 +115,7 @@ describe('a node that has started and hears nobody', () => {
 describe('a node that was off and has power again', () => {
   const word = (pair: Pair): string => protectionOf(pair.members.node1.engine.node).code;
 
-  it('is not called "known to be off" any more, although it is not heard', () => {
+  it('is no longer shown as known to be off, although it is not heard', () => {
     const pair = pairWith({ action: 'off' });
     pair.crash('node2').run(2000);
     expect(word(pair)).toBe('protection-peer-fenced');
@@ -127,7 +127,7 @@ describe('a node that was off and has power again', () => {
 });
 
 describe('an attempt whose target is heard again', () => {
-  it('is called back, and nobody is switched off', () => {
+  it('is cancelled, and no node is fenced', () => {
     const pair = pairWith({ delayMs: 5000 });
     pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 1000 });
     pair.network = () => false;
@@ -141,7 +141,7 @@ describe('an attempt whose target is heard again', () => {
     expect(pair.members.node1.engine.node.alarms.size).toBe(0);
   });
 
-  it('may strike late: that is told, and what ran there is taken over with a proof', () => {
+  it('may take effect late, which is logged and leads to a fenced takeover', () => {
     const pair = pairWith({ delayMs: 5000 });
     pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 1000 });
     pair.network = () => false;
@@ -154,7 +154,7 @@ describe('an attempt whose target is heard again', () => {
   });
 });
 
-describe('a device that was proven to lie', () => {
+describe('a device that gave a false confirmation', () => {
   const lied = (): Pair => {
     const pair = pairWith({ delayMs: 5000 });
     pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 20 });
@@ -164,7 +164,7 @@ describe('a device that was proven to lie', () => {
     return pair.run(3000);
   };
 
-  it('is not used again, also after a restart, before an operator has cleaned up', () => {
+  it('is not used again until a cleanup, even after a restart', () => {
     const pair = lied();
     expect(hasLogged(pair, 'node1', 'fence-device-lied')).toBe(true);
     pair.restartDaemon('node1').run(3000);

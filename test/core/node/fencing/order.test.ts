@@ -1,4 +1,4 @@
-/** `stonith_admin --reboot NODE`: a node is fenced because somebody wants it, and not before he has said so. */
+/** Tests `stonith_admin --reboot NODE`, an administrator's order to fence a node. */
 import { describe, expect, it } from 'vitest';
 import type { FenceAction } from '../../../../src/core/node/fencing/settings.ts';
 import { evidenceOf, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
@@ -8,8 +8,8 @@ const wants = (pair: Pair, node: string, action: FenceAction = 'reset'): Pair =>
   pair.command('node1', { verb: 'fence', node, action });
 const replies = (pair: Pair): string[] => pair.members.node1.replies;
 
-describe('a node that lives and is to be fenced', () => {
-  it('is off by the word of the device before anything of it starts, and then he is told', () => {
+describe('a live node that is ordered to be fenced', () => {
+  it('is confirmed off before its groups start, and then the order is answered', () => {
     const pair = wants(pairWith(), 'node2').run(3000);
     expect(pair.deeds).toEqual(['node1 fence node2 with ipmi', 'node1 start web#0']);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced', action: 'reset' });
@@ -17,12 +17,12 @@ describe('a node that lives and is to be fenced', () => {
     expect([...pair.ranTwice]).toEqual([]);
   });
 
-  it('stays off where that was wanted', () => {
+  it('stays off if the action was off', () => {
     const pair = wants(pairWith(), 'node2', 'off').run(3000);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced', action: 'off' });
   });
 
-  it('goes on when no device can do it: each is tried once, and he is told', () => {
+  it('keeps running if every device fails once, and the order fails', () => {
     const pair = pairWith();
     pair.device = () => ({ kills: false, says: 'failed', afterMs: 20 });
     wants(pair, 'node2').run(60_000);
@@ -38,13 +38,13 @@ describe('a node that lives and is to be fenced', () => {
   });
 });
 
-it('is done by the other node where a node names itself', () => {
+it('is fenced by the peer if it gives the order itself', () => {
   const pair = wants(pairWith(), 'node1').run(3000);
   expect(pair.deeds.slice(0, 2)).toEqual(['node2 fence node1 with ipmi', 'node2 start vip#0']);
   expect(hasLogged(pair, 'node2', 'fence-ordered')).toBe(true);
 });
 
-it('who names his own node is not told that it is done while it lives, and is told when it cannot be', () => {
+it('gets no success for an order about itself while it runs, but does get a failure', () => {
   const pair = pairWith();
   pair.device = () => ({ kills: false, says: 'failed', afterMs: 500 });
   wants(pair, 'node1').run(300);
@@ -53,12 +53,12 @@ it('who names his own node is not told that it is done while it lives, and is to
   expect(replies(pair)).toEqual(['1 fence-order-failed final']);
 });
 
-it('is refused without a device, and for nodes that there are not', () => {
+it('is refused without a device, and for unknown nodes', () => {
   expect(replies(wants(pairWith({ devices: [] }), 'node2').run(100)).at(-1)).toBe('1 fence-order-no-device final');
   expect(replies(wants(pairWith(), 'node3').run(100)).at(-1)).toBe('1 node-unknown final');
 });
 
-it('remembers what was tried, and who had wanted it', () => {
+it('has the attempts and the ordering user recorded in the history', () => {
   const pair = wants(pairWith(), 'node2').run(3000);
   expect(pair.members.node1.engine.node.fencing.history).toMatchObject([
     { device: 'ipmi', action: 'reset', outcome: 'confirmed', who: 'root' },

@@ -1,4 +1,4 @@
-/** Whether silence permits a takeover, and whether the pair is PROTECTED, is decided by both nodes and not by one file. */
+/** Tests that both nodes' configurations decide whether fencing is required and whether the pair is PROTECTED. */
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../../../src/core/node/settings.ts';
@@ -23,13 +23,13 @@ const cut = (pair: Pair): Pair => {
 const oneSided = (): Pair => TwoNodes.settled({ fencing }, { fencing: undefined });
 
 describe('a device on one side only', () => {
-  it('is no protection, and both nodes say whose file lacks it', () => {
+  it('is no protection, and both nodes name the one that lacks it', () => {
     const pair = oneSided();
     expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-unconfigured node2');
     expect(word(pair, 'node2')).toBe('CANNOT FAIL OVER protection-fence-unconfigured node2');
   });
 
-  it('the node without one starts nothing on silence: the other may live', () => {
+  it('keeps the node without a device from taking over on silence alone', () => {
     const pair = oneSided();
     pair.device = () => ({ kills: false, says: 'never', afterMs: 1 });
     cut(pair).run(5000);
@@ -37,7 +37,7 @@ describe('a device on one side only', () => {
     expect(word(pair, 'node2')).toBe('CANNOT FAIL OVER protection-silent-unconfigured');
   });
 
-  it('that holds also after a restart of its daemon, and ends with the word of an operator', () => {
+  it('has that effect after a restart of the daemon too, until a manual confirmation', () => {
     const pair = oneSided();
     cut(pair);
     pair.device = () => ({ kills: false, says: 'never', afterMs: 1 });
@@ -61,7 +61,7 @@ describe('a reload', () => {
     expect(starts(pair)).toEqual([]);
   });
 
-  it('that takes them away on both nodes in contact makes it a pair that goes by silence', () => {
+  it('that removes the devices on both connected nodes permits takeovers without fencing', () => {
     const pair = pairWith();
     reload(pair, 'node1', undefined).run(300);
     expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-unconfigured node1');
@@ -74,7 +74,7 @@ describe('a reload', () => {
     expect(starts(pair)).toEqual(['node1 start web#0']);
   });
 
-  it('that brings a device protects only when that has answered, on both nodes', () => {
+  it('that adds a device protects the pair only once its probe has succeeded on both nodes', () => {
     const pair = TwoNodes.settled();
     pair.answers = () => false;
     reload(reload(pair, 'node1', fencing), 'node2', fencing).run(300);
@@ -85,7 +85,7 @@ describe('a reload', () => {
     expect(word(pair, 'node1')).toBe('PROTECTED protection-fenced');
   });
 
-  it('with other parameters for a device asks it anew: what it answered before was another one', () => {
+  it('that changes the parameters of a device probes it again', () => {
     const pair = pairWith();
     pair.answers = () => false;
     const changed = { ...fencing, devices: [{ name: 'ipmi', type: 'external/ipmi', isNew: true }] };
@@ -96,7 +96,7 @@ describe('a reload', () => {
   });
 });
 
-it('a peer that cannot reach its own device leaves nobody protected', () => {
+it('a peer that cannot reach its own device leaves the pair unprotected', () => {
   const pair = pairWith();
   pair.tell('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' }).run(10);
   expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-failing node2');

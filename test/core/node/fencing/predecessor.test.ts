@@ -1,4 +1,4 @@
-/** What a restarted daemon does about a peer that only the previous daemon has heard. */
+/** Tests how a restarted daemon treats a peer that only the previous daemon has heard. */
 import { describe, expect, it } from 'vitest';
 import type { HostHello } from '../../../../src/core/node/agents.ts';
 import type { DaemonEnd, PeerContact } from '../../../../src/core/node/fencing/predecessor-state.ts';
@@ -108,7 +108,7 @@ describe('a restarted daemon fences a hung peer', () => {
   });
 });
 
-describe('a restarted daemon fences nobody', () => {
+describe('a restarted daemon does not fence', () => {
   it('if it hears the peer', () => {
     const pair = restart(pairWith()).run(5000);
     expect(pair.deeds).toEqual([]);
@@ -129,7 +129,7 @@ describe('a restarted daemon fences nobody', () => {
     expect(fences(restart(pair).run(10_000))).toEqual([]);
   });
 
-  it('while the peer is still talking to the previous daemon', () => {
+  it('while the peer still addresses the previous daemon', () => {
     const pair = pairWith({ delayMs: 200 });
     cutOffHealthyPeer(pair);
     pair.network = (from) => from === 'node2';
@@ -162,7 +162,7 @@ describe('a restarted daemon fences nobody', () => {
   });
 });
 
-it('a peer that is alive in a split strikes before the restarted daemon, even if it delays its own attempt', () => {
+it('a live peer in a partition fences before the restarted daemon, even if it delays its own attempt', () => {
   const pair = pairWith({ delayMs: 500 });
   pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 400 });
   pair.network = () => false;
@@ -195,7 +195,7 @@ describe('a node that boots alone', () => {
     expect([...pair.run(2000).ranTwice]).toEqual([]);
   });
 
-  it('does not act on an OFF while the peer is talking to an earlier daemon', () => {
+  it('does not act on an OFF while the peer still addresses an earlier daemon', () => {
     const pair = TwoNodes.settled({ fencing, initdeadMs: 120_000 });
     cutOffHealthyPeer(pair);
     pair.network = (from) => from === 'node2';

@@ -1,4 +1,4 @@
-/** Guards of fencing that no story needed, each shown to matter by a wrong version of it that nothing else caught. */
+/** Tests edge cases of fencing, each of which catches a mutation that no other test did. */
 import { describe, expect, it } from 'vitest';
 import { fencePhaseOf } from '../../../../src/core/node/fencing/fencing-state.ts';
 import { delayBeforeFirstAttemptMs } from '../../../../src/core/node/fencing/precedence.ts';
@@ -20,7 +20,7 @@ const written = (node: LoneNode, recordId = node.state.fencing.recordId ?? 0): L
   node.give({ type: 'recordPersisted', recordId, ok: true });
   return node;
 };
-/** Of a machine whose devices cannot tell whether it has power. */
+/** Confirms that the peer is off, with devices that do not know its power state. */
 function confirmOff(node: LoneNode): string[] {
   node.forget().command({ verb: 'confirmOff', node: node2 });
   for (const { device } of node.ofType('probeFenceDevice'))
@@ -31,7 +31,7 @@ function confirmOff(node: LoneNode): string[] {
 describe('a device that is still busy with an attempt for an earlier silence', () => {
   const busy = (): LoneNode => fenced().silent().heard(true).says().silent();
 
-  it('is not asked again before it has answered, and that answer proves nothing', () => {
+  it('is not used again before it has replied, and that reply proves nothing', () => {
     const node = busy();
     expect(strikes(node)).toEqual([1]);
     answer(node, 1, 'confirmed');
@@ -40,27 +40,27 @@ describe('a device that is still busy with an attempt for an earlier silence', (
     expect(strikes(node)).toEqual([1, 2]);
   });
 
-  it('is asked again when the time for an answer is over', () => {
+  it('is used again after the timeout of that attempt', () => {
     const node = busy().pass(14_999);
     expect(strikes(node)).toEqual([1]);
     expect(strikes(node.pass(2))).toEqual([1, 2]);
   });
 });
 
-it('an answer to a question that nobody has asked is a line in the log', () => {
+it('a result for an unknown attempt is only logged', () => {
   const node = answer(fenced(), 99, 'confirmed');
   expect(node.logged).toContain('fence-late-result');
   expect(node.state.fencing.unrecorded).toBeUndefined();
 });
 
-describe('what is said of an attempt', () => {
+describe('the journal record of an attempt', () => {
   const words = (node: LoneNode): unknown[] =>
     node
       .ofType('send')
       .filter(({ message }) => textOf(message, 't') === 'stonith')
       .map(({ message }) => textOf(message, 'result'));
 
-  it('is how it ended, and a phase that begins with the first attempt', () => {
+  it('has its outcome, and a fence phase that begins with the first attempt', () => {
     const node = fenced().silent();
     const firstUs = node.nowUs;
     answer(node.pass(1000), 1, 'failed', 'no route');
@@ -88,7 +88,7 @@ describe('a confirmation', () => {
     expect(node.states).toBe('running running');
   });
 
-  it('stays while the node leaves, whose successor may need it; an attempt does not', () => {
+  it('is kept for the next daemon while the node leaves, unlike an attempt', () => {
     const leaving = (node: LoneNode): LoneNode => {
       node.answer = answering({ 'stop vip#1': 'hold' });
       node.give({ type: 'stopRequested' });
@@ -107,8 +107,8 @@ describe('a confirmation', () => {
   });
 });
 
-describe("an operator's word", () => {
-  it('is refused of a node that leaves, and not needed where there is a proof or a farewell', () => {
+describe('a manual confirmation', () => {
+  it('is refused on a leaving node, and is not needed after a proof or a clean shutdown', () => {
     const leaving = fenced().silent();
     leaving.answer = answering({ 'stop vip#1': 'hold' });
     leaving.give({ type: 'stopRequested' });
@@ -117,7 +117,7 @@ describe("an operator's word", () => {
     expect(confirmOff(fenced().message(messageOf('shutdone')))).toEqual(['1 confirm-off-not-needed final']);
   });
 
-  it('counts from now where nothing was asked of a device, and is not called a fencing', () => {
+  it('is timed from now if no attempt was made, and is not logged as fencing', () => {
     const node = new LoneNode({ fencing }).boot().pass(2000);
     expect(node.logged.filter((code) => code === 'waiting-for-peer')).toHaveLength(1);
     node.pass(10_000);
@@ -129,7 +129,7 @@ describe("an operator's word", () => {
     expect(node.logged).not.toContain('peer-fenced');
   });
 
-  it('counts from the request where a device was asked in vain', () => {
+  it('is timed from the request if an attempt has failed', () => {
     const node = answer(fenced().silent(), 1, 'failed').pass(500);
     const { requestedUs } = node.state.fencing;
     confirmOff(node);
@@ -139,7 +139,7 @@ describe("an operator's word", () => {
   });
 });
 
-describe('nothing is asked of a device', () => {
+describe('no fence attempt is made', () => {
   it('by a node that manages nothing', () => {
     for (const changes of [{ groups: [] }, { awaitsCib: true }]) {
       const node = LoneNode.settled({ fencing, ...changes })
@@ -150,7 +150,7 @@ describe('nothing is asked of a device', () => {
     }
   });
 
-  it('after a reload has taken fencing away, and then it is said that there is none', () => {
+  it('after a reload has removed fencing, and the missing device is reported', () => {
     const node = answer(fenced().silent(), 1, 'failed').forget();
     const { fencing: _, ...options } = node.state.options;
     node.state.options = options;
@@ -160,7 +160,7 @@ describe('nothing is asked of a device', () => {
     expect(node.alarms).toContain('fencing-no-device');
   });
 
-  it('where there is none, which is said once', () => {
+  it('without a device, which is logged once', () => {
     const node = fenced({ devices: [] }).silent().pass(10);
     node.command({ verb: 'acknowledgeSplit' });
     expect(node.logged.filter((code) => code === 'fencing-no-device')).toHaveLength(1);
@@ -172,12 +172,12 @@ describe('a node that reads that it has been fenced', () => {
   const reads = (node: LoneNode): LoneNode =>
     node.forget().says({}, { fields: { pbfen: node.state.generation.toString(16) } });
 
-  it('stands down as a member, and while it joins', () => {
+  it('releases its groups and rejoins, as a member and while joining', () => {
     expect(reads(fenced()).logged).toContain('fenced-but-alive');
     expect(reads(new LoneNode({ fencing }).boot().heard()).logged).toContain('fenced-but-alive');
   });
 
-  it('goes on leaving where it leaves', () => {
+  it('continues to leave if it is leaving', () => {
     const node = fenced();
     node.answer = answering({ 'stop vip#1': 'hold' });
     node.give({ type: 'stopRequested' });
@@ -186,14 +186,14 @@ describe('a node that reads that it has been fenced', () => {
   });
 });
 
-it('a fenced incarnation that still talks is an alarm, and one line however often it talks', () => {
+it('a fenced incarnation that keeps sending raises an alarm and is logged once', () => {
   const node = written(answer(fenced().silent(), 1, 'confirmed')).forget();
   node.says().says().says();
   expect(node.alarms).toContain('fenced-peer-heard');
   expect(node.logged.filter((code) => code === 'fenced-peer-heard')).toHaveLength(1);
 });
 
-it('beside a real Heartbeat the classes that it claims are what it has to lose', () => {
+it('the claimed classes of a Heartbeat 3 peer count as its held groups for the fence delay', () => {
   const node = new LoneNode({ fencing: { ...fencing, delayMs: 5000 }, groups: [vip] }).boot().heard();
   node.message(messageOf('status', { st: 'active', dt: '12c' }));
   const { peer } = node.state;
@@ -227,7 +227,7 @@ describe('a proof that an earlier daemon has left', () => {
   });
 });
 
-it('generations count per machine: what was proven of one says nothing of another', () => {
+it('a proof applies only to one machine, since generations are counted per machine', () => {
   const { state } = written(answer(fenced().silent(), 1, 'confirmed'));
   const { uuid, generation } = state.peer;
   expect(isOfFencedIncarnation(state, generation, uuid)).toBe(true);
@@ -236,7 +236,7 @@ it('generations count per machine: what was proven of one says nothing of anothe
   state.peer.product = 'heartbeat';
   expect(isOfFencedIncarnation(state, generation, uuid)).toBe(false);
   state.peer.product = 'pairbeat';
-  // Of a peer that was never heard nobody knows the machine.
+  // The UUID of a peer that was never heard is unknown.
   state.peer.uuid = '';
   expect(isOfFencedIncarnation(state, generation, uuid)).toBe(true);
 });

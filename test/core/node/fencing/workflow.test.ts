@@ -1,4 +1,4 @@
-/** Fencing between two whole engines: who is fenced, when, and what may be started on it. */
+/** Tests fencing between two complete engines: which node is fenced, when, and which starts that permits. */
 import { describe, expect, it } from 'vitest';
 import { healthOf } from '../../../../src/core/node/fencing/fencing-state.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
@@ -35,7 +35,7 @@ describe('a peer that falls silent', () => {
     expect(pair.deeds).toEqual(['node1 fence node2 with ipmi']);
   });
 
-  it('is not fenced when it has said goodbye', () => {
+  it('is not fenced after a clean shutdown', () => {
     const pair = pairWith();
     pair.tell('node2', { type: 'stopRequested' }).run(2000);
     expect(fences(pair)).toEqual([]);
@@ -48,13 +48,13 @@ describe('a peer that falls silent', () => {
     pair.run(400);
     pair.network = () => true;
     pair.run(2000);
-    // node1 struck at once; the answer of the device below would have killed node2.
+    // node1 made its attempt at once, and the device below would have powered node2 off.
     expect(fences(pair)).toEqual(['node1 fence node2 with ipmi']);
   });
 });
 
 describe.each(['failed', 'unknown', 'never'] as const)('a device whose answer is "%s"', (says) => {
-  it('permits nothing, is asked again later and later, and once it works the takeover needs no operator (L6, S8)', () => {
+  it('permits no start and is retried with growing pauses, until the takeover proceeds by itself (L6, S8)', () => {
     const pair = pairWith({ timeoutMs: 1000 });
     pair.device = () => ({ kills: true, says, afterMs: 20 });
     pair.crash('node2').run(40_000);
@@ -108,7 +108,7 @@ describe('a partition', () => {
     return pair;
   };
 
-  it('is survived by the node that held more; the other one, which struck later, is dead by then (S5)', () => {
+  it('is survived by the node that held more groups, because the peer delays its attempt (S5)', () => {
     const pair = pairWith({ delayMs: 200 });
     pair.command('node1', { verb: 'standby', scope: 'all' }).run(500);
     pair.story.length = 0;
@@ -117,21 +117,21 @@ describe('a partition', () => {
     expect([...pair.ranTwice]).toEqual([]);
   });
 
-  it('with equal holdings the lower name strikes first', () => {
+  it('with equal numbers of groups lets the lower name fence first', () => {
     const pair = pairWith({ delayMs: 200 });
     cut(pair).run(2000);
     expect(fences(pair)).toEqual(['node1 fence node2 with ipmi']);
     expect(pair.states.split(' | ')[0]).toBe('running running');
   });
 
-  it('kills both where nobody waits', () => {
+  it('powers both nodes off if neither delays its attempt', () => {
     const pair = pairWith({ delayMs: 0 });
     cut(pair).run(2000);
     expect(fences(pair)).toHaveLength(2);
     expect(pair.members.node1.alive || pair.members.node2.alive).toBe(false);
   });
 
-  it('that comes back while the device still works on the first one is not waited for longer than it does', () => {
+  it('that recurs while the device is still busy waits only until the device is free', () => {
     const pair = pairWith({ delayMs: 60_000 });
     pair.device = () => ({ kills: false, says: 'failed', afterMs: 1200 });
     cut(pair).run(400);
@@ -142,7 +142,7 @@ describe('a partition', () => {
     expect(struck[1]! - struck[0]!).toBeLessThan(1300);
   });
 
-  it('that ends while the device works: its success counts for nothing, the peer is there', () => {
+  it('that ends during an attempt makes its success void', () => {
     const pair = pairWith({ delayMs: 5000 });
     pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 1000 });
     cut(pair).run(600);
@@ -154,8 +154,8 @@ describe('a partition', () => {
   });
 });
 
-describe('a device that lies (F10)', () => {
-  it('the node that it should have killed lets go as soon as it hears of it, and comes back as a new incarnation', () => {
+describe('a device that gives a false confirmation', () => {
+  it('the surviving target releases its groups as soon as it learns of it, and rejoins as a new incarnation', () => {
     const pair = pairWith({ delayMs: 5000 });
     pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 20 });
     pair.network = () => false;
@@ -170,7 +170,7 @@ describe('a device that lies (F10)', () => {
     expect(pair.states).toBe('running running | stopped stopped');
   });
 
-  it('also one that held nothing hears of it, although nothing moved here', () => {
+  it('a target that held nothing learns of it too', () => {
     const pair = pairWith({ delayMs: 5000 });
     pair.command('node2', { verb: 'standby', scope: 'all' }).run(500);
     pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 20 });
@@ -212,7 +212,7 @@ describe('a device that lies (F10)', () => {
   });
 });
 
-/** node2 has power, and nobody knows what it does. */
+/** Returns a pair in which node1 has booted alone, while node2 has power but is not heard. */
 function booted(): Pair {
   const pair = pairWith({}, 'off');
   pair.power = () => 'on';
@@ -233,7 +233,7 @@ describe('after a boot (S7)', () => {
     expect(fences(pair)).toEqual([]);
   });
 
-  it('an operator who has looked ends the waiting, even before initdead', () => {
+  it('a manual confirmation ends the wait, even before initdead', () => {
     const pair = pairWith({}, 'off').boot('node1').run(100);
     pair.command('node1', { verb: 'confirmOff', node: 'node2' }).run(200);
     expect(pair.states.split(' | ')[0]).toBe('running running');
@@ -250,7 +250,7 @@ describe('after a boot (S7)', () => {
     ]);
   });
 
-  it('a daemon that is restarted beside a fenced peer still knows, and does not fence again', () => {
+  it('a restarted daemon remembers that the peer is fenced, and does not fence it again', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
     const proof = lastProof(pair, 'node1');
@@ -263,24 +263,21 @@ describe('after a boot (S7)', () => {
   it.each([
     ['was stopped or down for longer than its deadtime', { adopted: false, inventory: [], lastBeatUs: 0 }],
     ['whose guardian had to let go', { adopted: false, inventory: [], guardianActed: true }],
-  ])(
-    'a daemon that %s waits for its peer: that may have come back and been told, truly, that nothing runs here',
-    (_, hello) => {
-      const pair = pairWith();
-      pair.crash('node2').run(1000);
-      const proof = lastProof(pair, 'node1');
-      pair.story.length = 0;
-      pair.power = () => 'on';
-      pair.members.node1.running.clear();
-      pair.restartDaemon('node1', hello, proof).run(300);
-      expect(pair.deeds.filter((deed) => deed.includes('start'))).toEqual([]);
-      pair.run(3000);
-      expect(pair.deeds.filter((deed) => /fence|start web/.test(deed))).toEqual([]);
-      pair.power = () => 'off';
-      pair.run(30_000);
-      expect(pair.deeds.filter((deed) => /fence|start web/.test(deed))).toEqual(['node1 start web#0']);
-    },
-  );
+  ])('a daemon that %s waits for its peer, which may have returned and taken over', (_, hello) => {
+    const pair = pairWith();
+    pair.crash('node2').run(1000);
+    const proof = lastProof(pair, 'node1');
+    pair.story.length = 0;
+    pair.power = () => 'on';
+    pair.members.node1.running.clear();
+    pair.restartDaemon('node1', hello, proof).run(300);
+    expect(pair.deeds.filter((deed) => deed.includes('start'))).toEqual([]);
+    pair.run(3000);
+    expect(pair.deeds.filter((deed) => /fence|start web/.test(deed))).toEqual([]);
+    pair.power = () => 'off';
+    pair.run(30_000);
+    expect(pair.deeds.filter((deed) => /fence|start web/.test(deed))).toEqual(['node1 start web#0']);
+  });
 });
 
 describe('the proof', () => {
@@ -305,7 +302,7 @@ describe('the proof', () => {
     expect(fences(pair)).toEqual(['node1 fence node2 with ipmi']);
   });
 
-  it('ends with an own pause: the peer may have come back while this node stood still', () => {
+  it('ends with a stall, during which the peer may have returned', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
     pair.power = () => 'on';
@@ -315,7 +312,7 @@ describe('the proof', () => {
     expect(fences(pair)).toHaveLength(2);
   });
 
-  it('frees what the peer could not stop (S9)', () => {
+  it('unblocks a group whose stop failed on the peer (S9)', () => {
     const pair = pairWith();
     pair.outcome = (node, { action }) => (action === 'stop' && node === 'node2' ? 'failed' : 'done');
     pair.command('node2', { verb: 'standby', scope: 'all' }).run(2000);
@@ -325,17 +322,17 @@ describe('the proof', () => {
   });
 });
 
-describe('the operator', () => {
+describe('a manual confirmation', () => {
   it.each([
     ['of another node', 'node3', 'confirm-off-not-the-peer'],
     ['of a peer in contact', 'node2', 'confirm-off-peer-is-there'],
-  ])('is refused when he speaks %s', (_what, node, code) => {
+  ])('is refused when it is given %s', (_what, node, code) => {
     const pair = pairWith();
     pair.command('node1', { verb: 'confirmOff', node });
     expect(pair.members.node1.replies).toContain(`1 ${code} final`);
   });
 
-  it('is told that it is not needed while the answer of a device is being written down', () => {
+  it("is reported as not needed while a device's confirmation is being written", () => {
     const pair = pairWith();
     pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 20 });
     pair.diskMs = 300;
@@ -344,7 +341,7 @@ describe('the operator', () => {
     expect(pair.members.node1.replies).toContain('1 confirm-off-not-needed final');
   });
 
-  it('who was wrong is not told to the peer as a fact, and the one that had it keeps it', () => {
+  it('that was wrong is not published to the peer, and the previous holder keeps the group', () => {
     const pair = pairWith({ devices: [] });
     pair.network = () => false;
     pair.run(1000);
@@ -373,7 +370,7 @@ describe('the protection that status names', () => {
     expect(word(failing)).toBe('PROTECTED protection-fenced');
   });
 
-  it('an attempt says as much of a device as a question does', () => {
+  it('a fence attempt updates the health of a device, as a probe does', () => {
     const pair = pairWith();
     pair.device = () => ({ kills: true, says: 'failed', afterMs: 20 });
     pair.crash('node2').run(500);
@@ -398,7 +395,7 @@ describe('the protection that status names', () => {
   });
 });
 
-it('devices are asked at boot and again after the interval, one that fails every minute', () => {
+it('devices are probed at boot and after each interval, and a failing one every minute', () => {
   const node = new LoneNode({ fencing: { ...fencing, probeIntervalMs: 3_600_000 } }).boot();
   const probes = (): number => node.ofType('probeFenceDevice').filter(({ power }) => power === undefined).length;
   expect(probes()).toBe(1);

@@ -1,4 +1,4 @@
-/** A pulled cable: who gives what to whom, and who takes nothing. */
+/** Tests which groups move when a network cable is pulled. */
 import { describe, expect, it } from 'vitest';
 import type { Cable } from '../../../../src/core/network/cable.ts';
 import type { NetworkReachability } from '../../../../src/core/network/reachability.ts';
@@ -10,7 +10,7 @@ const outlook = (cable: Cable | 'unknown', missing: number[] = []): NetworkReach
   cutOff: [],
 });
 
-/** Both cables are in: `vip`, with an address, is at home on node1, `web` on node2. */
+/** Returns a pair with both cables connected. `vip`, which has an address, runs on node1, and `web` on node2. */
 function settled(autoFailback = true): TwoNodes {
   const pair = TwoNodes.settled({ autoFailback });
   return see(see(pair, 'node1', 'connected'), 'node2', 'connected').run(3000);
@@ -41,7 +41,7 @@ describe('a group whose device has lost its carrier', () => {
     expect(pair.deeds).toEqual([]);
   });
 
-  it('goes home once the cable has held for a while, and only with auto_failback', () => {
+  it('fails back once the carrier has been stable, and only with auto_failback', () => {
     const pair = see(settled(), 'node1', 'lost').run(2500);
     see(pair, 'node1', 'connected').run(1500);
     expect(pair.states).toBe('stopped stopped | running running');
@@ -56,7 +56,7 @@ describe('a group whose device has lost its carrier', () => {
     expect(off.states).toBe('stopped stopped | running running');
   });
 
-  it('stays where it is when both have lost theirs, and the alarm says that nobody reaches it', () => {
+  it('stays when both nodes have lost their carrier, with an alarm that it is unreachable', () => {
     const pair = see(see(settled(), 'node2', 'lost'), 'node1', 'lost').run(10_000);
     expect(pair.deeds).toEqual([]);
     expect(alarms(pair, 'node1')).toEqual(['address-unreachable']);
@@ -67,12 +67,12 @@ describe('a group whose device has lost its carrier', () => {
     expect(alarms(pair, 'node1')).toEqual([]);
   });
 
-  it('stays when the peer does not say that clients reach it there', () => {
+  it('stays unless the peer reports that clients can reach it there', () => {
     const pair = see(see(settled(), 'node2', 'unknown'), 'node1', 'lost').run(10_000);
     expect(pair.deeds).toEqual([]);
   });
 
-  it('is not what a node takes back whose own cable is out', () => {
+  it('is not returned to a node whose own cable is disconnected', () => {
     const pair = see(settled(), 'node1', 'lost').run(2500).crash('node1').run(2000);
     pair.restartDaemon('node1');
     see(pair, 'node1', 'lost').run(10_000);
@@ -105,7 +105,7 @@ describe('a node without any carrier', () => {
 describe('an address that somebody removed', () => {
   const gone = { type: 'network', outlook: outlook('connected', [0]) } as const;
 
-  it('is put back in its place, and what stands to the right of it goes on running', () => {
+  it('is restarted in place, and the later resources of its group keep running', () => {
     const pair = settled();
     pair.members.node1.running.delete('vip#0');
     pair.tell('node1', gone).run(500);
@@ -113,7 +113,7 @@ describe('an address that somebody removed', () => {
     expect(pair.states).toBe('running stopped | stopped running');
   });
 
-  it('is asked for first: what is there is left alone', () => {
+  it('is checked first, and not restarted if it is present', () => {
     expect(settled().tell('node1', gone).run(500).deeds).toEqual([]);
   });
 });

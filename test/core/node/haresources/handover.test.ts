@@ -6,7 +6,7 @@ const standby = { verb: 'standby', scope: 'all' } as const;
 const asking = (changes = {}, self: 'node1' | 'node2' = 'node1') => LoneNode.settled(changes, self).command(standby, 7);
 
 describe('giving', () => {
-  it('asks first, stops when the other has agreed, and is done when the other runs it', () => {
+  it('asks first, stops when the peer has agreed, and is done when the peer runs the group', () => {
     const node = asking();
     expect(node.said).toEqual(['ask_resources me']);
     expect(node.replies).toEqual(['7 ok']);
@@ -24,7 +24,7 @@ describe('giving', () => {
     expect(node.ofType('record').map(({ record }) => record.kind)).toEqual(['handoverRequested', 'handoverReleased']);
   });
 
-  it('names the groups, so that both mean the same', () => {
+  it('names the groups in its request', () => {
     const [send] = asking().ofType('send');
     expect(textOf(send!.message, 'pbask')).toBe('vip');
     expect(textOf(send!.message, 'rsc_hold')).toBe('all');
@@ -41,13 +41,13 @@ describe('giving', () => {
     expect(node.forget().pass(5000).said).toEqual([]);
   });
 
-  it('ends without a stop when the other says no', () => {
+  it('ends without a stop when the peer refuses', () => {
     const node = asking().asks('no', '');
     expect(node.replies).toEqual(['7 ok', '7 peer-refused final']);
     expect(node.states).toBe('running stopped');
   });
 
-  it('ends when the other falls silent or says goodbye, and what was stopped comes back', () => {
+  it('ends when the peer falls silent or leaves, and restarts the stopped groups', () => {
     for (const gone of [(node: LoneNode) => node.silent(), (node: LoneNode) => node.message(goodbye)]) {
       const node = gone(asking().asks('other', 'vip'));
       expect(node.replies).toEqual(['7 ok', '7 peer-gone final']);
@@ -63,7 +63,7 @@ describe('giving', () => {
     expect(node.states).toBe('stopFailed stopped');
   });
 
-  it('ends when the other cannot start it: the owner takes it back', () => {
+  it('ends when the peer cannot start the group, and the owner takes it back', () => {
     const node = asking()
       .asks('other', 'vip')
       .says({ vip: 'starting' })
@@ -73,14 +73,14 @@ describe('giving', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('does not end by an offer that the other has not read yet', () => {
+  it('does not end while the peer has not acknowledged the offer', () => {
     const node = asking().asks('other', 'vip');
     node.says({}, { ack: 1 }).says({}, { ack: 2 }).pass(1000);
     expect(node.states).toBe('offered stopped');
     expect(node.replies).toEqual(['7 ok']);
   });
 
-  it('lets both ask at once: the lower name goes on, the other takes', () => {
+  it('proceeds on the node with the lower name if both ask at once', () => {
     const lower = asking().asks('me', 'web');
     expect(lower.said).toEqual(['ask_resources me']);
     expect(lower.asks('other', 'vip').states).toBe('offered stopped');
@@ -93,7 +93,7 @@ describe('giving', () => {
 describe('taking', () => {
   const asked = () => LoneNode.settled().asks('me', 'web');
 
-  it('agrees, starts what is offered, and says when it runs', () => {
+  it('agrees, starts the offered groups, and sends done when they run', () => {
     const node = asked();
     expect(node.said).toEqual(['ask_resources other']);
     node.says({ web: 'stopping' });
@@ -105,13 +105,13 @@ describe('taking', () => {
     expect(node.logged).toContain('handover-done');
   });
 
-  it('answers every repetition of the question, and counts one handover', () => {
+  it('answers every repetition of the request, and counts one handover', () => {
     const node = asked().asks('me', 'web').asks('me', 'web');
     expect(node.said).toEqual(['ask_resources other', 'ask_resources other', 'ask_resources other']);
     expect(node.ofType('record')).toHaveLength(1);
   });
 
-  it('says no to a question for an earlier life of ours, about nothing, or when it is no member', () => {
+  it('refuses a request for an earlier incarnation, one without groups, and any while it is not a member', () => {
     expect(LoneNode.settled().asks('me', 'web', 'all', 99).said).toEqual(['ask_resources no']);
     expect(LoneNode.settled().asks('me', '').said).toEqual(['ask_resources no']);
     expect(new LoneNode().boot().heard().asks('me', 'web').said).toEqual(['ask_resources no']);
@@ -137,7 +137,7 @@ describe('taking', () => {
   });
 });
 
-describe('going home', () => {
+describe('failback', () => {
   const back = (autoFailback: boolean) => {
     const node = LoneNode.settled({ autoFailback }).silent();
     expect(node.states).toBe('running running');
@@ -155,7 +155,7 @@ describe('going home', () => {
     expect(node.silent().peerRestarts().heard().says().said).toContain('ask_resources me');
   });
 
-  it('does nothing of the kind with auto_failback off, nor while the owner is still joining or deaf', () => {
+  it('does not happen with auto_failback off, while the owner is joining, or over a one-way link', () => {
     expect(back(false).says().says().said).not.toContain('ask_resources me');
     expect(back(true).says({}, { stage: 'joining' }).said).not.toContain('ask_resources me');
     const deaf = back(true).says({}, { fields: { pbsees: 'dead' } });
@@ -163,7 +163,7 @@ describe('going home', () => {
     expect(deaf.says().said).toContain('ask_resources me');
   });
 
-  it('waits until the owner has stopped what its boot had started', () => {
+  it('waits until the owner has stopped the copies that its init system started', () => {
     const node = back(true).says({ web: 'unknown' }).says({ web: 'stopping' });
     expect(node.said).not.toContain('ask_resources me');
     expect(node.says({ web: 'stopped' }).said).toContain('ask_resources me');
@@ -189,7 +189,7 @@ describe('announcements', () => {
 });
 
 describe('operations', () => {
-  it('have the time that their kind may take; a start that nobody waits for is careful', () => {
+  it('have the timeout of their action, and a start that is not urgent checks for address conflicts first', () => {
     const node = new LoneNode().boot().heard().says();
     const of = (action: string) =>
       node.ofType('operation').find(({ operation }) => operation.action === action)!.operation;
@@ -200,12 +200,12 @@ describe('operations', () => {
     expect(node.command(standby).asks('other', 'vip web').ofType('operation').at(-1)!.operation.timeoutMs).toBe(2000);
   });
 
-  it('are careful when the peer was never seen, and quick when it fell silent', () => {
+  it('check for conflicts first if the peer was never seen, but not after it fell silent', () => {
     expect(new LoneNode().boot().pass(600).ofType('operation').at(-1)!.operation.careful).toBe(true);
     expect(LoneNode.settled().silent().ofType('operation').at(-1)!.operation.careful).toBe(false);
   });
 
-  it('that failed because somebody else has the address say who', () => {
+  it('that fail with an address conflict name the other host', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#0': 'hold' });
     node.boot().heard().says();
@@ -215,7 +215,7 @@ describe('operations', () => {
     expect(node.state.groups[0]!.lastFailure).toBe('start of 10.0.0.1: failed (in use)');
   });
 
-  it('that are answered late, for something given up, change nothing', () => {
+  it('whose result arrives after they were abandoned change nothing', () => {
     const node = LoneNode.settled();
     node.give({ type: 'operationResult', result: { id: 999, outcome: 'failed', startedUs: 0, finishedUs: ms(1) } });
     expect(node.effects).toEqual([]);

@@ -19,7 +19,7 @@ const pingNodes = addresses.map(
 );
 const reach: ReachOptions = { pingNodes, ipfail: true, pingd: [] };
 
-/** `vip` of node1 and `web` of node2 at home, both nodes reach both ping nodes. */
+/** Returns a pair in which each node runs its own group and reaches both ping nodes. */
 function settled(changes: Partial<ReachOptions> = {}, autoFailback = true): TwoNodes {
   return TwoNodes.settled({ reach: { ...reach, ...changes }, autoFailback });
 }
@@ -55,7 +55,7 @@ describe('ipfail', () => {
     expect(stopMs - 10_500).toBeLessThan(300 + 200 + 100);
   });
 
-  it('brings the foreign groups home once the views have been equal for deadping and two keepalives', () => {
+  it('fails the groups back once the counts have been equal for deadping and two keepalives', () => {
     const pair = loses(settled(), 'node1').run(1200);
     loses(pair).run(480);
     expect(pair.states).toBe('stopped stopped | running running');
@@ -78,7 +78,7 @@ describe('ipfail', () => {
     expect(pair.deeds).toEqual([]);
   });
 
-  it('moves nothing home while nobody reaches anything', () => {
+  it('does not fail back while neither node reaches a ping node', () => {
     const pair = loses(settled(), 'node1').run(1200);
     loses(pair, 'node1', 'node2').run(5000);
     expect(pair.states).toBe('stopped stopped | running running');
@@ -104,7 +104,7 @@ describe('ipfail', () => {
     expect(pair.deeds).toEqual([]);
   });
 
-  it('calls it off when the views are equal again before the two keepalives are over', () => {
+  it('moves nothing if the counts are equal again within two keepalives', () => {
     const pair = loses(settled(), 'node1').run(330);
     expect(counts(pair)).toEqual([0, 2]);
     loses(pair).run(2000);
@@ -124,7 +124,7 @@ describe('ipfail', () => {
     expect(pair.deeds.filter((deed) => deed.startsWith('node1'))).toEqual([]);
   });
 
-  it('a node that returns without reaching anything gets nothing home until it does', () => {
+  it('does not fail back to a returned node until it reaches a ping node', () => {
     const pair = settled().crash('node1').run(1000);
     expect(pair.states.split(' | ')[1]).toBe('running running');
     loses(pair, 'node1').restartDaemon('node1').run(3000);
@@ -144,8 +144,8 @@ describe('ipfail', () => {
   });
 });
 
-describe('a healed split', () => {
-  /** Both took the other's group on silence: neither had it before, both are marked. */
+describe('a healed split brain', () => {
+  /** Returns a pair in which both nodes took the groups over without fencing, and neither had them before. */
   function split(changes: Partial<ReachOptions> = {}): TwoNodes {
     const pair = settled({ ipfail: false, ...changes }, false);
     pair.network = () => false;
@@ -154,7 +154,7 @@ describe('a healed split', () => {
 
   it.each(['node1', 'node2'] as const)('of which neither was first goes to %s, which reaches more', (keeper) => {
     const pair = settled({ ipfail: false }, false);
-    // Each node runs both groups, and each took both on silence: they boot cut off from each other.
+    // The nodes boot in a partition, so each takes both groups without fencing.
     const apart = new TwoNodes({ reach: { ...reach, ipfail: false } });
     apart.network = () => false;
     apart.boot('node1', 'node2').run(1500);
@@ -180,7 +180,7 @@ describe('a healed split', () => {
     expect(apart.states).toBe('running running | stopped stopped');
   });
 
-  it('is decided by what both said, although the view changes meanwhile', () => {
+  it('is decided by the frozen counts, even if the connectivity changes meanwhile', () => {
     const apart = new TwoNodes({ reach: { ...reach, ipfail: false } });
     apart.network = () => false;
     apart.boot('node1', 'node2').run(1500);
@@ -196,7 +196,7 @@ describe('a healed split', () => {
     expect([one, two].filter((states) => states === 'running running')).toHaveLength(1);
   });
 
-  it('keeps what was there before, whoever reaches more', () => {
+  it('leaves a group with its previous holder, whichever node reaches more', () => {
     const pair = split();
     expect(pair.states).toBe('running running | running running');
     pair.reaches = (name) => name === 'node2';

@@ -1,4 +1,6 @@
-/** Nodes whose files differ find out in which lines; a peer that answers nonsense is not worth more than a few messages. */
+/**
+ * Tests that nodes with different files find the differing lines, and that a faulty peer causes only a few messages.
+ */
 import { describe, expect, it } from 'vitest';
 import type { NodeEffect } from '../../../../src/core/node/effects.ts';
 import { differenceOf } from '../../../../src/core/node/membership/configuration-difference.ts';
@@ -44,7 +46,7 @@ describe('two nodes whose files differ', () => {
     expect(differenceAt(pair, 'node1')?.onlyThere).toEqual(lines);
   });
 
-  it('it ends when they agree again, and what differs next is told anew', () => {
+  it('the difference ends when they agree again, and a later one is logged again', () => {
     const pair = differing();
     const { node } = pair.members.node2.engine;
     node.options = { ...node.options, ...ours };
@@ -64,7 +66,7 @@ describe('a peer that differs', () => {
   const asked = (node: LoneNode) => sent(node.effects, 'pbask');
   const reply = (node: LoneNode, fields: Record<string, string>) => node.message(messageOf('pbmeaning', fields));
 
-  it('is asked only if it says that it answers: a real Heartbeat or an older version never is', () => {
+  it('is asked only if it advertises the capability, which Heartbeat 3 and older releases do not', () => {
     const node = LoneNode.settled(ours);
     for (const fields of [{ pbdig: able.pbdig }, { ...able, pbcaps: 'groups' }]) node.says({}, { fields });
     expect(asked(node)).toEqual([]);
@@ -85,7 +87,7 @@ describe('a peer that differs', () => {
     expect(asksWithin(120)).toBe(2);
   });
 
-  it('that answers nonsense changes nothing and gets no further questions', () => {
+  it('that sends invalid parts changes nothing and gets no further requests', () => {
     const node = LoneNode.settled(ours).says({}, { fields: able });
     const digest = able.pbdig;
     expect(asked(node)).toHaveLength(1);
@@ -123,7 +125,7 @@ describe('a peer that differs', () => {
     expect(node.state.exchange.received.length).toBeLessThanOrEqual(128);
   });
 
-  it('is answered with the lines of here, at most 32 times a second, and only about the digest of now', () => {
+  it("gets this node's lines at most 32 times a second, and only for the current digest", () => {
     const node = LoneNode.settled(ours);
     const question = (fields: Record<string, string>) => node.message(messageOf('pbask', fields));
     node.forget();
@@ -144,7 +146,7 @@ describe('a peer that differs', () => {
     expect(sent(node.effects, 'pbmeaning')).toHaveLength(33);
   });
 
-  it('is not told to hooks, whatever it says', () => {
+  it('causes no hook events with these messages', () => {
     const node = LoneNode.settled(ours).says({}, { fields: able });
     node.message(messageOf('pbask', { digest: 'aaaaaaaaaaaaaaaa', part: '1' }));
     const told = node.effects.flatMap((effect) => (effect.type === 'clusterEvent' ? [effect.event.fields['t']] : []));

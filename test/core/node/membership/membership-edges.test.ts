@@ -1,4 +1,4 @@
-/** Guards of membership that no story needed, each shown to matter by a wrong version of it that nothing else caught. */
+/** Tests edge cases of membership, each of which catches a mutation that no other test did. */
 import { describe, expect, it } from 'vitest';
 import { encodeReport } from '../../../../src/core/node/ownership/report.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
@@ -7,8 +7,8 @@ import { LoneNode, node1, node2, uuids, vip, web } from '../lone-node.ts';
 const boot = (): LoneNode => new LoneNode().boot();
 const goodbye = messageOf('shutdone');
 
-describe('what a peer has said', () => {
-  it('is forgotten when another machine speaks under its name, also in a generation of the same number', () => {
+describe('a report of the peer', () => {
+  it("is discarded when another machine uses the peer's name, even with the same generation", () => {
     const node = LoneNode.settled();
     expect(node.state.peer.report).toBeDefined();
     const event = { type: 'peerHeard', node: node2, generation: node.peerGeneration, returning: false } as const;
@@ -16,7 +16,7 @@ describe('what a peer has said', () => {
     expect(node.state.peer.report).toBeUndefined();
   });
 
-  it('does not count while it is silent, or after it has said goodbye', () => {
+  it('is ignored while the peer is silent, or after it has left', () => {
     const silent = LoneNode.settled().silent();
     const { report } = silent.state.peer;
     expect(silent.says({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'silent', report });
@@ -29,7 +29,7 @@ describe('what a peer has said', () => {
     expect(left.logged).not.toContain('peer-left');
   });
 
-  it('aloud, to an earlier life of ours, is kept in the order of its versions', () => {
+  it('for our earlier incarnation is kept only if it is the newest', () => {
     const node = boot().heard();
     const aloud = (version: number): LoneNode => {
       const groups = [{ key: 'vip', ownership: 'running', takenUnfenced: false, owner: node1 }] as const;
@@ -45,7 +45,7 @@ describe('what a peer has said', () => {
 });
 
 describe('a status', () => {
-  it('is remembered, and one without a word changes nothing', () => {
+  it('is stored, and one without a value changes nothing', () => {
     const node = LoneNode.settled();
     expect(node.state.peer.status).toBe('active');
     node.says({}, { fields: { st: 'up' } });
@@ -54,7 +54,7 @@ describe('a status', () => {
     expect(node.state.peer.status).toBe('up');
   });
 
-  it('without a digest leaves that of a Pairbeat peer as it was, and a real Heartbeat has none', () => {
+  it('without a digest keeps that of a Pairbeat peer, and a Heartbeat 3 peer has none', () => {
     const node = LoneNode.settled().says({}, { fields: { pbdig: '0123' } });
     expect(node.says().state.peer.configurationDigest).toBe('0123');
     node.forget().message(messageOf('status', { st: 'active', dt: '12c' }));
@@ -67,14 +67,14 @@ describe('a status', () => {
 });
 
 describe('a node that waits', () => {
-  it('is not made to wait shorter by a peer that does not hear it', () => {
+  it('does not have its wait shortened by a peer that does not receive its packets', () => {
     const node = new LoneNode({ initdeadMs: 10_000 }).boot();
     node.give({ type: 'peerDoesNotHearUs', node: node2 });
     expect(node.pass(9_999).stage).toBe('joining');
     expect(node.pass(1).stage).toBe('member');
   });
 
-  it('joins nobody while there is no host to start anything', () => {
+  it('does not join while there is no agent host', () => {
     const node = boot();
     node.give({ type: 'hostLost', reason: 'killed' });
     expect(node.heard().says().pass(2000).stage).toBe('joining');
@@ -91,7 +91,7 @@ it('a peer that comes back is remembered as returning, one that is new is not', 
   expect(node.state.peer.returnedUs).toBe(node.nowUs);
 });
 
-it('a start on silence says by which deadtime: that which the peer has told, or our own where it told none', () => {
+it('an unfenced start records the deadtime that the peer advertised, or else our own', () => {
   const told = LoneNode.settled().silent();
   const deadtimeOf = (node: LoneNode): unknown =>
     node.ofType('operation').findLast(({ evidence }) => evidence)?.evidence;

@@ -16,7 +16,7 @@ describe('joining', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('goes alone after initdead and not before, and takes everything', () => {
+  it('joins alone after initdead and not before, and takes all groups', () => {
     const node = boot().pass(599);
     expect(node.stage).toBe('joining');
     node.pass(1);
@@ -25,7 +25,7 @@ describe('joining', () => {
     expect(new Set(node.evidence.map((words) => words.split(' ')[1]))).toEqual(new Set(['unprotected']));
   });
 
-  it('waits on while a peer talks that does not hear us, and says so', () => {
+  it('keeps waiting, with an alarm, while a live peer does not receive our packets', () => {
     const node = boot();
     for (let passed = 0; passed < 2000; passed += 100) {
       node.give({ type: 'peerDoesNotHearUs', node: node2 });
@@ -38,7 +38,7 @@ describe('joining', () => {
     expect(node.pass(1).states).toBe('running running');
   });
 
-  it('ends that wait whichever microsecond the last such word came in', () => {
+  it('ends that wait whatever microsecond the last such keepalive arrived in', () => {
     for (let atUs = 424_001; atUs < 424_050; atUs++) {
       const node = boot().pass(atUs / 1000);
       node.give({ type: 'peerDoesNotHearUs', node: node2 });
@@ -54,7 +54,7 @@ describe('joining', () => {
     expect(node.alarms).not.toContain('peer-does-not-hear-us');
   });
 
-  it('goes alone when the peer that was heard falls silent or says goodbye', () => {
+  it('joins alone when the peer that was heard falls silent or leaves', () => {
     expect(boot().heard().silent().states).toBe('running running');
     const node = boot()
       .heard()
@@ -76,7 +76,7 @@ describe('silence', () => {
     expect(node.states).toBe('running running');
   });
 
-  it('declared on an older view of the links than is known by now counts for nothing', () => {
+  it('declared with an outdated link view version is ignored', () => {
     const node = LoneNode.settled();
     node.give({
       type: 'peerSilent',
@@ -89,14 +89,14 @@ describe('silence', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('of a peer that had said goodbye is no news', () => {
+  it('of a peer that has left changes nothing', () => {
     const node = LoneNode.settled().message({ fields: [{ name: 't', value: 'shutdone' }] });
     node.forget().silent();
     expect(node.state.peer.presence).toBe('left');
     expect(node.logged).toEqual([]);
   });
 
-  it('leaves nothing of what the peer still says afterwards, before it is heard again', () => {
+  it("makes the node ignore the peer's messages until it is heard again", () => {
     const node = LoneNode.settled().silent().forget();
     node.says({ web: 'running' });
     expect(node.state.peer.presence).toBe('silent');
@@ -105,7 +105,7 @@ describe('silence', () => {
 });
 
 describe('a peer that is heard again', () => {
-  it('in the same life must report anew before its letters count', () => {
+  it('in the same incarnation must send a new report before its states count', () => {
     const node = LoneNode.settled();
     node.heard(true);
     expect(node.state.peer.fresh).toBe(false);
@@ -115,11 +115,11 @@ describe('a peer that is heard again', () => {
     expect(node.state.peer.fresh).toBe(true);
   });
 
-  it('in a new life has said nothing yet', () => {
+  it('in a new incarnation has no report yet', () => {
     const node = LoneNode.settled().peerRestarts().heard();
     expect(node.state.peer.report).toBeUndefined();
     expect(node.logged).toContain('peer-heard');
-    // Of its earlier life, still on the way.
+    // A delayed message of its earlier incarnation.
     node.peerGeneration--;
     node.says({ web: 'offered' });
     expect(node.state.peer.report).toBeUndefined();
@@ -127,7 +127,7 @@ describe('a peer that is heard again', () => {
 });
 
 describe('reports', () => {
-  it('that were overtaken are not read: neither an older version nor an older acknowledgement', () => {
+  it('that arrive out of order are ignored, by version and by acknowledgement', () => {
     const node = LoneNode.settled();
     const { version, ack } = node.state.peer.report!;
     node.says({ web: 'offered' }, { version: version - 1 });
@@ -136,13 +136,13 @@ describe('reports', () => {
     expect(node.says({ web: 'offered' }).states).toBe('running running');
   });
 
-  it('tell when the peer begins to leave, once', () => {
+  it('log once that the peer is leaving', () => {
     const node = LoneNode.settled().says({}, { stage: 'leaving' }).says({}, { stage: 'leaving' });
     expect(node.logged.filter((code) => code === 'peer-leaving')).toHaveLength(1);
     expect(node.ofType('record').map(({ record }) => record.kind)).toEqual(['handoverRequested']);
   });
 
-  it('tell it of one that has let go of everything before it could say so, once', () => {
+  it('log that once also for a peer that released everything before it could report leaving', () => {
     const left = { stage: 'left' } as const;
     const node = LoneNode.settled().says({ web: 'offered' }, left).says({}, left);
     expect(node.logged.filter((code) => code === 'peer-leaving')).toHaveLength(1);
@@ -178,7 +178,7 @@ describe('links', () => {
 });
 
 describe('the node machine', () => {
-  it('insists that time runs forward', () => {
+  it('asserts that time does not run backwards', () => {
     const node = LoneNode.settled();
     node.nowUs -= 1;
     expect(() => node.pass(0).says()).toThrow('time must not run backwards');

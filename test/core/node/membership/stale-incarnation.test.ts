@@ -15,7 +15,7 @@ describe('a node with a state directory from a backup', () => {
     return pair;
   }
 
-  it('joins again by itself, and both say what happened', () => {
+  it('rejoins by itself, and both nodes log the cause', () => {
     const pair = pairOfDays();
     pair.crash('node1').run(1000).restore('node1', 101);
     pair.run(3000);
@@ -30,7 +30,7 @@ describe('a node with a state directory from a backup', () => {
   it('that is back within the deadtime is not taken over', () => {
     const pair = pairOfDays();
     pair.crash('node1').run(100).restore('node1', 101).run(250);
-    // The incarnation that is believed is silent, and somebody lives who is not believed yet.
+    // The accepted incarnation is silent, and a rejected one is alive.
     expect(pair.members.node2.log).toContain('peer-silent');
     expect(pair.deeds.filter((deed) => deed.startsWith('node2 start'))).toEqual([]);
     pair.run(3000);
@@ -39,7 +39,7 @@ describe('a node with a state directory from a backup', () => {
 
   it('is not taken for dead by a peer that is restarted some days later', () => {
     const pair = pairOfDays();
-    // Nobody was there to invite it: it runs alone, with what it found in the backup.
+    // No peer is there to propose a new generation, so it runs alone with the one from the backup.
     pair.crash('node2').crash('node1').restore('node1', 101).run(3000);
     expect(pair.states.split(' | ')[0]).toBe('running running');
     pair.restartDaemon('node2').run(5000);
@@ -53,7 +53,7 @@ describe('a node with a state directory from a backup', () => {
     ]).toContain(pair.states);
   });
 
-  it('with the very generation that it had when it was set back counts as old', () => {
+  it('is rejected as outdated if it reuses its last generation', () => {
     const pair = pairOfDays();
     pair.crash('node1').run(1000).restore('node1', 103).run(200);
     expect(pair.members.node2.engine.transport.peer?.heard).toBe('silent');
@@ -64,7 +64,7 @@ describe('a node with a state directory from a backup', () => {
   });
 });
 
-describe('one that is invited to a newer generation', () => {
+describe('a node that is invited to a newer generation', () => {
   const invite = (node: LoneNode): LoneNode => {
     node.give({ type: 'refusedHere', node: node2, twin: false, invited: 200 });
     return node;
@@ -78,7 +78,7 @@ describe('one that is invited to a newer generation', () => {
     expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
   });
 
-  it('does not wait for a decision about what it has found running, which needs the other node', () => {
+  it('does not wait for the decision on a group that it found running, which needs the peer', () => {
     const node = new LoneNode();
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     node.boot({}, { firstStart: true, peerNeverHeard: true }).heard().pass(60_000);

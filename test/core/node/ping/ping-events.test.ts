@@ -1,4 +1,4 @@
-/** What hooks are told of ping nodes, compared with what a real node told them (test/data/heartbeat-3.0.6/ipfail.json). */
+/** Compares the hook events for ping nodes with those of Heartbeat (test/data/heartbeat-3.0.6/ipfail.json). */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -22,7 +22,7 @@ const pingNode: PingNodeOptions = {
   listed: true,
 };
 
-/** Without what the hook runner adds to every call, and what only a real ping message has. */
+/** Leaves out the fields that the hook runner adds, and those that only Heartbeat's ping message has. */
 function fieldsOf(lines: readonly string[]): Record<string, string> {
   const pairs = lines.slice(1).map((line) => line.replace(/^HA_/, '').split('=') as [string, string]);
   return Object.fromEntries(pairs.filter(([name]) => !['CURHOST', 'OSTATUS', 'seq'].includes(name)));
@@ -31,7 +31,7 @@ function fieldsOf(lines: readonly string[]): Record<string, string> {
 const ofAddress = (fields: Record<string, string>): boolean => fields['src'] === address || fields['node'] === address;
 
 describe('hooks', () => {
-  it('are told of a ping node as by a real node: up, dead, up again', () => {
+  it('receive the same events for a ping node as under Heartbeat: up, dead, up again', () => {
     const node = LoneNode.settled({ reach: { pingNodes: [pingNode], ipfail: false, pingd: [] } });
     const told: ClusterEvent[] = [];
     const hear = (): void => {

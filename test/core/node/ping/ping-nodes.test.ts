@@ -27,7 +27,7 @@ const changesAt = (nodes: ReturnType<typeof begun>, atMs: number) =>
   stepPingNodes(nodes, ms(atMs)).changes.map(({ node: one, former }) => `${one.options.name} ${former}>${one.status}`);
 
 describe('ping nodes', () => {
-  it('are asked once an interval, each address once', () => {
+  it('are pinged once per interval, each address once', () => {
     const nodes = begun(node('10.0.0.1'), node('group1', ['10.0.0.2', '10.0.0.1']));
     const asked = (atMs: number) => stepPingNodes(nodes, ms(atMs)).ask.map((target) => target.address);
     expect(asked(1000)).toEqual(['10.0.0.1', '10.0.0.2']);
@@ -70,18 +70,18 @@ describe('ping nodes', () => {
     expect(nodes[0]!.status).toBe('dead');
   });
 
-  it('an answer of an address that nobody named changes nothing', () => {
+  it('a reply from an unconfigured address changes nothing', () => {
     const nodes = begun(node('10.0.0.1'));
     expect(pingAnswered(nodes, '10.0.0.9', ms(1001))).toEqual([]);
     expect(livePingNodes(nodes)).toBe(0);
   });
 
-  it('are not blamed for a pause of this node', () => {
+  it('are not declared dead because this node stalled', () => {
     const nodes = begun(node('10.0.0.1'));
     stepPingNodes(nodes, ms(1000));
     pingAnswered(nodes, '10.0.0.1', ms(1001));
     stepPingNodes(nodes, ms(1100));
-    // Asleep for five seconds: the answer may still wait in the socket.
+    // After a stall of five seconds, the reply may still be queued in the socket.
     expect(changesAt(nodes, 6000)).toEqual([]);
     expect(pingAnswered(nodes, '10.0.0.1', ms(6001))).toEqual([]);
     for (let atMs = 6100; atMs < 6500; atMs += 100) expect(changesAt(nodes, atMs)).toEqual([]);
@@ -89,7 +89,7 @@ describe('ping nodes', () => {
     expect(nodes[0]!.status).toBe('dead');
   });
 
-  it('that were silent before this node stood still may answer what it asks now', () => {
+  it('that were silent before a stall get time to reply to the next ping', () => {
     const nodes = begun(node('10.0.0.1'));
     pingAnswered(nodes, '10.0.0.1', ms(1001));
     for (let atMs = 1000; atMs <= 1410; atMs += 10) stepPingNodes(nodes, ms(atMs));

@@ -14,7 +14,10 @@ const pingNodes = addresses.map((address) => ({
   listed: true,
 }));
 
-/** A node that reaches so many, and has found a split when it did; the peer has read that, and says `theirs`. */
+/**
+ * Returns a node that detected a split brain with `count` live ping nodes. The peer has acknowledged that and reports
+ * `theirs`.
+ */
 function found(count: number, theirs: PingReport | undefined, read = true): LoneNode {
   const node = LoneNode.settled({ reach: { pingNodes, ipfail: false, pingd: [] } });
   const { state } = node;
@@ -26,13 +29,13 @@ function found(count: number, theirs: PingReport | undefined, read = true): Lone
   return node;
 }
 
-describe('the better view in a split', () => {
+describe('the better connectivity in a split brain', () => {
   it.each([
     [2, { live: 0, disputed: 1 }, 'ours'],
     [1, { live: 0, disputed: 2 }, 'theirs'],
     [1, { live: 0, disputed: 1 }, 'nobody'],
     [0, { live: 2, disputed: 0 }, 'nobody'],
-    // What is reached now is not what the two compare.
+    // The nodes compare the frozen counts, not the current ones.
     [2, { live: 9, disputed: 1 }, 'ours'],
     [0, { live: 0, disputed: 1 }, 'theirs'],
     // It has not found the split yet.
@@ -46,7 +49,7 @@ describe('the better view in a split', () => {
     expect(betterReach(found(2, { live: 0, disputed: 1 }, false).state)).toBe('undecided');
   });
 
-  it('does not follow what is reached later, until the split is over', () => {
+  it('ignores later changes until the split brain is resolved', () => {
     const { state } = found(0, { live: 0, disputed: 1 });
     for (const address of addresses) pingAnswered(state.reach.nodes, address, state.nowUs);
     freezeReach(state);
@@ -55,15 +58,15 @@ describe('the better view in a split', () => {
     expect(betterReach(state)).toBe('undecided');
   });
 
-  it("is nobody's where this node has no ping nodes", () => {
+  it('favours neither node if this one has no ping nodes', () => {
     const { state } = LoneNode.settled();
     state.peer.report = { ...state.peer.report!, pings: { live: 3, disputed: 3 } };
     expect(betterReach(state)).toBe('nobody');
   });
 });
 
-describe('what the peer reaches', () => {
-  it('is not known of one that is silent, or does not hear this node', () => {
+describe("the peer's count of ping nodes", () => {
+  it('is unknown if the peer is silent or does not receive our packets', () => {
     const { state } = found(1, { live: 2 });
     expect(peerReach(state)).toBe(2);
     state.peer.notReceivingSinceUs = state.nowUs;

@@ -1,4 +1,4 @@
-/** What the first line of the status says, from the first thing that goes wrong on. */
+/** Tests the health that the first line of the status shows. */
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { resourceId } from '../../../../src/core/node/groups/resource-lists.ts';
@@ -14,7 +14,7 @@ describe('the condition', () => {
     expect(say(LoneNode.settled())).toEqual([]);
   });
 
-  it('is another one when the other node is gone, whatever has been taken over', () => {
+  it('is not healthy when the peer is gone, even after a takeover', () => {
     expect(say(LoneNode.settled().silent())).toEqual(['degraded condition-peer-dead']);
   });
 
@@ -69,7 +69,7 @@ describe('the condition', () => {
     ]);
   });
 
-  it('has no quarrel with a resource of crm mode that was stopped on purpose', () => {
+  it('ignores a crm-mode resource that was stopped on purpose', () => {
     const resource = { id: 'web', agent: '', call: 'web', startTimeoutMs: 1000, stopTimeoutMs: 1000 };
     const conditionOf = (more: { readonly isSwitchedOff?: true }): string[] => {
       const resources = [{ ...resource, ...more }];
@@ -80,7 +80,7 @@ describe('the condition', () => {
     expect(conditionOf({ isSwitchedOff: true })).toEqual([]);
   });
 
-  it('is "down" when a group has failed on both nodes, and when nobody can reach it', () => {
+  it('is "down" when a group has failed on both nodes, and when it is unreachable', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
     expect(say(node.says({ web: 'startFailed' }))).toEqual(['down condition-nowhere']);

@@ -47,12 +47,12 @@ describe('protection', () => {
     expect(templateOf(code)).toBeDefined();
   });
 
-  it('names the groups that were taken on silence', () => {
+  it('names the groups that were taken over without fencing', () => {
     expect(protectionOf(LoneNode.settled().silent().state).fields['groups']).toBe('web');
   });
 });
 
-/** The peer held nothing that could be taken: its one group cannot be started here. */
+/** Returns a node that took nothing over, because the silent peer's only group cannot start here. */
 function silentWithNothingTaken(): LoneNode {
   const node = LoneNode.settled();
   node.answer = answering({ 'start web#0': 'failed' });

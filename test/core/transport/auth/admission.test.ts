@@ -8,7 +8,7 @@ import { nodeZlib } from '../../../../src/io/system/zlib.ts';
 import { linkA, messageIn, ms, nodeEvents, Pair, started } from '../harness.ts';
 import { hashes, keys } from '../support.ts';
 
-/** Right shape, wrong MAC: the costliest garbage. */
+/** A well-formed packet with a wrong MAC, which is the most expensive kind of garbage. */
 function garbage(bytes = 300): Uint8Array {
   return new TextEncoder().encode(`###\n${'x'.repeat(bytes)}%%%\n66:1 ${'a'.repeat(64)},`);
 }
@@ -36,7 +36,7 @@ describe('a flood of garbage', () => {
     expect(transportView(state).counters['rate-limited']).toBeGreaterThan(19_000);
   });
 
-  it('of sealed packets under ever new salts costs as much time: a quarter of as many', () => {
+  it('of encrypted packets with new salts is limited to a quarter as many, which cost the same time', () => {
     let opened = 0;
     const open: Hashes['open'] = () => {
       opened++;
@@ -52,11 +52,11 @@ describe('a flood of garbage', () => {
     for (let number = 0; number < 20_000; number++)
       step(state, { type: 'datagram', nowUs: ms(1000) + number, link: linkA, bytes, source: '10.9.9.9:1000' });
     expect(opened).toBeGreaterThan(100);
-    // A quarter of the source's budget, and as much of the one for what nobody can check.
+    // A quarter of the source's budget, and a quarter of the budget for packets of unknown age.
     expect(opened).toBeLessThanOrEqual(2 * 130);
   });
 
-  it('from ever new sources, large or small, is bounded too, and so is what is remembered', () => {
+  it('from many different sources is bounded in work and in memory', () => {
     const { counting, calls } = counted();
     const state = started('node2', { hashes: counting });
     const before = calls();
@@ -84,7 +84,7 @@ describe('a flood of garbage', () => {
     expect(limited).toBe(20_000 - opened!);
   });
 
-  it('from ever new sources does not make the peer a stranger', () => {
+  it('from many different sources does not evict the peer from the trusted sources', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(500));
     const { state } = pair.members.node2;
     for (let number = 0; number < 200; number++) {
@@ -120,7 +120,7 @@ describe('a flood of garbage', () => {
   });
 });
 
-describe('a flood of packets that are genuine, and have been here before', () => {
+describe('a flood of replayed genuine packets', () => {
   const flooded = (pair: Pair, packets: readonly { readonly bytes: Uint8Array }[], source: string): number => {
     const { state } = pair.members.node2;
     for (let round = 0; round < 20; round++) {
@@ -143,19 +143,22 @@ describe('a flood of packets that are genuine, and have been here before', () =>
     ['classic', 'an address of its own', '10.9.9.9:1', { messageFormat: 'classic' }],
     ['sealed', 'the address of the peer', 'node1:694', sealing],
     ['sealed', 'an address of its own', '10.9.9.9:1', sealing],
-  ] as const)('%s, from %s, is not opened beyond the budget and hides nobody', (_form, _from, source, options) => {
-    const pair = new Pair(options).start('node1', 'node2').run(ms(500));
-    const packets = pair.recorded.filter(({ from }) => from === 'node1');
-    expect(flooded(pair, packets, source)).toBeGreaterThan(18_000);
-  });
+  ] as const)(
+    '%s, from %s, is not verified beyond the budget and does not hide the peer',
+    (_form, _from, source, options) => {
+      const pair = new Pair(options).start('node1', 'node2').run(ms(500));
+      const packets = pair.recorded.filter(({ from }) => from === 'node1');
+      expect(flooded(pair, packets, source)).toBeGreaterThan(18_000);
+    },
+  );
 
-  it("and this node's own, reflected, as well", () => {
+  it("is also limited if it consists of this node's own reflected packets", () => {
     const pair = new Pair().start('node1', 'node2').run(ms(500));
     const packets = pair.recorded.filter(({ from }) => from === 'node2');
     expect(flooded(pair, packets, 'node2:694')).toBeGreaterThan(18_000);
   });
 
-  it('is over when it is over: a message that was missing is taken when it comes', () => {
+  it('has no lasting effect: a missing message is accepted when it arrives', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(500));
     const { state } = pair.members.node2;
     const packets = pair.recorded.filter(({ from }) => from === 'node1');
@@ -179,7 +182,7 @@ describe('a peer whose keepalives are large', () => {
     compression: { algorithm: 'zlib', thresholdBytes: 1024, wholeMessage: true },
     capabilities: ['zlib'],
   } as const;
-  /** Does not become small by compression. */
+  /** Incompressible text. */
   const groups = (bytes: number) =>
     Array.from({ length: bytes / 4 }, (_, at) => ((at * 2_654_435_761) % 65_536).toString(16).padStart(4, '0')).join(
       '',
@@ -253,31 +256,34 @@ describe('a peer whose keepalives are large', () => {
     expect(pair.heard('node2', 'peerSilent')).toEqual([]);
   });
 
-  it.each([2_200, 56_000])('costs a bounded number of bytes a second when it is forged as news: %i bytes', (bytes) => {
-    let hashed = 0;
-    const counting: Hashes = {
-      ...hashes,
-      hmac: (method, secret, input) => {
-        hashed += input.length;
-        return hashes.hmac(method, secret, input);
-      },
-    };
-    const pair = advertising(bytes, { hashes: counting }, 'node1', 'node2').run(ms(500));
-    const { state } = pair.members.node2;
-    let forged: Uint8Array = new Uint8Array(0);
-    pair.network = (delivery) => {
-      if (delivery.from === 'node1') forged = delivery.bytes.slice();
-      return [];
-    };
-    pair.run(ms(100));
-    // One digit of its MAC.
-    forged[forged.length - 3] = forged[forged.length - 3] === 0x30 ? 0x31 : 0x30;
-    const before = hashed;
-    for (let number = 0; number < 20_000; number++) {
-      step(state, { type: 'datagram', nowUs: pair.nowUs, link: linkA, bytes: forged, source: 'node1:694' });
-    }
-    const ofTheSource = 500 * 2_048;
-    expect(hashed - before).toBeLessThanOrEqual(largeNewBytesPerSecond + ofTheSource);
-    expect(hashed - before).toBeGreaterThan(largeNewBytesPerSecond - forged.length);
-  });
+  it.each([2_200, 56_000])(
+    'costs a bounded number of bytes a second when forged packets claim to be new: %i bytes',
+    (bytes) => {
+      let hashed = 0;
+      const counting: Hashes = {
+        ...hashes,
+        hmac: (method, secret, input) => {
+          hashed += input.length;
+          return hashes.hmac(method, secret, input);
+        },
+      };
+      const pair = advertising(bytes, { hashes: counting }, 'node1', 'node2').run(ms(500));
+      const { state } = pair.members.node2;
+      let forged: Uint8Array = new Uint8Array(0);
+      pair.network = (delivery) => {
+        if (delivery.from === 'node1') forged = delivery.bytes.slice();
+        return [];
+      };
+      pair.run(ms(100));
+      // One digit of its MAC.
+      forged[forged.length - 3] = forged[forged.length - 3] === 0x30 ? 0x31 : 0x30;
+      const before = hashed;
+      for (let number = 0; number < 20_000; number++) {
+        step(state, { type: 'datagram', nowUs: pair.nowUs, link: linkA, bytes: forged, source: 'node1:694' });
+      }
+      const ofTheSource = 500 * 2_048;
+      expect(hashed - before).toBeLessThanOrEqual(largeNewBytesPerSecond + ofTheSource);
+      expect(hashed - before).toBeGreaterThan(largeNewBytesPerSecond - forged.length);
+    },
+  );
 });

@@ -1,4 +1,7 @@
-/** Sealed packets: frozen bytes that another implementation made, what a stranger sees of them, nonces that never repeat. */
+/**
+ * Tests encrypted packets against bytes from an independent implementation, and checks that they leak nothing and never
+ * repeat a nonce.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Authentication } from '../../../../src/core/config/configuration.ts';
@@ -38,7 +41,7 @@ describe.each(methods)('%s', (method) => {
     expect(opened).toMatchObject({ ok: true, value: { keyIndex: 7, format: 'sealed', message } });
   });
 
-  it('names the reason why it does not open', () => {
+  it('reports why a packet cannot be decrypted', () => {
     const bytes = packetOf(method);
     const other = methods.find((name) => name !== method)!;
     expect(codeOf(bytes, keys(method, 'another key that nobody can guess', 7))).toBe('bad-mac');
@@ -49,7 +52,7 @@ describe.each(methods)('%s', (method) => {
     expect(codeOf(new Uint8Array([...bytes, 0]), authentication)).toBe('malformed');
   });
 
-  it('does not believe a signature under the number of a key that seals', () => {
+  it('rejects a signed packet under the index of an encryption key', () => {
     const signed = encodePacket(message, keys('sha256', secret, 7), hashes, 'netstring');
     expect(signed.ok && codeOf(signed.value, authentication)).toBe('bad-mac');
     const classic = encodePacket(message, keys('sha256', secret, 7), hashes, 'classic');
@@ -78,7 +81,7 @@ describe.each(methods)('%s', (method) => {
     );
   });
 
-  it('joins a pair, and shows a stranger no name, no field and no number twice', () => {
+  it('connects a pair without exposing a name or field, or repeating a counter', () => {
     const pair = new Pair({ authentication }).start('node1', 'node2').run(ms(300));
     let turn = 0;
     pair.network = () => (turn++ % 4 === 0 ? [] : [100]);
@@ -109,7 +112,7 @@ describe.each(methods)('%s', (method) => {
     expect(new Set(seen).size).toBe(packets.length);
   });
 
-  it('is proved by the self-test, which notices what is broken', () => {
+  it('passes the self-test, which detects a broken cipher', () => {
     expect(testAuthentication(authentication, hashes)).toEqual({ ok: true, value: undefined });
     const reasonWith = (change: Partial<typeof hashes>) => {
       const tested = testAuthentication(authentication, { ...hashes, ...change });

@@ -6,7 +6,7 @@ import { step, transportView } from '../../../../src/core/transport/machine.ts';
 import { agreeOnDeadtime, digestOf, linkA, ms, nodeEvents, Pair, started, uuids } from '../harness.ts';
 import { hashes, keys } from '../support.ts';
 
-/** A status as a real Heartbeat signs it, with whatever the test puts in. */
+/** Returns a status as Heartbeat 3 signs it, with the given changes. */
 function status(changes: Record<string, string | Uint8Array | undefined>): Uint8Array {
   const uuid = new Uint8Array(16).fill(0x22);
   const fields = {
@@ -38,11 +38,11 @@ function receive(state: ReturnType<typeof started>, bytes: Uint8Array, nowUs = m
 
 const own = { src: 'node1', srcuuid: new Uint8Array(16).fill(0x11) };
 
-describe('a generation that could not be written down', () => {
+describe('a generation that could not be written to disk', () => {
   const asked = (effects: ReturnType<typeof receive>) =>
     effects.flatMap((effect) => (effect.type === 'persistPeerGeneration' ? [effect.generation] : []));
 
-  it('keeps an older one out while it is heard, and no longer: the peer may be back from a backup', () => {
+  it('blocks an older one only while it keeps sending, since the peer may be restored from a backup', () => {
     const state = started('node1');
     agreeOnDeadtime(state, 10_000);
     expect(asked(receive(state, status({ hg: '64' })))).toEqual([100]);
@@ -51,7 +51,7 @@ describe('a generation that could not be written down', () => {
   });
 });
 
-describe('whose packet it is', () => {
+describe('the sender of a packet', () => {
   it('ignores its own packets that come back, also those from before a rejoin', () => {
     const state = started('node1');
     const [mine] = step(state, { type: 'timer', nowUs: ms(1100) });
@@ -114,7 +114,7 @@ describe('whose packet it is', () => {
 describe('generations of the peer', () => {
   const persist = (effects: ReturnType<typeof step>) => effects.filter(({ type }) => type === 'persistPeerGeneration');
 
-  it('are durable before they are believed', () => {
+  it('are on disk before they are accepted', () => {
     const state = started('node1');
     const effects = receive(state, status({}));
     expect(effects).toEqual([
@@ -150,7 +150,7 @@ describe('generations of the peer', () => {
     expect(nodeEvents(receive(state, status({ hg: '65', seq: '9' })))).toEqual([]);
   });
 
-  it('are opened by a status alone', () => {
+  it('are introduced only by a status', () => {
     const state = started('node1');
     const digest = digestOf(state);
     expect(receive(state, status({ t: 'resource' })).filter(({ type }) => type !== 'log')).toEqual([]);
@@ -188,7 +188,7 @@ describe('generations of the peer', () => {
     expect(pair.heard('node2', 'peerSilent')).toHaveLength(1);
   });
 
-  it('belong to a uuid: a reinstalled peer is accepted with a word in the log, its predecessor no longer', () => {
+  it('belong to a UUID: a reinstalled peer is accepted with a warning, and its predecessor is then rejected', () => {
     const state = started('node1');
     receive(state, status({}));
     step(state, { type: 'peerGenerationPersisted', nowUs: ms(1002), requestId: 1 });
@@ -227,7 +227,7 @@ describe('freshness', () => {
     expect(transportView(state).counters).toMatchObject({ unconfirmed: 1, 'stale-incarnation': 1 });
   });
 
-  it('wants confirmation where the generation was known before this process', () => {
+  it('requires confirmation if the generation was known before this process', () => {
     const state = started('node1', {
       persistedPeers: [{ node: nodeName('node2'), uuid: uuids.node2, generation: 100 }],
     });
@@ -235,7 +235,7 @@ describe('freshness', () => {
     expect(nodeEvents(receive(state, pairbeat('64', { seq: '2' })))[0]).toMatchObject({ type: 'peerHeard' });
   });
 
-  it('wants confirmation of the new generation after a rejoin', () => {
+  it('requires confirmation of the new generation after a rejoin', () => {
     const state = started('node1');
     receive(state, pairbeat('0'));
     step(state, { type: 'peerGenerationPersisted', nowUs: ms(1002), requestId: 1 });
@@ -246,7 +246,7 @@ describe('freshness', () => {
     expect(nodeEvents(receive(state, pairbeat('65', { seq: '3' })))[0]).toMatchObject({ type: 'peerHeard' });
   });
 
-  it('asks for what was refused just before one hearing at that hearing only', () => {
+  it('requests messages that were rejected just before contact only at that contact', () => {
     const state = started('node1', {
       persistedPeers: [{ node: nodeName('node2'), uuid: uuids.node2, generation: 100 }],
     });
@@ -274,7 +274,7 @@ describe('freshness', () => {
     expect(nodeEvents(receive(state, pairbeat('64', { t: 'resource', seq: '2' }), ms(1401)))).toEqual([]);
   });
 
-  it('is not asked of the same message again and again', () => {
+  it('does not request the same message repeatedly', () => {
     const state = started('node1');
     receive(state, pairbeat('0'));
     step(state, { type: 'peerGenerationPersisted', nowUs: ms(1002), requestId: 1 });
@@ -285,7 +285,7 @@ describe('freshness', () => {
     expect([...state.peer!.window.missing.keys()]).toEqual([]);
   });
 
-  it('tells the node once for each status that the peer does not hear us, however often it is repeated', () => {
+  it('notifies the node once per status that the peer does not receive us, however often it is replayed', () => {
     const state = started('node1');
     const heard = (bytes: Uint8Array, nowUs: number) =>
       nodeEvents(receive(state, bytes, nowUs)).map(({ type }) => type);
@@ -295,7 +295,7 @@ describe('freshness', () => {
     expect(heard(pairbeat('63', { seq: '6' }), ms(1004))).toEqual(['peerDoesNotHearUs']);
   });
 
-  it('says in the log that the peer does not hear us when that lasts', () => {
+  it('logs a lasting one-way link', () => {
     const state = started('node1');
     step(state, { type: 'timer', nowUs: ms(1250) });
     expect(

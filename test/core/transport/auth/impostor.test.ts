@@ -1,4 +1,4 @@
-/** Packets that are right in all but one thing: nothing of what they say may reach the node. */
+/** Tests packets that are valid except in one respect. None of them may reach the node machine. */
 import { describe, expect, it } from 'vitest';
 import { nodeName } from '../../../../src/core/base/types.ts';
 import type { AuthenticationMethod } from '../../../../src/core/config/configuration.ts';
@@ -8,7 +8,7 @@ import { transportView } from '../../../../src/core/transport/machine.ts';
 import { arrive, digestOf, linkA, messageIn, ms, nodeEvents, Pair, recordedPair, started, uuids } from '../harness.ts';
 import { hashes, keys } from '../support.ts';
 
-/** What node1 would say next, number and all; node2 has not heard it. */
+/** Returns the next packet of node1, with its sequence number, without delivering it to node2. */
 function nextOfNode1(message: Message): { readonly pair: Pair; readonly said: Message; readonly bytes: Uint8Array } {
   const pair = new Pair().start('node1', 'node2').run(ms(500));
   pair.network = () => [];
@@ -23,14 +23,14 @@ function signed(message: Message, method: AuthenticationMethod, secret?: string)
   return sealed.value;
 }
 
-describe('a farewell', () => {
-  it('is heard from the peer', () => {
+describe('a shutdown message', () => {
+  it('is delivered if the peer sent it', () => {
     const { pair, bytes } = nextOfNode1(messageOf('shutdone'));
     const effects = arrive(pair.members.node2.state, { link: linkA, bytes }, pair.nowUs);
     expect(nodeEvents(effects)).toMatchObject([{ type: 'message' }]);
   });
 
-  it('of somebody who does not know the key has no effect (S15)', () => {
+  it('from a sender without the key has no effect (S15)', () => {
     const { pair, said } = nextOfNode1(messageOf('shutdone'));
     const { state } = pair.members.node2;
     const before = digestOf(state);
@@ -42,7 +42,7 @@ describe('a farewell', () => {
 });
 
 it.each(['crc', 'md5', 'sha1', 'sha512'] as const)(
-  'a packet under the right number and word, but signed by %s where the key says sha256, has no effect (S15)',
+  'a packet with the right key index and secret, but signed with %s instead of sha256, has no effect (S15)',
   (method) => {
     const { pair, said } = nextOfNode1(messageOf('resource', { n: '1' }));
     const { state } = pair.members.node2;
@@ -54,7 +54,7 @@ it.each(['crc', 'md5', 'sha1', 'sha512'] as const)(
   },
 );
 
-it('a peer that was installed anew and has another uuid is not replaced by a recording of what it was before (S16)', () => {
+it('a reinstalled peer with a new UUID is not displaced by a replay of its former identity (S16)', () => {
   const persistedPeers = [
     { node: nodeName('node1'), uuid: uuids.node1, generation: 100 },
     { node: nodeName('node1'), uuid: '33'.repeat(16), generation: 5 },

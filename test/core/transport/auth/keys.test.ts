@@ -1,4 +1,7 @@
-/** L7: keys are changed on a running pair without losing a message; what no common key signs has no effect. */
+/**
+ * Tests L7 (quiet upgrades): keys are rotated on a running pair without losing a message, and a packet without a common
+ * key has no effect.
+ */
 import { describe, expect, it } from 'vitest';
 import type {
   Authentication,
@@ -16,7 +19,7 @@ const file = (sendIndex: number, ...keys: AuthenticationKey[]): Authentication =
 
 type Name = 'node1' | 'node2';
 
-/** `judged`: whether each step would have been let through. */
+/** `judged` records whether `checkKeyChange` would have permitted each step. */
 function rotated(steps: readonly (readonly [Name, Authentication])[]): Pair & { readonly judged: readonly boolean[] } {
   const pair = new Pair({ authentication: file(1, old) }).start('node1', 'node2').run(ms(500));
   const judged: boolean[] = [];
@@ -68,7 +71,7 @@ describe('a change of keys', () => {
     expect(pair.heard('node2', 'peerHeard').at(-1)!.event).toMatchObject({ returning: true });
   });
 
-  it('signs a repeated message with the new key', () => {
+  it('signs a retransmission with the new key', () => {
     const pair = new Pair({ authentication: file(1, old) }).start('node1', 'node2').run(ms(520));
     for (const name of ['node1', 'node2'] as const)
       pair.give(name, { type: 'keysChanged', authentication: file(1, old, next) });

@@ -43,7 +43,7 @@ const anyField: fc.Arbitrary<Field> = fc.record({
 });
 const anyMessage = fc.array(anyField, { minLength: 1, maxLength: 30 }).map((fields): Message => ({ fields }));
 
-describe('sealing and opening', () => {
+describe('encoding and opening packets', () => {
   it('returns the same fields for every method and format', () => {
     fc.assert(
       fc.property(anyMessage, fc.constantFrom(...methods), fc.constantFrom(...formats), (message, method, format) => {
@@ -57,11 +57,11 @@ describe('sealing and opening', () => {
     );
   });
 
-  it('knows the check value of the CRC', () => {
+  it('computes the standard check value of the CRC', () => {
     expect(crcOf(text('123456789')).toString(16)).toBe('765e7680');
   });
 
-  it('takes no longer text for a short CRC', () => {
+  it('rejects a padded text for a short CRC', () => {
     const bodies = Array.from({ length: 200 }, (_, index) =>
       text(`###\n6:(0)a=${String.fromCharCode(33 + (index % 90))},8:(0)b=${100 + index},%%%\n`),
     );
@@ -93,7 +93,7 @@ describe('sealing and opening', () => {
   });
 });
 
-describe('opening what is wrong', () => {
+describe('opening invalid packets', () => {
   it('computes no hash before size, shape and key number are right', () => {
     let calls = 0;
     const counting: Hashes = {
@@ -129,7 +129,7 @@ describe('opening what is wrong', () => {
     expect(codeOf(seal(messageOf('status'), 'classic'), keys('sha1', 'other'))).toBe('bad-mac');
   });
 
-  it('refuses signed nonsense', () => {
+  it('rejects malformed content with a valid signature', () => {
     const wrong = [
       '###\n%%%\n', // no field at all
       '###\n11:(0)t=status%%%\n',
@@ -158,7 +158,7 @@ describe('opening what is wrong', () => {
     expect(seal(opened.value.message)).toEqual(signed(body));
   });
 
-  it('takes only the one auth line of a classic packet', () => {
+  it('accepts a classic packet only with exactly one auth line', () => {
     const packet = (lines: string) => text(`>>>\n${lines}<<<\n`);
     const mac = hashes.hmac('sha1', 'labsecret', text('t=status\nst=up\n'));
     expect(codeOf(packet(`t=status\nst=up\nauth=1 ${mac}\n`))).toBe('opened');

@@ -1,4 +1,4 @@
-/** Each node says which keys it accepts, so that everybody can tell what a change of keys would do. */
+/** Tests the statement of accepted keys, by which a node can predict the effect of a key change. */
 import { describe, expect, it } from 'vitest';
 import type { Authentication, AuthenticationKey } from '../../../../src/core/config/configuration.ts';
 import { checkKeyChange } from '../../../../src/core/transport/auth/key-change.ts';
@@ -28,7 +28,7 @@ function pairWith(node1: Authentication, node2: Authentication): Pair {
 const keysSeenBy = (pair: Pair, name: 'node1' | 'node2') => transportView(pair.members[name].state).peer?.keys;
 
 describe('pbkeys', () => {
-  it('says what the peer signs with and accepts, and whether it is the same key', () => {
+  it('shows which keys the peer signs with and accepts, and whether they match ours', () => {
     const pair = pairWith(file(1, old, next), file(1, old, fake, { ...old, index: 3 }));
     expect(keysSeenBy(pair, 'node1')).toEqual({
       signsWith: 1,
@@ -49,7 +49,7 @@ describe('pbkeys', () => {
     });
   });
 
-  it('compares methods as well: the same word under another method is another key', () => {
+  it('treats the same secret with another method as a different key', () => {
     const pair = pairWith(file(1, old, next), file(1, old, { ...next, method: 'sha256' }));
     expect(keysSeenBy(pair, 'node1')?.accepts?.[1]).toEqual({ index: 2, method: 'sha256', agreement: 'other' });
   });
@@ -102,9 +102,9 @@ describe('pbkeys', () => {
     '1 1:sha1:0123',
     '1 111:sha1:0123456789ab',
     '1  1:sha1:0123456789ab',
-  ])('takes no nonsense: %j', (text) => expect(decodeKeyStatement(text)).toBeUndefined());
+  ])('rejects a malformed statement: %j', (text) => expect(decodeKeyStatement(text)).toBeUndefined());
 
-  it('takes no more keys than there are numbers', () => {
+  it('rejects more keys than there are indexes', () => {
     const many = (count: number) => `1 ${Array.from({ length: count }, () => '1:sha1:0123456789ab').join(' ')}`;
     expect(decodeKeyStatement(many(16))?.accepts).toHaveLength(16);
     expect(decodeKeyStatement(many(17))).toBeUndefined();
@@ -140,7 +140,7 @@ describe('a change of authkeys', () => {
     expect(verdict(dropped, file(2, next))).toBe('fine');
   });
 
-  it('is judged by the last word of a peer that has fallen silent, and not at all before the first', () => {
+  it('is checked against the last statement of a silent peer, and not at all before the first statement', () => {
     const pair = pairWith(file(1, old), file(1, old));
     pair.network = () => [];
     pair.run(ms(1000));
@@ -150,8 +150,8 @@ describe('a change of authkeys', () => {
   });
 });
 
-describe('a real Heartbeat as peer', () => {
-  /** What it sends says nothing of Pairbeat. */
+describe('a Heartbeat 3 peer', () => {
+  /** Returns a status without any Pairbeat field. */
   function heartbeatSays(sequence: number, key: AuthenticationKey): Uint8Array {
     const message: Message = {
       fields: [
@@ -197,7 +197,7 @@ describe('a real Heartbeat as peer', () => {
       return opened.ok ? [`${opened.value.format} ${opened.value.keyIndex}`] : [opened.problem.code];
     });
 
-  it('is spoken to in the classic form while it signs with another key, from the first answer on', () => {
+  it('gets the classic format from the first reply on, while it signs with another key', () => {
     const authentication = file(2, old, second);
     const { state, hear, effects } = joined(authentication, old);
     expect(formatsOf(effects, authentication)).toEqual(['classic 2']);
@@ -212,7 +212,7 @@ describe('a real Heartbeat as peer', () => {
     ).toMatch(/^2 /);
   });
 
-  it('is never asked to read what it cannot, and does not say what it accepts', () => {
+  it('is never sent a method that it cannot verify, and states no keys', () => {
     const { state } = joined(file(1, old, second), old);
     expect(transportView(state).peer?.keys).toEqual({ signsWith: 1 });
     const codeOf = (authentication: Authentication) => {
@@ -230,7 +230,7 @@ describe('a real Heartbeat as peer', () => {
     [next, ['peer-cannot-read-us']],
     [{ ...second, method: 'sha512' as const }, ['peer-cannot-read-us']],
     [second, []],
-  ])('is told of when it cannot read us: %j', (key, codes) => {
+  ])('is logged when it cannot verify our packets: %j', (key, codes) => {
     const { effects } = joined(file(key.index, old, key), old);
     const errors = effects.flatMap((effect) =>
       effect.type === 'log' && effect.level === 'error' ? [effect.message.code] : [],
@@ -238,7 +238,7 @@ describe('a real Heartbeat as peer', () => {
     expect(errors).toEqual(codes);
   });
 
-  it('a Pairbeat peer that signs with another key is not', () => {
+  it('a Pairbeat peer that signs with another key does not get the classic format', () => {
     const pair = pairWith(file(2, old, second), file(1, old, second));
     const last = pair.recorded.filter(({ from }) => from === 'node1').at(-1)!;
     const opened = openPacket(last.bytes, file(2, old, second), hashes);

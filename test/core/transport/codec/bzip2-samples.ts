@@ -1,4 +1,4 @@
-/** Made by Python's bz2 (libbzip2 1.0.8): name, what was compressed, as base64. */
+/** Samples made with Python's bz2 (libbzip2 1.0.8): name, original data, and compressed data in base64. */
 export const bzip2Samples: readonly (readonly [name: string, compressed: string, bytes: number, sha256: string])[] = [
   ['empty', 'QlpoORdyRThQkAAAAAA=', 0, 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'],
   [

@@ -20,7 +20,7 @@ function read(...chunks: readonly string[]): ClassicItem[] {
 const brief = (items: readonly ClassicItem[]): string[] =>
   items.map((item) => (item.kind === 'message' ? 'message' : `${item.reason} ${item.bytes}`));
 
-describe('messages out of what scripts write', () => {
+describe('messages that scripts write to the FIFO', () => {
   it('are read one after another, however the bytes are cut', () => {
     expect(read(hello + hello)).toEqual([helloItem, helloItem]);
     expect(read(...hello, ...hello)).toEqual([helloItem, helloItem]);
@@ -43,7 +43,7 @@ describe('messages out of what scripts write', () => {
     );
   });
 
-  it('whose writer has died are given up, and the next one counts', () => {
+  it('are discarded when their writer has died, and the next one is read', () => {
     const stream = createClassicStream();
     expect(readClassicStream(stream, bytesOf('>>>\nt=ha'))).toEqual([]);
     expect(hasPartialInput(stream)).toBe(true);
@@ -52,7 +52,7 @@ describe('messages out of what scripts write', () => {
     expect(readClassicStream(stream, bytesOf(hello))).toEqual([helloItem]);
   });
 
-  it('after any bytes at all, in any pieces: nothing thrown, nothing hoarded, in step at the next beginning', () => {
+  it('never throw or pile up on arbitrary input, and resynchronize at the next start delimiter', () => {
     const noise = fc.oneof(
       fc.uint8Array({ maxLength: 300 }),
       fc.constantFrom('>>>\n', '<<<\n', 't=x\n', '\n', '>>>', 'a', hello).map(bytesOf),

@@ -1,4 +1,6 @@
-/** What real nodes compress is read; what damaged or hostile ones do stays within bounds. */
+/**
+ * Tests that messages compressed by Heartbeat 3 are read, and that damaged or hostile input stays within the limits.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { deflateSync, inflateSync } from 'node:zlib';
@@ -31,7 +33,7 @@ describe('from a real Heartbeat 3.0.6', () => {
     expect(textOf(expanded, 'src')).toBe('node1');
     expect(bytesOf(expanded, 'srcuuid')).toHaveLength(16);
     for (let index = 0; index < 20; index++) expect(textOf(expanded, `words${index}`)).toBe(words(index));
-    // Byte for byte: what comes out, written again, is what went in.
+    // Encoding the expanded message again gives exactly the bytes that were compressed.
     const payload = bytesOf(message, '_compressed_payload')!;
     const inside = algorithm === 'zlib' ? inflateSync(payload) : bunzip2(payload, 262_144)!;
     expect(Buffer.concat([encodeClassic(expanded), Buffer.alloc(1)]).equals(Buffer.from(inside))).toBe(true);
@@ -98,7 +100,7 @@ describe('bounds', () => {
     expect(expandMessage(several, nodeZlib)).toBeUndefined();
   });
 
-  it('what is damaged, of an unknown kind, or no message inside is none', () => {
+  it('rejects damaged data, an unknown algorithm, and a payload that is not a message', () => {
     const good = deflateSync(Buffer.from('>>>\nt=x\n<<<\n\0'));
     expect(textOf(expandMessage(wrapped(good), nodeZlib)!, 't')).toBe('x');
     expect(expandMessage(wrapped(good, 'lzma'), nodeZlib)).toBeUndefined();
@@ -124,7 +126,7 @@ describe('sending', () => {
     return { sizes, heard: pair.delivered('node2', 'hello', 'words') };
   }
 
-  it('compresses what passes the threshold, for a peer that can read it', () => {
+  it('compresses a message above the threshold, for a peer that can read it', () => {
     const { sizes, heard } = exchange({});
     expect(sizes[0]).toBeLessThan(700);
     expect(heard).toEqual(['good morning '.repeat(200)]);
@@ -141,7 +143,7 @@ describe('sending', () => {
     expect(heard).toEqual(['good morning '.repeat(200)]);
   });
 
-  it('what would not get smaller is not compressed', () => {
+  it('does not compress a message that would not get smaller', () => {
     const noise = createHash('sha512').update('x').digest('base64').repeat(1);
     expect(
       compressMessage(messageOf('hello', { noise }), { ...compression, thresholdBytes: 10 }, nodeZlib).fields[0]?.name,

@@ -1,4 +1,4 @@
-/** Probes beside a running pair: what they find out about each link, and that they do no harm. */
+/** Tests what a link test measures on a running pair, and that it does not disturb the pair. */
 import { describe, expect, it } from 'vitest';
 import { linkId } from '../../../../src/core/base/types.ts';
 import { textOf } from '../../../../src/core/transport/codec/message.ts';
@@ -24,7 +24,7 @@ function tested(
 }
 
 describe('a test of the links', () => {
-  it('finds sound links sound, with the time that a message and its answer take', () => {
+  it('reports healthy links without loss, with their round-trip time', () => {
     const { links } = tested(() => [700]);
     for (const link of [linkA, linkB]) {
       expect(links[link]).toMatchObject({ sent: 50, reached: 50, answered: 50, late: 0 });
@@ -63,7 +63,7 @@ describe('a test of the links', () => {
     expect((links[linkB]?.heard ?? 0) > 40).toBe(heard);
   });
 
-  it('losses and delays are told apart by direction', () => {
+  it('reports loss and delay for each direction', () => {
     let number = 0;
     const { links } = tested(({ link, from }) => {
       if (link === linkB && from === 'node1') return number++ % 5 === 0 ? [] : [100];
@@ -94,14 +94,14 @@ describe('a test of the links', () => {
     expect(pair.recorded.some(({ bytes }) => textOf(messageIn(bytes), 't') === 'NS_pbprobe')).toBe(false);
   });
 
-  it('leaves a serial line room for the keepalives', () => {
+  it('leaves bandwidth for keepalives on a serial line', () => {
     const tty = linkId('serial/dev/ttyS0');
     const { links } = tested(() => [100], { links: [linkA, tty], serialLinks: [tty] });
     expect(links[linkA]?.sent).toBe(50);
     expect(links[tty]?.sent).toBe(25);
   });
 
-  it('a recorded probe is not answered again', () => {
+  it('does not answer a replayed probe', () => {
     const { pair } = tested(() => [100]);
     const probe = pair.recorded.find(({ bytes }) => textOf(messageIn(bytes), 't') === 'NS_pbprobe')!;
     const before = pair.recorded.length;

@@ -1,4 +1,4 @@
-/** The line as it comes: in pieces, with noise, with ends missing. */
+/** Tests serial input that arrives in pieces, with noise, or with missing frame ends. */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -75,7 +75,7 @@ it('two nodes with nothing but a serial line between them hear each other, in th
   }
 });
 
-it('beside other links a serial one gets the same message in its own form', () => {
+it('sends the same message in the serial format when there are other links too', () => {
   const [tty, udp] = [linkId('serial/dev/ttyS0'), linkId('bcast/eth0')];
   const pair = new Pair({ links: [tty, udp], serialLinks: [tty] });
   pair.start('node1').run(ms(10));
@@ -86,7 +86,7 @@ it('beside other links a serial one gets the same message in its own form', () =
   expect(withoutAuth).toEqual(messageIn(plain!).fields);
 });
 
-it('a sealed packet passes as text', () => {
+it('sends an encrypted packet as text', () => {
   const tty = linkId('serial/dev/ttyS0');
   const sealing = keys('aes256gcm', '0123456789abcdef0123456789abcdef');
   const pair = new Pair({ links: [tty], serialLinks: [tty], authentication: sealing });

@@ -6,7 +6,7 @@ import { type Delivery, linkA, linkB, messageIn, ms, optionsFor, Pair, typesOf }
 const addresses = { node1: '192.0.2.1', node2: '192.0.2.2' };
 const other = { node1: 'node2', node2: 'node1' } as const;
 
-/** A pair that hears each other on its links, and has told its addresses. */
+/** Returns a pair that is connected on its links and has exchanged its addresses. */
 function pair(changes: Partial<TransportOptions> = {}): Pair {
   const both = new Pair({ detour: true, ...changes });
   for (const name of ['node1', 'node2'] as const) tellAddress(both, name);
@@ -23,8 +23,8 @@ const onDetour = (both: Pair, from: 'node1' | 'node2'): Delivery[] =>
   both.recorded.filter((delivery) => delivery.from === from && delivery.to !== undefined);
 const detourOf = ({ bytes }: Delivery): string | undefined => textOf(messageIn(bytes), 'pbdetour');
 
-describe('when no configured link carries', () => {
-  it('a peer that answers at its own address lives, and the node is told which links are dead', () => {
+describe('when no configured link works', () => {
+  it('a peer that replies at its own address stays up, and the node learns which links are down', () => {
     const both = pair();
     both.network = ({ link }) => (link === linkA ? [] : [100]);
     both.run(ms(3000));
@@ -34,7 +34,7 @@ describe('when no configured link carries', () => {
     }
   });
 
-  it('goes on until a link carries again, and no longer', () => {
+  it('continues exactly until a link works again', () => {
     const both = pair();
     both.network = ({ link }) => (link === linkA ? [] : [100]);
     both.run(ms(1000));
@@ -46,7 +46,7 @@ describe('when no configured link carries', () => {
     expect(both.heard('node1', 'detour').map(({ event }) => event)).toMatchObject([{ alone: true }, { alone: false }]);
   });
 
-  it('asks at the latest after half the deadtime, at every address that the peer has told', () => {
+  it('sends a request to every address of the peer within half the deadtime', () => {
     const both = pair({
       timing: { keepaliveMs: 100, deadtimeMs: 300, warntimeMs: 290, initdeadMs: 600, deadpingMs: 300 },
     });
@@ -58,7 +58,7 @@ describe('when no configured link carries', () => {
     expect(first!.nowUs - cutUs).toBeLessThanOrEqual(ms(151));
   });
 
-  it('a dead peer counts as dead no later than without', () => {
+  it('a dead peer is detected no later than without the detour', () => {
     const silentAfter = (detour: boolean): number => {
       const both = pair({ detour });
       const diedUs = both.nowUs;
@@ -69,14 +69,14 @@ describe('when no configured link carries', () => {
     expect(silentAfter(true)).toBe(silentAfter(false));
   });
 
-  it('one link of two is enough: nothing is asked', () => {
+  it('no request is sent while one of two links works', () => {
     const both = pair({ links: [linkA, linkB] });
     both.network = ({ link }) => (link === linkA ? [] : [100]);
     both.run(ms(2000));
     expect(onDetour(both, 'node1')).toEqual([]);
   });
 
-  it('the side that still hears answers by the way on which it was asked', () => {
+  it('the node that still receives replies on the path of the request', () => {
     const both = pair();
     // node2 hears nothing on the link, and node1 has an address that cannot be reached from there.
     both.network = ({ from, link, to }) =>
@@ -89,7 +89,7 @@ describe('when no configured link carries', () => {
     expect(new Set(answers.map(({ to }) => to))).toEqual(new Set(['node2:694']));
   });
 
-  it('off on one node, neither asks', () => {
+  it('neither node sends requests if one has the detour turned off', () => {
     const both = pair({ detour: false });
     both.network = ({ link }) => (link === linkA ? [] : [100]);
     both.run(ms(1000));
@@ -111,20 +111,20 @@ describe('when no configured link carries', () => {
   });
 });
 
-describe('a stranger on the detour', () => {
-  /** What node1 asks while it hears nothing. */
+describe('an attacker on the detour', () => {
+  /** Returns the requests that node1 sends while it receives nothing. */
   function questions(): { both: Pair; asked: Delivery[] } {
     const both = pair();
     both.network = () => [];
     both.run(ms(250));
-    // What node2 has to say has grown since node1 heard it last.
+    // The status of node2 has grown since node1 last received it.
     const fields = [{ name: 'pbmore', value: 'x'.repeat(900) }];
     const { nowUs } = both;
     both.give('node2', { type: 'advertise', nowUs, status: 'active', deadtimeMs: 300, fields, immediately: false });
     return { both, asked: onDetour(both, 'node1').filter((delivery) => detourOf(delivery) === 'ask') };
   }
 
-  it('gets one answer to a recorded question, and no more bytes than it sent', () => {
+  it('gets one reply to a replayed request, and no more bytes than it sent', () => {
     const { both, asked } = questions();
     const [question] = asked;
     const answersOf = () =>

@@ -5,7 +5,7 @@ import type { GuardianHold, GuardianIdentity } from '../../../../src/core/transp
 import { linkA, ms, Pair } from '../harness.ts';
 import { hashes, keys } from '../support.ts';
 
-/** A pair that understands guardians, after a while. */
+/** Returns a connected pair that reads guardian reports. */
 function talking(): Pair {
   return new Pair({ capabilities: [guardianCapability] }).start('node1', 'node2').run(ms(500));
 }
@@ -17,7 +17,7 @@ function voiceOf(pair: Pair, name: 'node1' | 'node2' = 'node1'): GuardianIdentit
   return voices.at(-1)!;
 }
 
-/** node1's guardian speaks; what node2 makes of it. */
+/** Delivers a report of node1's guardian to node2. */
 function says(pair: Pair, voice: GuardianIdentity, number: number, holds: readonly GuardianHold[] = []) {
   const word = guardianReport(voice, holds, { number, wallSeconds: 1 });
   const packet = encodePacket(word, keys('sha256'), hashes, 'netstring');
@@ -28,8 +28,8 @@ function says(pair: Pair, voice: GuardianIdentity, number: number, holds: readon
 
 const stopping: GuardianHold = { letter: 'p', key: 'db' };
 
-describe('the voice of the guardian', () => {
-  it('names its listener once that has said that it understands, and another incarnation after a rejoin', () => {
+describe('the identity given to the guardian', () => {
+  it('names the peer once that reads guardian reports, and a new incarnation after a rejoin', () => {
     const pair = talking();
     const before = voiceOf(pair);
     expect(before.listener).toEqual({ node: 'node2', generation: 100 });
@@ -44,7 +44,7 @@ describe('the voice of the guardian', () => {
     expect([voiceOf(pair).datagramBytes, voiceOf(talking()).datagramBytes]).toEqual([1232, undefined]);
   });
 
-  it('is given anew with another key', () => {
+  it('is given again after a key change', () => {
     const pair = talking();
     const authentication = keys('sha512', 'another');
     expect(pair.give('node1', { type: 'keysChanged', authentication }).map(({ type }) => type)).toEqual([
@@ -53,8 +53,8 @@ describe('the voice of the guardian', () => {
   });
 });
 
-describe('a word of the guardian', () => {
-  it('ends the incarnation that it names: the peer counts as silent at once, and is not read any more', () => {
+describe('a guardian report', () => {
+  it('ends the incarnation that it names: the peer is silent at once, and its packets are rejected', () => {
     const pair = talking();
     const events = says(pair, voiceOf(pair), 1, [stopping]);
     expect(events[0]).toMatchObject({ type: 'guardianSaid', certain: true, holds: [stopping] });
@@ -71,7 +71,7 @@ describe('a word of the guardian', () => {
     expect([says(pair, voiceOf(pair), 5), says(pair, voiceOf(pair), 4, [stopping])]).toEqual([[], []]);
   });
 
-  it('is nothing about an incarnation of another name, even of the same generation', () => {
+  it('is rejected if it names another incarnation of the same generation', () => {
     const pair = talking();
     expect(says(pair, { ...voiceOf(pair), incarnation: 'f'.repeat(32) }, 1)).toEqual([]);
   });
@@ -84,7 +84,7 @@ describe('a word of the guardian', () => {
     expect(says(pair, voice, 1)).toEqual([]);
   });
 
-  it('that was meant for an earlier life of its reader makes it wait, once each, and permits nothing', () => {
+  it('for an earlier incarnation of the receiver makes it wait once, and permits nothing', () => {
     const pair = talking();
     const voice = voiceOf(pair);
     pair.pause('node1');

@@ -1,4 +1,4 @@
-/** L4: while one link works, the loss of another is told and moves nothing. */
+/** Tests L4 (link redundancy): while one link works, the loss of another is reported and moves nothing. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
@@ -8,7 +8,7 @@ import { linkA, linkB, ms, Pair } from '../harness.ts';
 const names = ['node1', 'node2'] as const;
 
 describe('an ordinary start', () => {
-  it('has no word of refused packets, however far one link lags behind the other', () => {
+  it('logs no rejected packets, however far one link lags behind the other', () => {
     const delays = fc.array(fc.integer({ min: 50, max: 20_000 }), { minLength: 7, maxLength: 7 });
     fc.assert(
       fc.property(delays, fc.integer({ min: 0, max: 400 }), (delaysUs, laterMs) => {
@@ -61,7 +61,7 @@ describe('while one link works', () => {
     );
   });
 
-  it('the other is reported down after the deadtime and up with its first news', () => {
+  it('the other is reported down after the deadtime, and up with its first new packet', () => {
     const pair = new Pair({ links: [linkA, linkB] }).start('node1', 'node2').run(ms(520));
     const lastHeardUs = transportView(pair.members.node2.state).links[0]!.lastHeardUs!;
     pair.network = ({ link }) => (link === linkA ? [] : [100]);

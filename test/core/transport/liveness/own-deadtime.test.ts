@@ -1,4 +1,4 @@
-/** Which deadtime this node counts its own silence by: never a longer one than the peer is known to count by. */
+/** Tests that this node never judges its own stalls by a longer deadtime than the peer is known to use. */
 import { expect, it } from 'vitest';
 import {
   advertiseDeadtime,
@@ -26,14 +26,14 @@ function running(started = true): { readonly turn: StepContext; readonly own: Ow
 const acknowledges = (turn: StepContext, acknowledged: number): void =>
   applyAcknowledgedDeadtime(turn, { acknowledged } as unknown as TransportPeer);
 
-it('a shorter one counts before it is said: the peer may count by it as soon as it hears it', () => {
+it('a shorter deadtime applies before it is advertised', () => {
   const { turn, own, told } = running();
   advertiseDeadtime(turn, 500);
   expect(own.ownDeadtime.deadtimeMs).toBe(500);
   expect(told()).toEqual([500]);
 });
 
-it('a longer one counts when the peer has acknowledged a message that is not older than the first that says it', () => {
+it('a longer deadtime applies once the peer has acknowledged a keepalive that carried it', () => {
   const { turn, own, told } = running();
   advertiseDeadtime(turn, 3000);
   acknowledges(turn, 10);
@@ -50,7 +50,7 @@ it('a longer one counts when the peer has acknowledged a message that is not old
   expect(told()).toEqual([3000]);
 });
 
-it('what an earlier incarnation was acknowledged says nothing of this one', () => {
+it('an acknowledgement to an earlier incarnation does not count', () => {
   const { turn, own } = running();
   advertiseDeadtime(turn, 3000);
   noteDeadtimeSent(turn);
@@ -63,7 +63,7 @@ it('what an earlier incarnation was acknowledged says nothing of this one', () =
   expect(own.ownDeadtime.deadtimeMs).toBe(3000);
 });
 
-it('before its first keepalive nobody counts anything', () => {
+it('any deadtime applies at once before the first keepalive', () => {
   const { turn, own } = running(false);
   advertiseDeadtime(turn, 3000);
   expect(own.ownDeadtime.deadtimeMs).toBe(3000);

@@ -14,7 +14,7 @@ import {
   typesOf,
 } from '../harness.ts';
 
-/** Both up, nothing in flight, node1’s last keepalive heard by node2 at the time returned. */
+/** Returns a connected, idle pair, and the time at which node2 received node1's last keepalive. */
 function joined(pair = new Pair()): { pair: Pair; lastHeardUs: number } {
   pair.start('node1', 'node2').run(ms(1050));
   return { pair, lastHeardUs: pair.members.node2.state.peer!.lastStatusUs };
@@ -47,7 +47,7 @@ describe('silence of the peer', () => {
     expect(pair.heard('node2', 'peerSilent')[0]!.atUs).toBe(lastStatusUs + ms(1500));
   });
 
-  it('outdates no version that it carries, whatever the links do', () => {
+  it('carries a link view version that its own link changes do not outdate', () => {
     const { pair } = joined(new Pair({ links: [linkA, linkB] }));
     pair.network = ({ link }) => (link === linkB ? [40_000] : [100]);
     pair.run(ms(200));
@@ -58,7 +58,7 @@ describe('silence of the peer', () => {
     expect(transportView(pair.members.node2.state).links.map(({ up }) => up)).toEqual([false, false]);
   });
 
-  it('is not declared when the sockets still held a status: this process slept, not the peer', () => {
+  it('is not declared when a status was still queued in the sockets', () => {
     const { pair } = joined();
     const advertise = { status: 'up', deadtimeMs: 5000, fields: [], immediately: true } as const;
     pair.give('node2', { type: 'advertise', nowUs: pair.nowUs, ...advertise });
@@ -108,7 +108,7 @@ describe('silence of the peer', () => {
     );
   });
 
-  it('is not ended by anything recorded before it', () => {
+  it('is not ended by a replay of earlier packets', () => {
     const { pair } = joined();
     const before = pair.recorded.filter(({ from }) => from === 'node1');
     pair.network = () => [];
@@ -153,8 +153,8 @@ describe('silence of the peer', () => {
   });
 });
 
-describe('a pause of this node', () => {
-  it('is said before anything that waited is believed, and makes it silent and deaf', () => {
+describe('a stall of this node', () => {
+  it('is reported before any queued packet is processed, and stops all sending and receiving', () => {
     const { pair } = joined();
     const { state } = pair.members.node1;
     const datagram = pair.recorded.findLast(({ from }) => from === 'node2')!;
@@ -184,7 +184,7 @@ describe('a pause of this node', () => {
     expect(typesOf(step(state, { type, nowUs, token: 1, message: messageOf('x') } as never))).toEqual(['ownPause']);
   });
 
-  it('is none at exactly the deadtime', () => {
+  it('is not detected at exactly the deadtime', () => {
     const { pair } = joined();
     const { state } = pair.members.node1;
     const effects = step(state, { type: 'timer', nowUs: state.lastKeepaliveUs + ms(300) });
@@ -216,7 +216,7 @@ describe('a pause of this node', () => {
     expect(pair.delivered('node1', 'resource', 'n')).toEqual(['1']);
   });
 
-  it('of both nodes at once is overcome by both', () => {
+  it('of both nodes at once ends with both reconnected', () => {
     const { pair } = joined();
     for (const name of ['node1', 'node2'] as const) pair.pause(name);
     pair.run(ms(2000));

@@ -70,8 +70,8 @@ describe('a copied machine', () => {
   }
 });
 
-describe('a status that is refused as old', () => {
-  /** What node1 said in its first life, to a node2 that believes the second one. */
+describe('a status that is rejected as outdated', () => {
+  /** Returns the packets of node1's first incarnation, and a node2 that has accepted the second. */
   function recordings(): { pair: Pair; old: readonly Delivery[] } {
     const pair = new Pair().start('node1', 'node2').run(ms(1000));
     const old = pair.recorded.filter(({ from }) => from === 'node1');
@@ -80,7 +80,7 @@ describe('a status that is refused as old', () => {
     return { pair, old };
   }
 
-  it('is no sign of life when it is a recording of somebody who had read that he was refused', () => {
+  it('does not prove a live sender if it is a replay of a reply to an earlier rejection', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(500));
     const copy = new Copy(pair, 90).run(1000);
     pair.run(ms(2000));
@@ -90,7 +90,7 @@ describe('a status that is refused as old', () => {
     expect(pair.heard('node2', 'refusedPeer')).toHaveLength(before);
   });
 
-  it('is answered also where its sender, back from a backup, has believed a recording of an earlier life of ours', () => {
+  it('is answered even if its restored sender has accepted a replay of our earlier incarnation', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(1000));
     const { node1, node2 } = pair.members;
     const [firstWord] = pair.recorded.filter(({ from }) => from === 'node2');
@@ -103,7 +103,7 @@ describe('a status that is refused as old', () => {
     expect(pair.heard('node1', 'refusedHere').at(-1)?.event).toMatchObject({ invited: 101 });
   });
 
-  it('is no sign of life when it is a recording', () => {
+  it('does not prove a live sender if it is a replay', () => {
     const { pair, old } = recordings();
     pair.pause('node1');
     for (const delivery of old) {
@@ -116,7 +116,7 @@ describe('a status that is refused as old', () => {
 });
 
 describe('a node that was restarted a moment ago', () => {
-  it('waits for two keepalives that are missing, and nobody takes it for a second machine', () => {
+  it('is accepted after two missing keepalives, and is not mistaken for a second machine', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(1000));
     const { node1, node2 } = pair.members;
     node1.state = createTransport(optionsFor('node1', { generation: 101, entropy: 'of the second life' }));
@@ -128,7 +128,7 @@ describe('a node that was restarted a moment ago', () => {
 });
 
 describe('a generation far ahead of every clock', () => {
-  it('is not written down, and does not lock out who comes after it', () => {
+  it('is not written to disk, and does not lock out a later generation', () => {
     const pair = new Pair().start('node1').run(ms(500));
     const { node1 } = pair.members;
     pair.members.node2.state = createTransport(optionsFor('node2', { generation: 100 }));

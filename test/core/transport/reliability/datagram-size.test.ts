@@ -287,7 +287,7 @@ describe('a peer that does not read parts', () => {
   });
 });
 
-it('the questions of two nodes on the detour do not grow', () => {
+it('the requests of two nodes on the detour do not grow', () => {
   const pair = pairOn(Number.POSITIVE_INFINITY, { detour: true, capabilities: [] }, 10).start('node1', 'node2');
   pair.run(ms(500));
   pair.network = ({ to, bytes }) =>

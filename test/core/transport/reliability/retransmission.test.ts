@@ -47,7 +47,7 @@ describe('the sequence window', () => {
   });
 });
 
-/** node2 hears `lost` too late: only the next packet shows that something is missing. */
+/** Returns a pair in which node2 loses a message, and notices that only with the next packet. */
 function pairWithLoss(): Pair {
   const pair = new Pair().start('node1', 'node2').run(ms(520));
   pair.network = () => [];
@@ -65,7 +65,7 @@ function requests(pair: Pair): { atUs: number; message: Message }[] {
 }
 
 describe('retransmission between Pairbeat nodes', () => {
-  it('asks after 5 to 10 ms, for neighbours together where they are due together, and is answered at once', () => {
+  it('requests after 5 to 10 ms, consecutive messages together, and is answered at once', () => {
     const pair = pairWithLoss();
     const lostUs = pair.nowUs;
     pair.run(ms(15));
@@ -113,7 +113,7 @@ describe('retransmission between Pairbeat nodes', () => {
     expect(repeated).toContain(Buffer.from(original.bytes).toString('hex'));
   });
 
-  it('forgets a message of which the owner says that it has it no more', () => {
+  it('stops requesting a message that the sender no longer has', () => {
     const pair = pairWithLoss();
     pair.run(200);
     const missing = [...pair.members.node2.state.peer!.window.missing.keys()];
@@ -133,7 +133,7 @@ describe('retransmission between Pairbeat nodes', () => {
   });
 });
 
-/** Lets a transport sign a control message that it has no reason to send. */
+/** Returns a control message signed by the transport, without sending it. */
 function controlFrom(state: TransportState, type: string, fields: Record<string, string>): Uint8Array {
   const effects: TransportEffect[] = [];
   const list = Object.entries(fields).map(([name, value]) => ({ name, value }));
@@ -142,7 +142,7 @@ function controlFrom(state: TransportState, type: string, fields: Record<string,
   return first?.type === 'transmit' ? first.bytes : new Uint8Array();
 }
 
-describe('messages of the transport itself', () => {
+describe('control messages', () => {
   it('change no membership, however old', () => {
     const pair = new Pair().start('node1', 'node2').run(ms(500));
     const acknowledgement = controlFrom(pair.members.node1.state, 'NS_ackmsg', { ackseq: '2' });
@@ -180,8 +180,8 @@ describe('messages of the transport itself', () => {
   });
 });
 
-describe('with a real Heartbeat as peer', () => {
-  /** Our node1 in the place of the real one, on the packets that the real node2 sent. */
+describe('with a Heartbeat 3 peer', () => {
+  /** Replays the captured packets of a Heartbeat node to our transport, which takes the place of the other. */
   function replayed(name: string, local: 'node1' | 'node2', changes: { skip?: (sequence: number) => boolean } = {}) {
     const { packets, method } = captures.get(name)!;
     const localUuid = { node1: 'f297ed9f51264083af25872a2f6461bc', node2: 'f85a096d1ab744959c777ddd71818284' }[local];
@@ -260,7 +260,7 @@ describe('with a real Heartbeat as peer', () => {
     expect(second!.atMs - first!.atMs).toBeCloseTo(250, 3);
   });
 
-  /** What is repeated of 299 messages of a type, each with its number in `n`, when the packets of a capture ask. */
+  /** Sends 299 numbered messages of a type, and returns those that the captured requests make us retransmit. */
   function repeatedOf(type: string): { sequence: number; n: number }[] {
     const { packets } = captures.get('17-loss')!;
     const state = createTransport(
@@ -306,7 +306,7 @@ describe('with a real Heartbeat as peer', () => {
     expect(repeatedOf('ask_resources')).toEqual([238, 244, 256].map((number) => ({ sequence: number, n: number })));
   });
 
-  it('never repeats an old statement of what is held, which would be its last word: the number carries the newest', () => {
+  it('retransmits the newest resource claim under an old number, so that an outdated claim never arrives last', () => {
     expect(repeatedOf('resource')).toEqual([238, 244, 256].map((number) => ({ sequence: number, n: 300 })));
   });
 });

@@ -1,4 +1,4 @@
-/** A node that wants to send without end. */
+/** Tests the send limits with a node machine that sends endlessly. */
 import { describe, expect, it } from 'vitest';
 import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { messageIn, ms, Pair } from '../harness.ts';

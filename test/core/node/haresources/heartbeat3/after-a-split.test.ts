@@ -1,10 +1,13 @@
-/** Both nodes had declared the other dead, and hear each other again: a real Heartbeat restarts itself two seconds later. */
+/**
+ * Tests the end of a partition in which each node declared the other dead. Heartbeat 3 then restarts itself after two
+ * seconds.
+ */
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node1 } from '../../lone-node.ts';
 
-describe('a member that hears a real Heartbeat again', () => {
-  it('does not introduce itself before that one has had its time to restart: it would think of a failback first', () => {
+describe('a member that hears a Heartbeat 3 peer again', () => {
+  it('does not send `starting` before the peer has had time to restart, which would trigger a failback first', () => {
     const node = new LoneNode().boot().heard();
     let sequence = 0;
     const say = (type: string, fields: Record<string, string> = {}): void =>

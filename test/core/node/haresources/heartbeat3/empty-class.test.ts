@@ -1,4 +1,4 @@
-/** The seed has one group: beside a real Heartbeat the other node owns a class with nothing in it, and is counted all the same. */
+/** Tests a configuration with one group. The other node owns an empty class, which Heartbeat 3 still counts. */
 import { describe, expect, it } from 'vitest';
 import { messageOf, textOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2, vip } from '../../lone-node.ts';
@@ -21,14 +21,14 @@ const claims = (node: LoneNode): string[] =>
     .filter(({ message }) => textOf(message, 't') === 'resource')
     .map(({ message }) => `${textOf(message, 'rsc_hold')} ${textOf(message, 'isstable')}`);
 
-describe('a node that owns nothing, beside a real Heartbeat that has taken over', () => {
+describe('a node that owns no group, with a Heartbeat 3 peer that has taken over', () => {
   it('does not claim its empty class while the other claims it', () => {
     const { node } = joiningOneThatHoldsAll();
     expect(node.stage).toBe('member');
     expect(claims(node)).toEqual(['none 0', 'none 1']);
   });
 
-  it('takes it back by the whole handshake: `done` only after the giver has said it', () => {
+  it('takes it back with the whole handshake, and sends `done` only after the giver has', () => {
     const { node, say } = joiningOneThatHoldsAll();
     node.forget();
     say('ask_resources', { rsc_hold: 'foreign', info: 'me' });

@@ -1,7 +1,7 @@
 /**
- * A Heartbeat 3.0.6 node as far as its peer can tell, after docs/internals/wire-protocol.md and packets of real nodes: what it
- * claims, what it asks, and when it starts and stops what. It never yields, and restarts itself when it hears a node
- * again that it had declared dead. Scripts take their time here as there; nothing ever fails.
+ * A fake Heartbeat 3.0.6 node, modelled on docs/internals/wire-protocol.md and captured packets: its claims, requests,
+ * starts and stops. It never yields, and restarts itself when it hears a node that it had declared dead. Its scripts
+ * take time and never fail.
  */
 import type { NodeEvent } from '../../../../../src/core/node/events.ts';
 import { type Message, messageOf, textOf } from '../../../../../src/core/transport/codec/message.ts';
@@ -9,10 +9,10 @@ import { type Message, messageOf, textOf } from '../../../../../src/core/transpo
 export type Hold = 'none' | 'local' | 'foreign' | 'all';
 export type Kind = 'local' | 'foreign';
 
-/** What the twin may do. `own` groups are its `local` ones. */
+/** The fake's interface to the test world. `own` groups are its `local` ones. */
 export interface TwinPorts {
   nowMs(): number;
-  /** Calls back after that time, unless the twin has died. */
+  /** Calls back after the delay, unless the fake has died. */
   after(delayMs: number, act: () => void): void;
   send(message: Message, addressed?: boolean): void;
   status(status: 'init' | 'up' | 'active'): void;
@@ -119,7 +119,7 @@ export class HeartbeatTwin {
     this.started = true;
     this.other.holds = 'none';
     this.say('stonith', { node: this.peerName, result: 'n_stnth' });
-    // All is counted as held at once, whatever the scripts have come to.
+    // Heartbeat claims everything at once, however far its scripts have got.
     const lacking = (['local', 'foreign'] as const).filter((kind) => !this.held.has(kind));
     for (const kind of lacking) this.held.add(kind);
     for (const [index, kind] of lacking.entries()) {
@@ -233,7 +233,7 @@ export class HeartbeatTwin {
     });
   }
 
-  /** Started at once, claimed when the scripts are through. */
+  /** Starts the classes at once, and claims them when the scripts have finished. */
   private take(kinds: readonly Kind[], then: () => void): void {
     for (const kind of kinds) {
       if (this.held.has(kind)) continue;

@@ -1,9 +1,9 @@
-/** A real Heartbeat that gives may stop giving: it says so only by being stable again without having said `done`. */
+/** Heartbeat 3 may abandon a handover. The only sign is that it becomes stable again without having sent `done`. */
 import { expect, it } from 'vitest';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2 } from '../../lone-node.ts';
 
-it('a handover that a real Heartbeat has given up is over, and the next one is answered', () => {
+it('a handover that Heartbeat 3 has abandoned ends, and the next one is answered', () => {
   const node = new LoneNode({}, 'node2').boot().heard();
   let sequence = 0;
   const say = (type: string, fields: Record<string, string> = {}): void =>
@@ -20,7 +20,7 @@ it('a handover that a real Heartbeat has given up is over, and the next one is a
   node.pass(60_000);
   expect(node.state.handover).toBeDefined();
   say('resource', { rsc_hold: 'all', rtype: 'full', isstable: '1' });
-  // One of its own scripts may have ended meanwhile and said so.
+  // One of its scripts may have ended meanwhile and reported stability.
   expect(node.state.handover).toBeDefined();
   node.pass(15_000);
   expect(node.state.handover).toBeUndefined();

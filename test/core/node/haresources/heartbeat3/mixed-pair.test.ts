@@ -1,8 +1,11 @@
-/** A Pairbeat node beside a Heartbeat twin, through faults from a seed: no resource runs twice that need not. */
+/**
+ * Runs a Pairbeat node with a fake Heartbeat 3 peer through seeded faults, and checks that no resource runs twice
+ * without cause.
+ */
 import { describe, expect, it } from 'vitest';
 import { MixedPair } from './mixed-pair.ts';
 
-/** `MIXED_SEEDS=500`: that many lives; `MIXED_SEED=346`: only that one, told line by line. */
+/** `MIXED_SEEDS=500` sets the number of runs. `MIXED_SEED=346` runs only that seed, with a trace. */
 const only = Number(process.env['MIXED_SEED'] ?? 0);
 const seeds = Number(process.env['MIXED_SEEDS'] ?? 20);
 
@@ -39,7 +42,7 @@ function act(pair: MixedPair, what: number): void {
   if (what === 13) pair.lossPercent = pair.lossPercent > 0 ? 0 : pair.between(5, 30);
 }
 
-/** All faults end; then everything must come to one owner. */
+/** Ends all faults, after which every group must reach one owner. */
 function calm(pair: MixedPair): void {
   pair.cut.pairbeat = pair.cut.heartbeat = false;
   pair.lossPercent = 0;
@@ -52,9 +55,9 @@ function calm(pair: MixedPair): void {
   pair.run(40_000);
 }
 
-describe('beside a Heartbeat twin', () => {
+describe('with a fake Heartbeat 3 peer', () => {
   it(
-    `no resource runs twice that need not, and each has one owner in the end, in ${seeds} lives`,
+    `no resource runs twice without cause, and each has one owner in the end, in ${seeds} runs`,
     () => {
       const wrong: string[] = [];
       for (let seed = only || 1; seed <= (only || seeds); seed++) {

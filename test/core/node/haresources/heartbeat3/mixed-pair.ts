@@ -1,7 +1,7 @@
 /**
- * One Pairbeat engine and one Heartbeat twin (fake-heartbeat.ts) in a virtual world: packets with delay and loss, links
- * that are cut in one direction or both, crashes, graceful stops, operators on both sides. node1 is Pairbeat; each node
- * owns one group. The twin uses our transport under its packets, which loses everything that says Pairbeat on the way.
+ * One Pairbeat engine (node1) and one fake Heartbeat (fake-heartbeat.ts) in a simulated world with delayed and lost
+ * packets, cut links, crashes, graceful stops and commands. Each node owns one group. The fake uses our transport, with
+ * all Pairbeat fields removed from the packets.
  */
 
 import { createRandom, nextUint32, randomBetween } from '../../../../../src/core/base/random.ts';
@@ -35,7 +35,7 @@ export class MixedPair {
   readonly cut = { pairbeat: false, heartbeat: false };
   stopFails = false;
   startFails = false;
-  /** Groups that run, by node: `vip` is Pairbeat's own, `web` the twin's. */
+  /** The running groups by node. Pairbeat owns `vip`, and the fake owns `web`. */
   readonly running: Record<Side, Set<string>> = { pairbeat: new Set(), heartbeat: new Set() };
   readonly violations: string[] = [];
   readonly story: string[] = [];
@@ -156,7 +156,7 @@ export class MixedPair {
     this.nowUs = endUs;
   }
 
-  /** For a trace: how it ended. */
+  /** Describes the final state, for a trace. */
   describe(): string {
     const { node } = this.engine ?? {};
     const running = [[...this.running.pairbeat].join(' '), [...this.running.heartbeat].join(' ')];
@@ -179,7 +179,7 @@ export class MixedPair {
     this.story.push(`${Math.round(this.nowUs / 1000)} ${words}`);
   }
 
-  /** S1, and what excuses it: the silence that Pairbeat acted upon, or the death that the twin declared. */
+  /** Checks S1 (single owner). A double start is excused only after one of the nodes has declared the other dead. */
   private starts(side: Side, group: string): void {
     this.tell(`${side} starts ${group}`);
     this.running[side].add(group);
@@ -287,7 +287,7 @@ export class MixedPair {
   }
 }
 
-/** The twin's own groups are its local ones. */
+/** The fake's own groups are its local ones. */
 const groupOf = (kind: Kind): string => (kind === 'local' ? 'web' : 'vip');
 
 const wordsOf = (message: Message): string =>
@@ -296,7 +296,7 @@ const wordsOf = (message: Message): string =>
     .filter((word) => word !== undefined)
     .join(' ');
 
-/** A real node neither says nor reads the fields of our own. What Pairbeat says of itself it reads nowhere either. */
+/** Removes the Pairbeat fields, which Heartbeat 3 neither sends nor reads. */
 function withoutOurs(bytes: Uint8Array): Uint8Array {
   const opened = openPacket(bytes, keys('sha256'), hashes);
   if (!opened.ok) throw new Error(opened.problem.code);

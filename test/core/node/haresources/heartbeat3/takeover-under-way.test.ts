@@ -1,4 +1,4 @@
-/** A node that comes back while a real Heartbeat is still starting its groups leaves them there until that is over. */
+/** Tests that a returning node leaves its groups on a Heartbeat 3 peer until that has finished starting them. */
 import { expect, it } from 'vitest';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2 } from '../../lone-node.ts';
@@ -21,7 +21,7 @@ const claims = (node: LoneNode): string[] =>
     return fields?.get('t') === 'resource' ? [`${fields.get('rsc_hold')} ${fields.get('isstable')}`] : [];
   });
 
-it('does not call itself stable, and takes nothing, before the other one is done', () => {
+it('does not report itself as stable, and takes nothing, before the peer has finished', () => {
   const { node, say } = back();
   expect(claims(node).at(-1)).toBe('none 0');
   node.forget();
@@ -33,7 +33,7 @@ it('does not call itself stable, and takes nothing, before the other one is done
   expect(node.said).toContain('ask_resources other');
 });
 
-it('does not wait for ever for a word that was said before it came', () => {
+it('does not wait forever for a mach_down that was sent before it returned', () => {
   const { node } = back();
   node.forget().pass(39_000);
   expect(claims(node)).toEqual([]);
@@ -41,7 +41,7 @@ it('does not wait for ever for a word that was said before it came', () => {
   expect(claims(node)).toEqual(['none 1']);
 });
 
-it('becomes stable again a few times while its groups stay over there: a busy Heartbeat gives nothing home', () => {
+it('becomes stable again a few times while the peer keeps its groups, since a busy Heartbeat does not fail back', () => {
   const { node, say } = back();
   say('resource', { rsc_hold: 'foreign', info: 'mach_down' });
   node.state.options = { ...node.state.options, autoFailback: true };
@@ -53,7 +53,7 @@ it('becomes stable again a few times while its groups stay over there: a busy He
   expect(claims(node)).toHaveLength(8);
 });
 
-it('leaves it at that without auto_failback', () => {
+it('does not do that without auto_failback', () => {
   const { node, say } = back();
   say('resource', { rsc_hold: 'foreign', info: 'mach_down' });
   expect(claims(node.forget().pass(60_000))).toEqual([]);

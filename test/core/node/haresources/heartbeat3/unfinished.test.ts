@@ -1,9 +1,9 @@
-/** A stop that fails during a handover to a real Heartbeat must not keep it from every later one. */
+/** Tests that a failed stop during a handover to Heartbeat 3 does not block all later handovers. */
 import { expect, it } from 'vitest';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { answering, LoneNode, node2 } from '../../lone-node.ts';
 
-it('its waiting is ended by a `done` for a class of which nothing is held here', () => {
+it("the peer's wait is ended by a `done` for a class that this node does not hold", () => {
   const node = new LoneNode({}, 'node1');
   node.answer = answering({ 'stop vip#1': 'failed' });
   node.boot().heard();
@@ -24,6 +24,6 @@ it('its waiting is ended by a `done` for a class of which nothing is held here',
       ? [effect.message.fields.find(({ name }) => name === 'rsc_hold')?.value]
       : [],
   );
-  // Never `all` or `local`: what could not be stopped may still run here.
+  // Never `all` or `local`, because the group whose stop failed may still run here.
   expect(dones).toEqual(['foreign']);
 });
