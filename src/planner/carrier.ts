@@ -20,7 +20,7 @@ const splitsMax = 16;
 /** Returns the question with only the bans that stop nothing. The others become `lost`, which is only reported. */
 export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQuestion) => Decision): CrmQuestion {
   // Bans that keep an address where it is come first: a group with a lost carrier on each node has nothing to gain from a move.
-  const bans = question.nodes.flatMap(bansOf).sort((one, other) => Number(one.runsThere) - Number(other.runsThere));
+  const bans = question.nodes.flatMap(bansOf).sort((left, right) => Number(left.runsThere) - Number(right.runsThere));
   if (bans.length === 0) return question;
   const withoutBans = runningCounts(decide(withOnly(question, [])));
   const isHarmless = (tried: readonly Ban[]): boolean => {

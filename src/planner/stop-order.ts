@@ -19,14 +19,14 @@ export function stopPrerequisites(
     before.set(later, (before.get(later) ?? new Set()).add(earlier));
   };
   const addAll = (later: readonly Primitive[], earlier: readonly Primitive[]): void => {
-    for (const one of later) for (const other of earlier) add(resourceKeyOf(one), resourceKeyOf(other));
+    for (const primitive of later) for (const other of earlier) add(resourceKeyOf(primitive), resourceKeyOf(other));
   };
   for (const resource of cluster.resourceById.values())
     if (resource.kind === 'group') addGroup(resource, (later, earlier) => addAll([later], [earlier]));
   for (const { first, then, kind, reverse } of cluster.orders)
     if (reverse && kind === 'mandatory') addAll(primitivesOf(then), first.flatMap(primitivesOf));
   // Resources that depend on an instance stop before it is demoted, and it is demoted before it stops.
-  for (const [key, earlier] of [...before]) for (const one of earlier) add(roleKey(key), one);
+  for (const [key, earlier] of [...before]) for (const earlierKey of earlier) add(roleKey(key), earlierKey);
   for (const primitive of cluster.primitives) add(resourceKeyOf(primitive), roleKey(resourceKeyOf(primitive)));
   return new Map([...before].map(([key, earlier]) => [key, [...earlier]]));
 }

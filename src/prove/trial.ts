@@ -1,4 +1,9 @@
-/** One life of the user's pair: it comes up, one failure strikes, everything is repaired, and what came of it is told. */
+/**
+ * Runs one trial of `pairbeat prove` in the simulator: the user's pair boots, one failure occurs, the fault ends, and
+ * the pair gets time to recover. The result has the outages, any resource that ran on both nodes, and the groups that
+ * stayed down. The seed determines the failure and all timing, so a trial can be repeated exactly.
+ */
+
 import type { Problem } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
 import { unmetConditions } from '../simulator/checkers/l1-recovers.ts';

@@ -59,8 +59,8 @@ describe('without a fence device', () => {
     expect(found?.resources).toEqual(['192.168.1.100/24/eth0', 'httpd']);
     const cures = found!.preventedBy.map((number) => report.preventions[number - 1]!);
     expect(cures.flatMap(({ lines }) => lines.map(({ file, line }) => `${file}: ${line}`))).toEqual([
-      'ha.cf: stonith_host alpha fence_ipmilan ip=BOARD-OF-beta username=USER password=PASSWORD lanplus=1',
-      'ha.cf: stonith_host beta fence_ipmilan ip=BOARD-OF-alpha username=USER password=PASSWORD lanplus=1',
+      'ha.cf: stonith_host alpha fence_ipmilan ip=BMC-OF-beta username=USER password=PASSWORD lanplus=1',
+      'ha.cf: stonith_host beta fence_ipmilan ip=BMC-OF-alpha username=USER password=PASSWORD lanplus=1',
       'pairbeat.conf: fence_delay 5',
     ]);
     expect(cures[0]).toMatchObject({

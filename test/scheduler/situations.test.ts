@@ -94,7 +94,7 @@ describe('unsupported resources are not touched, and are reported', () => {
     const written = { resources: bundle, runs: [started('box-podman-0'), started('box-ip-192.0.2.1')] } as const;
     expect(actions(written)).toBe('');
     expect(remarks(written)).toContain('bundle-not-run');
-    expect(why('box', written)).toContain('bundles are not supported');
+    expect(why('box', written)).toContain('does not support bundles');
     expect(why('inside', written)).toContain('in the bundle box');
   });
 });

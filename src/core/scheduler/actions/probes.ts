@@ -50,5 +50,5 @@ function discoveryFilter({ cluster, placement }: GraphBuilder): (resource: Resou
     if (why.rule === 'discovery') append(forbidden, resource, node);
   for (const { resource, scores, discovery } of cluster.locations)
     if (discovery === 'never') append(forbidden, resource, ...scores.keys());
-  return (resource, node) => withParents(resource).some((each) => forbidden.get(each)?.includes(node));
+  return (resource, node) => withParents(resource).some((ancestor) => forbidden.get(ancestor)?.includes(node));
 }

@@ -115,10 +115,10 @@ class ConstraintReader {
 
   #readLocation(constraint: LocationConstraint): void {
     const { resource, resourcePattern, role: roleName, sets } = constraint;
-    for (const each of [...this.#resolve(resource), ...this.#matching(resourcePattern)])
-      this.#addLocation(constraint, each, roleName);
-    for (const set of sets.map((each) => this.#set(each)))
-      for (const each of set.resources) this.#addLocation(constraint, each, set.role ?? roleName);
+    for (const member of [...this.#resolve(resource), ...this.#matching(resourcePattern)])
+      this.#addLocation(constraint, member, roleName);
+    for (const set of sets.map((written) => this.#set(written)))
+      for (const member of set.resources) this.#addLocation(constraint, member, set.role ?? roleName);
   }
 
   #matching(pattern: string | undefined): Resource[] {
@@ -140,8 +140,8 @@ class ConstraintReader {
         this.constraints.locations.push({ id, resource, promotedOnly, scores, discovery });
     };
     if (rules.length === 0) {
-      const wanted = this.#nodes.filter(({ name }) => name.toLowerCase() === node?.toLowerCase());
-      add(new Map(wanted.map((each) => [each, parseScore(score) ?? 0])), roleName);
+      const namedNodes = this.#nodes.filter(({ name }) => name.toLowerCase() === node?.toLowerCase());
+      add(new Map(namedNodes.map((match) => [match, parseScore(score) ?? 0])), roleName);
       return;
     }
     const readParams = (): ReadonlyMap<string, string> => this.#params(resource);
@@ -149,17 +149,17 @@ class ConstraintReader {
       // Instances of a promotable clone are promoted or unpromoted, so a rule for the role Started never applies.
       if (rule.role === 'Started' && resource.kind === 'clone' && resource.promotable) continue;
       const scores = new Map<Node, number>();
-      for (const each of this.#nodes) {
-        const about: RuleContext = {
+      for (const candidate of this.#nodes) {
+        const context: RuleContext = {
           ...this.#cibReader.context,
-          attributes: each.attributes,
+          attributes: candidate.attributes,
           meta: resource.options.meta,
           // Few rules use parameters, so they are read on demand.
           get params() {
             return readParams();
           },
         };
-        if (ruleHolds(rule, about)) scores.set(each, ruleScore(rule, about));
+        if (ruleHolds(rule, context)) scores.set(candidate, ruleScore(rule, context));
       }
       add(scores, rule.role ?? roleName);
     }
@@ -279,12 +279,12 @@ class ConstraintReader {
     const kind = about.anyOf && firstAction === 'start' ? anyOfKind : about.kind;
     this.constraints.orders.push({ ...about, kind, first, firstAction, then, thenAction, reverse: false });
     if (!symmetrical) return;
-    for (const each of first)
+    for (const member of first)
       this.constraints.orders.push({
         id: about.id,
         first: [then],
         firstAction: opposite[thenAction],
-        then: each,
+        then: member,
         thenAction: opposite[firstAction],
         kind: about.anyOf && !about.cloneMin ? 'optional' : about.kind,
         anyOf: false,
@@ -312,7 +312,7 @@ class ConstraintReader {
       });
     };
     for (const resource of this.#resolve(constraint.resource)) add(resource, constraint.role);
-    for (const set of constraint.sets.map((each) => this.#set(each)))
+    for (const set of constraint.sets.map((written) => this.#set(written)))
       for (const resource of set.resources) add(resource, set.role);
   }
 }
@@ -334,9 +334,9 @@ function kindOf({ orderKind, score }: Pick<OrderConstraint, 'orderKind' | 'score
   return kind === undefined && score !== undefined && (parseScore(score) ?? 0) <= 0 ? 'optional' : 'mandatory';
 }
 
-function ruleScore({ score, scoreAttribute }: Rule, about: RuleContext): number {
+function ruleScore({ score, scoreAttribute }: Rule, context: RuleContext): number {
   if (scoreAttribute === undefined) return parseScore(score) ?? 0;
-  const value = about.attributes?.get(about.params?.get(scoreAttribute) ?? scoreAttribute);
+  const value = context.attributes?.get(context.params?.get(scoreAttribute) ?? scoreAttribute);
   return value === undefined ? -infinity : (parseScore(value) ?? 0);
 }
 

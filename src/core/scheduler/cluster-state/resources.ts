@@ -189,7 +189,7 @@ export class ResourceTreeReader {
     const nodeMax = Math.max(0, reader.count('clone-node-max'));
     // Only agents that take parameters can distinguish several instances on one node.
     const canBeUnique = (child.kind === 'group' ? child.members : [child]).every(
-      (each) => !withoutParameters.includes(each.class ?? this.#templates.get(each.template ?? '')?.class ?? ''),
+      (member) => !withoutParameters.includes(member.class ?? this.#templates.get(member.template ?? '')?.class ?? ''),
     );
     const unique = canBeUnique && (parseBoolean(reader.raw('globally-unique')) ?? nodeMax > 1);
     const members = this.#nodes.filter(({ attributes }) => !attributes.has(formerNodeAttribute)).length;
@@ -234,7 +234,7 @@ export class ResourceTreeReader {
     const members = child.kind === 'group' ? child.members : [child];
     const running = unique ? [] : members.map(({ id }) => (this.#records.get(id) ?? []).filter(mayBeRunning));
     const slots = this.#nodesInStatusOrder.flatMap((node) => {
-      const length = Math.max(0, ...running.map((records) => records.filter((each) => each.node === node).length));
+      const length = Math.max(0, ...running.map((records) => records.filter((record) => record.node === node).length));
       return Array.from({ length }, (_, nth) => ({ node, nth }));
     });
     const first = slots.filter(({ nth }) => nth === 0);
@@ -252,7 +252,7 @@ export class ResourceTreeReader {
     for (const record of records) this.#usedRecords.add(record);
     if (instance === undefined || instance.unique) return records;
     const onNode = records.filter(({ node }) => node === instance.node);
-    const own = onNode.filter(mayBeRunning)[instance.nth ?? 0] ?? onNode.find((each) => !mayBeRunning(each));
+    const own = onNode.filter(mayBeRunning)[instance.nth ?? 0] ?? onNode.find((record) => !mayBeRunning(record));
     return records.map((record) => (record === own ? record : { ...record, ofOtherInstance: true }));
   }
 
@@ -279,7 +279,7 @@ export class ResourceTreeReader {
     // the member's agent.
     const agents = agent === undefined ? [{}] : enclosing.parent === undefined ? [agent] : [agent, {}];
     const all = new Map(meta);
-    for (const each of agents) this.#cibReader.pairs(defaults, { agent: each }, all);
+    for (const selected of agents) this.#cibReader.pairs(defaults, { agent: selected }, all);
     const reader = new OptionReader('resource', all);
     const clusterOptions = this.#cibReader.options;
     const roleName = parseRole(reader.raw('target-role'));

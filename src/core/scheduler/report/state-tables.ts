@@ -93,7 +93,7 @@ export function resourceTable({ primitives }: ClusterState, isAfterTransition = 
  */
 function isHidden(top: Resource): boolean {
   const parts = primitivesOf(top).filter(({ active }) => active.length > 0);
-  const active = parts.flatMap((each) => each.active);
+  const active = parts.flatMap((part) => part.active);
   if (active.length === 0 || active.some(({ node }) => node.online)) return false;
   if (top.kind === 'primitive')
     return top.removed && top.options.unmanaged === undefined && active.every(({ node }) => hasLeft(node));
@@ -134,7 +134,7 @@ function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
   const clone = parent?.parent;
   if (parent?.kind !== 'group' || clone?.kind !== 'clone' || !clone.promotable || clone.unique) return false;
   const isHealthy = (member: Primitive): boolean =>
-    member.active.every((each) => each.node === node) &&
+    member.active.every((presence) => presence.node === node) &&
     flagsOf(member).every((flag) => flag === 'unmanaged' && member.options.unmanaged?.rule === 'no-fence-device');
   const { members } = parent;
   return (
@@ -144,5 +144,5 @@ function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
 }
 
 function sorted<Value>(table: Record<string, Value>): Record<string, Value> {
-  return Object.fromEntries(Object.entries(table).sort(([one], [other]) => (one < other ? -1 : 1)));
+  return Object.fromEntries(Object.entries(table).sort(([left], [right]) => (left < right ? -1 : 1)));
 }

@@ -6,6 +6,7 @@
 import type { Cib } from '../../cib/model.ts';
 import { fenceActionOf } from '../actions/fencing.ts';
 import { type Action, type Decision, type Primitive, promoted } from '../model.ts';
+import { ocfExit } from '../ocf-exit-text.ts';
 import { historyName } from '../resource-queries.ts';
 import type { OperationSpec } from './operation-spec.ts';
 import { StatusEditor } from './status-editor.ts';
@@ -17,15 +18,11 @@ export interface AppliedTransition {
   readonly skipped: readonly Action[];
 }
 
-/** The expected exit codes of a probe on a stopped resource, and of a monitor on a promoted instance. */
-const notRunning = 7;
-const runningPromoted = 8;
-
 export function applyTransition(decision: Decision, failures: readonly OperationSpec[] = []): AppliedTransition {
   const { cluster, transition } = decision;
   const status = new StatusEditor(cluster.cib, cluster.environment.nowS);
   for (const [index, action] of transition.entries()) {
-    const failure = failures.find((each) => matchesAction(each, action));
+    const failure = failures.find((spec) => matchesAction(spec, action));
     applyAction(status, decision, action, failure?.rc);
     // A failure aborts the transition. A real cluster would run the scheduler again.
     if (failure !== undefined) return { cib: status.finish(), failed: [action], skipped: transition.slice(index + 1) };
@@ -48,7 +45,7 @@ function applyAction(status: StatusEditor, decision: Decision, action: Action, r
     return;
   }
   if (resource?.kind !== 'primitive') return;
-  const runs = resource.active.some((activity) => activity.node === node);
+  const runs = resource.active.some((presence) => presence.node === node);
   const name = (runs ? resource.records.get(node)?.id : undefined) ?? historyName(resource);
   if (task === 'delete') status.deleteHistory(node.name, name);
   else if (task === 'clear_failcount') status.clearFailures(node.name, name);
@@ -57,16 +54,16 @@ function applyAction(status: StatusEditor, decision: Decision, action: Action, r
   else if (!implied) {
     const event = { node: node.name, resource: name, task, intervalMs };
     const expected = expectedExitCode(decision, action, resource);
-    const more = { 'op-digest': resource.digestOf(node, intervalMs, task) };
-    status.record({ ...event, agent: resource, rc: rc ?? expected, expected, extraAttributes: more });
+    const extraAttributes = { 'op-digest': resource.digestOf(node, intervalMs, task) };
+    status.record({ ...event, agent: resource, rc: rc ?? expected, expected, extraAttributes });
     if (rc !== undefined && rc !== expected) status.countFailure(event);
   }
 }
 
 function expectedExitCode({ placement }: Decision, { task, intervalMs, node }: Action, resource: Primitive): number {
   if (task !== 'monitor') return 0;
-  if (intervalMs === 0) return resource.active.some((activity) => activity.node === node) ? 0 : notRunning;
+  if (intervalMs === 0) return resource.active.some((presence) => presence.node === node) ? 0 : ocfExit.notRunning;
   const assignment = placement.assignments.get(resource);
-  if (assignment?.node !== node) return notRunning;
-  return assignment?.role === promoted ? runningPromoted : 0;
+  if (assignment?.node !== node) return ocfExit.notRunning;
+  return assignment?.role === promoted ? ocfExit.runningPromoted : 0;
 }

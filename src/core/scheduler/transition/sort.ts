@@ -3,6 +3,8 @@
  * Contradictory orders, such as `a` before `b` and `b` before `a`, form a cycle. The actions in and behind a cycle are
  * left out of the transition, and the cycle is reported.
  */
+
+import { compareText } from '../../base/types.ts';
 import type { Action, Decision, Dependency, Resolution } from '../model.ts';
 
 type SortedTransition = Pick<Decision, 'transition' | 'after' | 'cycles'>;
@@ -58,7 +60,7 @@ function sortTopologically(
   return { transition, after, cycles: findCycles(unsorted, prerequisites) };
 }
 
-const byKey = (one: Action, other: Action): number => (one.key < other.key ? -1 : one.key > other.key ? 1 : 0);
+const byKey = (left: Action, right: Action): number => compareText(left.key, right.key);
 
 /**
  * Follows the prerequisites of each unsorted action until an action repeats. The path between the two visits is a

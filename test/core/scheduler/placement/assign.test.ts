@@ -39,7 +39,7 @@ describe('the assignment of a resource', () => {
       { a: 'one' },
     ],
     [
-      'an attribute that is no number says nothing',
+      'a score attribute that is not a number adds nothing',
       {
         resources: dummy('a'),
         constraints: `<rsc_location id="l" rsc="a"><rule id="r" score-attribute="weight">
@@ -85,12 +85,12 @@ describe('the assignment of a resource', () => {
 describe('colocated resources', () => {
   const table: [string, Cluster, Record<string, string>][] = [
     [
-      'the dependent has its say in where both go',
+      'the scores of the dependent affect where both run',
       { resources: both, constraints: colocation('a', 'b') + location('a', 'two', 50) + location('b', 'one', 40) },
       { a: 'two', b: 'two' },
     ],
     [
-      'whoever can run nowhere is not heard',
+      'a dependent that can run nowhere is ignored',
       {
         resources: both,
         constraints:
@@ -124,7 +124,7 @@ describe('colocated resources', () => {
       { a: 'one', b: 'two', c: 'one' },
     ],
     [
-      'a follower of a follower counts by its own constraint',
+      'an indirect dependent counts in proportion to its own colocation',
       {
         resources: both + dummy('c'),
         constraints:
@@ -133,7 +133,7 @@ describe('colocated resources', () => {
       { a: 'two', b: 'two', c: 'two' },
     ],
     [
-      'what it must do for others comes before what its followers want',
+      'the primaries of a resource count before the scores of its dependents',
       {
         resources: both + dummy('c'),
         constraints:
@@ -159,7 +159,7 @@ describe('colocated resources', () => {
       { a: 'two', b: 'two', d: 'one', 'e:0': 'two', 'e:1': '-' },
     ],
     [
-      'what it would like to be with counts in the same order as what it must be with',
+      'preferred and mandatory primaries are considered in the same order',
       {
         resources: both + dummy('c'),
         constraints:
@@ -168,7 +168,7 @@ describe('colocated resources', () => {
       { a: 'two', b: 'two', c: '-' },
     ],
     [
-      'an instance that is nowhere takes its points from every node',
+      'a stopped primary instance subtracts the colocation score on every node',
       {
         resources: dummy('b') + dummy('d') + clone('c', dummy('a')),
         constraints:
@@ -188,7 +188,7 @@ describe('colocated resources', () => {
       { a: 'two', b: 'two', c: 'two' },
     ],
     [
-      'a follower is heard whatever role the constraint is about',
+      'a dependent counts whatever role the colocation names',
       {
         resources: clone('c', dummy('a'), { promotable: 'true' }) + dummy('b'),
         constraints: colocation('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + location('c', 'two', 50),
@@ -196,12 +196,12 @@ describe('colocated resources', () => {
       { 'a:0': 'two+', 'a:1': 'one', b: 'two' },
     ],
     [
-      'a preference that would close all nodes alike closes none',
+      'a preference that would exclude all nodes excludes none',
       { resources: both, constraints: colocation('b', 'a', -100, 'node-attribute="site"') + location('a', 'two', 5) },
       { a: 'two', b: 'one' },
     ],
     [
-      'an instance that cannot be stopped is no company where another one is',
+      'an instance that cannot be stopped does not satisfy a colocation on the node of another',
       {
         resources: dummy('d') + clone('c', dummy('a')),
         constraints: colocation('d', 'c') + location('d', 'one', 10),
@@ -212,7 +212,7 @@ describe('colocated resources', () => {
       { 'a:0': 'one', 'a:1': 'two', d: 'two' },
     ],
     [
-      'those that one resource depends on meet where it can be with both',
+      'the primaries of one resource are placed where it can join both',
       {
         resources: both + dummy('c'),
         constraints: colocation('a', 'b') + colocation('a', 'c') + location('b', 'one', 10) + location('c', 'two', 10),
@@ -248,7 +248,7 @@ describe('colocated resources', () => {
       { 'a:0': 'one', 'a:1': 'two', 'b:0': '-', 'b:1': '-', d: 'one' },
     ],
     [
-      'whoever may not run for want of a ticket is not heard',
+      'a dependent without its ticket is ignored',
       {
         resources: both,
         constraints: `${colocation('a', 'b')}${location('a', 'two', 50)}<rsc_ticket id="t" rsc="a" ticket="T"/>`,

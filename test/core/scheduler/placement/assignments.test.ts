@@ -20,7 +20,7 @@ type Row = [string, Cluster, string];
 
 const instances: Row[] = [
   [
-    'one that has failed stays on the busier of two equal nodes if anything speaks for that',
+    'a failed instance stays on the busier of two equal nodes if its score there is positive',
     {
       resources: dummy('b') + clone('c', dummy('a'), single),
       constraints: location('c', 'one', 'INFINITY') + location('c', 'two', 'INFINITY'),
@@ -29,7 +29,7 @@ const instances: Row[] = [
     'recover a:0 one',
   ],
   [
-    'one that has failed is seated after the others, which may take its node',
+    'a failed instance is assigned after the others, which may take its node',
     {
       resources: clone('c', dummy('a')),
       constraints: location('c', 'one', 50),
@@ -39,7 +39,7 @@ const instances: Row[] = [
     'recover a:0 one two, move a:1 two one',
   ],
   [
-    'one that would stick to a node where its clone is not wanted moves',
+    'a sticky instance moves from a node where its clone is ineligible',
     {
       resources: clone('c', dummy('a'), { 'resource-stickiness': '100' }),
       constraints: location('c', 'one', -10),
@@ -48,7 +48,7 @@ const instances: Row[] = [
     'move a:0 one two',
   ],
   [
-    'what a follower dislikes weighs against stickiness, and closes no node to the clone',
+    'a negative score of a dependent counts against stickiness, and bans the clone from no node',
     {
       resources: clone('c', dummy('a'), single) + dummy('b'),
       constraints: colocation('b', 'c', 1) + location('b', 'one', '-INFINITY'),
@@ -57,7 +57,7 @@ const instances: Row[] = [
     'start b two',
   ],
   [
-    'with one for every node they still make way for a follower that would avoid them',
+    'with an instance for every node, instances still yield to a dependent that avoids them',
     {
       resources: clone('c', dummy('a')) + dummy('b'),
       constraints: colocation('b', 'c', -500_000) + location('b', 'one', 50),
@@ -66,7 +66,7 @@ const instances: Row[] = [
     'move a:0 one two, start a:1 one, start b one',
   ],
   [
-    'the word of the agent opens no node',
+    'a promotion score makes no node eligible',
     {
       resources: clone('c', dummy('a'), promotable),
       constraints: location('c', 'two', -10),
@@ -76,17 +76,17 @@ const instances: Row[] = [
     'stop a:0 two, promote a:1 one',
   ],
   [
-    'a second anonymous one on a node is one too many, whatever its number',
+    'a second anonymous instance on a node is surplus, whatever its number',
     { resources: clone('c', dummy('a')), one: { did: { 'a:0': 'start=0', 'a:1': 'start=0' } } },
     'start a:1 two, stop a:2 one',
   ],
   [
-    'a unique one beyond clone-max has nothing to do with its clone',
+    'a unique instance beyond clone-max is independent of its clone',
     { resources: clone('c', dummy('a', onFail('start', 'standby')), unique), one: { did: { 'a:2': 'start=1' } } },
     'start a:0 one, start a:1 two, stop a:2 one',
   ],
   [
-    'one that is frozen without its ticket is no company',
+    'an instance that is frozen without its ticket satisfies no colocation',
     {
       resources: clone('c', dummy('a')) + dummy('b'),
       constraints: `${colocation('b', 'c')}<rsc_ticket id="t" rsc="c" ticket="T" loss-policy="freeze"/>`,
@@ -95,7 +95,7 @@ const instances: Row[] = [
     'stop b one',
   ],
   [
-    'an attribute that a node does not have joins it with no other, for what must be with a clone',
+    'for a mandatory colocation with a clone, a node without the attribute matches no other node',
     {
       resources: clone('c', dummy('a')) + dummy('b'),
       constraints:
@@ -104,7 +104,7 @@ const instances: Row[] = [
     'start a:0 two, start b two',
   ],
   [
-    'of those that may not be where they run the first is first, also when it has failed',
+    'instances that must leave their nodes keep their order, even if one has failed',
     {
       resources: clone('c', dummy('a')),
       constraints: location('c', 'two', -200),
@@ -114,7 +114,7 @@ const instances: Row[] = [
     'stop a:1 two',
   ],
   [
-    'the word of the agent gives no earlier turn on a node where the clone may not be',
+    'a promotion score on a node where the clone is ineligible does not affect the order',
     {
       resources: clone('c', dummy('a'), { ...promotable, ...unique }),
       constraints: location('c', 'one', -1),
@@ -123,7 +123,7 @@ const instances: Row[] = [
     'start a:0 two',
   ],
   [
-    'a group that runs on a node that no location has opened stops, and another one starts',
+    'a group on a node that no location allows stops, and another instance starts',
     {
       resources: clone('c', group('g', dummy('a'))),
       constraints: location('c', 'two', 50),
@@ -133,7 +133,7 @@ const instances: Row[] = [
     'stop a:0 one, start a:1 two',
   ],
   [
-    'one beyond clone-max is no company',
+    'an instance beyond clone-max satisfies no colocation',
     {
       resources: clone('c', left('a'), single) + dummy('b'),
       constraints: colocation('b', 'c'),
@@ -143,7 +143,7 @@ const instances: Row[] = [
     'start b one',
   ],
   [
-    'one whose failure is forgotten takes the place of none that runs',
+    'an instance whose failure has expired displaces no running instance',
     {
       resources: clone('c', dummy('a'), { ...single, 'failure-timeout': '60s' }),
       one: { did: { a: 'start=1@1699990000' } },
@@ -152,7 +152,7 @@ const instances: Row[] = [
     '',
   ],
   [
-    'without a fence device the one too many is where a location does not want it',
+    'without a fence device, the surplus instance is the one that a location bans',
     {
       resources: clone('c', dummy('a'), single),
       constraints: location('c', 'one', -5),
@@ -174,7 +174,7 @@ const members: Row[] = [
     'recover a:0 one',
   ],
   [
-    'one stops where its clone may not be, although the one before it is left there',
+    'a member stops where its clone is banned, although the previous member is unmanaged there',
     {
       resources: clone('c', group('g', left('a'), dummy('b'))),
       constraints: location('c', 'one', -10),
@@ -183,7 +183,7 @@ const members: Row[] = [
     'stop b:0 one',
   ],
   [
-    'one stops without what its group must be with, although the one before it is left there',
+    'a member stops without the primary of its group, although the previous member is unmanaged there',
     {
       resources: group('g', left('a'), dummy('b')) + left('d'),
       constraints: colocation('g', 'd'),
@@ -192,7 +192,7 @@ const members: Row[] = [
     'stop b one',
   ],
   [
-    'one stays promoted beside one that is left promoted',
+    'a member stays promoted if an untouchable member is promoted',
     {
       resources: clone('c', group('g', left('a'), dummy('b')), { ...promotable, ...single }),
       one: { did: { a: 'start=0 promote=0', b: 'start=0 promote=0' } },
@@ -203,7 +203,7 @@ const members: Row[] = [
 
 const counted: Row[] = [
   [
-    'not what a failure stops',
+    'not a dependent that a failure stops',
     {
       resources: dummy('b') + dummy('a', onFail('start', 'stop')),
       constraints: colocation('a', 'b') + location('a', 'two', 50),
@@ -212,7 +212,7 @@ const counted: Row[] = [
     'start b one, stop a one',
   ],
   [
-    'not what is stopped for running twice',
+    'not a dependent that is stopped for being multiply active',
     {
       resources: dummy('b') + dummy('a', meta('a', { 'multiple-active': 'stop_only' })),
       constraints: colocation('a', 'b') + location('a', 'two', 50),
@@ -222,12 +222,12 @@ const counted: Row[] = [
     'start b one, stop a one, stop a two',
   ],
   [
-    'not what is left alone inside a container',
+    'not an untouchable resource inside a container',
     { resources: dummy('a', meta('a', { container: 'b', 'is-managed': 'false' })) + dummy('b'), two: running },
     'start b one',
   ],
   [
-    'in a circle a resource hears itself once more',
+    'in a cycle, the scores of a resource return to it once',
     { resources: dummy('a') + dummy('b'), constraints: colocation('a', 'b', 1) + colocation('b', 'a', -100) },
     'start a two, start b one',
   ],
@@ -235,7 +235,7 @@ const counted: Row[] = [
 
 const promotion: Row[] = [
   [
-    'of equal sums the word of the agent decides',
+    'the score of the agent decides between equal totals',
     {
       resources: clone('c', dummy('a'), promotable),
       constraints: location('c', 'one', 5),
@@ -245,7 +245,7 @@ const promotion: Row[] = [
     'promote a:1 two',
   ],
   [
-    'a preference for what can run nowhere keeps nobody down',
+    'a preference for a resource that runs nowhere prevents no promotion',
     {
       resources: clone('c', dummy('a'), promotable) + dummy('b'),
       constraints: colocation('c', 'b', 20, ofPromoted) + location('b', 'one', '-INFINITY'),
@@ -255,7 +255,7 @@ const promotion: Row[] = [
     'promote a:0 one',
   ],
   [
-    'with fewer instances than nodes a preference counts where the other one is',
+    'with fewer instances than nodes, a preference counts on the node of the primary',
     {
       resources: clone('c', dummy('a'), { ...promotable, ...single }) + clone('d', dummy('b')),
       constraints: colocation('c', 'd', 20, ofPromoted),
@@ -265,7 +265,7 @@ const promotion: Row[] = [
     'promote a:0 one',
   ],
   [
-    'an interleaved one is promoted beside the instance that it must be with',
+    'an interleaved instance is promoted on the node of its primary instance',
     {
       resources: clone('c', dummy('a'), { ...promotable, interleave: 'true' }) + clone('d', dummy('b')),
       constraints: colocation('c', 'd', 'INFINITY', ofPromoted),
@@ -284,7 +284,7 @@ const promotion: Row[] = [
     'stop b:0 one',
   ],
   [
-    'nobody takes the place of one that only the lack of quorum keeps down',
+    'no instance replaces one that only the lack of quorum keeps demoted',
     {
       resources: clone('c', dummy('a'), promotable),
       options: { 'no-quorum-policy': 'demote' },
@@ -295,7 +295,7 @@ const promotion: Row[] = [
     'start a:1 two blocked',
   ],
   [
-    'one that is frozen without quorum stays promoted, although another is fitter',
+    'an instance frozen without quorum stays promoted, although another has a higher score',
     {
       resources: clone('c', dummy('a'), promotable),
       options: { 'no-quorum-policy': 'freeze' },
@@ -306,7 +306,7 @@ const promotion: Row[] = [
     '',
   ],
   [
-    'a preference counts where the other one is although only one node is open to the clone',
+    'a preference counts on the node of the primary, although only one node is eligible for the clone',
     {
       resources: clone('c', dummy('a'), { ...promotable, ...single }) + clone('d', dummy('b')),
       constraints: colocation('c', 'd', 100, 'rsc-role="Unpromoted"') + location('c', 'two', -200),
@@ -316,7 +316,7 @@ const promotion: Row[] = [
     '',
   ],
   [
-    'a group is not promoted just for being beside what it must be with',
+    'a group is not promoted merely for being on the node of its primary',
     {
       resources: clone('c', group('g', dummy('a')), promotable) + dummy('b'),
       constraints: colocation('c', 'b', 'INFINITY', ofPromoted),
