@@ -144,8 +144,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: "a change of a group's owner needs no acknowledgement from the peer",
     file: 'src/core/node/groups/group-state.ts',
-    find: '  group.withdrawnAtVersion = unpublished;',
-    replace: '',
+    find: 'group.configuration = { ...group.configuration, owner }; group.withdrawnAtVersion = unpublished;',
+    replace: 'group.configuration = { ...group.configuration, owner };',
     test: 'test/core/node/groups/reconfigure.test.ts',
   },
   {
@@ -462,8 +462,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a failed stop is forgotten with the daemon',
     file: 'src/core/node/groups/group-driver.ts',
-    find: "persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups }) });",
-    replace: "persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups: [] }) });",
+    find: "name: 'failed-stops.json', content: JSON.stringify({ groups }) });",
+    replace: "name: 'failed-stops.json', content: JSON.stringify({ groups: [] }) });",
     test: 'test/core/node/commands.test.ts',
   },
   {

@@ -146,7 +146,7 @@ describe('the gate', () => {
     };
     const evidence = { kind: 'peerShutDown', peerGeneration: 3 } as const;
     expect(authorizeStart(operation, evidence)).toEqual({ type: 'operation', operation, evidence });
-    expect(() => authorizeStart(operation, undefined)).toThrow('S2: start of vip without evidence');
+    expect(() => authorizeStart(operation, undefined)).toThrow('S2 (evidence): start of vip without evidence');
     for (const action of ['stop', 'status', 'announce'] as const)
       expect(() => authorizeStart({ ...operation, action }, evidence)).toThrow(BrokenInvariant);
   });
