@@ -1,6 +1,6 @@
 /**
- * `npm run bench:addresses`: many addresses at one crash. Each is a line of haresources; the kernel of the surviving node
- * tells when the first and the last of them are there, counted from the crash.
+ * `npm run bench:addresses` measures the takeover of many addresses after one crash. Each address is a line of
+ * haresources. The survivor's kernel reports when the first and the last of them appear.
  */
 import { Command } from 'commander';
 import { enterLab } from '../lab/enter.ts';
@@ -93,7 +93,7 @@ function allOn(host: Host, addresses: readonly string[]): Promise<unknown> {
   );
 }
 
-/** Milliseconds since 1970 at which the kernel told of each new address. */
+/** Returns the times (milliseconds since 1970) at which the kernel reported each new address. */
 function additions(output: string, addresses: readonly string[]): number[] {
   const wanted = new Set(addresses);
   return output.split('\n').flatMap((line) => {

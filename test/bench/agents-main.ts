@@ -1,6 +1,7 @@
 /**
- * Runs inside a machine of the lab, as the daemon does: hands each own agent its start, its monitor and its stop through a
- * real agent host, by turns with one that does nothing. Prints what each took as one line of JSON.
+ * The measuring program of `bench:agents`, which runs inside a lab machine. It sends the start, monitor and stop of
+ * each built-in agent through a real agent host, alternating with an agent that does nothing. It prints the times as
+ * one line of JSON.
  */
 import { readFileSync } from 'node:fs';
 import { groupKey } from '../../src/core/base/types.ts';
@@ -11,16 +12,16 @@ import type { AgentAction, OperationResult } from '../../src/ports/agents.ts';
 export interface Taken {
   readonly agent: string;
   readonly action: 'start' | 'status' | 'stop';
-  /** From its beginning to its end, as the host tells it. */
+  /** The duration, as the agent host reports it. */
   readonly ms: number;
-  /** That the host had a processor meanwhile. */
+  /** The CPU time of the agent host during the operation. */
   readonly processorMs: number;
 }
 
 const [, , rounds = '100'] = process.argv;
 const held = '192.168.1.51';
 
-/** `Dummy` writes a note and does nothing else. */
+/** The agents with their parameters. `Dummy` only writes a state note. */
 const agents: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Dummy: {},
   IPaddr: { ip: '192.168.1.50', cidr_netmask: '24', nic: 'eth0' },
@@ -61,7 +62,7 @@ function run(name: string, action: AgentAction): Promise<OperationResult> {
   });
 }
 
-/** The first number of schedstat: nanoseconds on a processor (Documentation/scheduler/sched-stats.rst). */
+/** Returns a process's CPU time from the first field of schedstat (Documentation/scheduler/sched-stats.rst). */
 const processorMs = (pid: number): number =>
   Number(readFileSync(`/proc/${pid}/schedstat`, 'latin1').split(' ')[0]) / 1e6;
 

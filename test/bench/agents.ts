@@ -1,7 +1,7 @@
 /**
- * `npm run bench:agents`: what the start, the monitor and the stop of each own agent take through the agent host, by turns with
- * one that does nothing. On a busy machine the median tells how long a host waits for a processor; what it then uses tells
- * the work of the agent.
+ * `npm run bench:agents` measures the start, monitor and stop of each built-in agent through the agent host,
+ * alternating with an agent that does nothing. On a busy machine, the duration mostly shows the wait for a CPU, and the
+ * CPU time shows the agent's work.
  */
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:cli`: how long `crm` takes for what people type most, beside Node.js that does nothing and, with
- * `--crmsh PROGRAM`, beside crmsh on the same file. They take turns, so that whatever else runs slows all of them.
+ * `npm run bench:cli` measures the most common `crm` commands against an empty Node.js program and, with `--crmsh
+ * PROGRAM`, against crmsh on the same file. The programs alternate, so that other load slows them equally.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

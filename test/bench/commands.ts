@@ -1,7 +1,7 @@
 /**
- * `npm run bench:commands`: how long short commands take where no daemon runs, beside Node.js that does nothing. With
- * `--beside DIRECTORY` (dist/bin of another build) that build's commands take turns with these. Then what agents call in their
- * monitors, beside a program that does nothing.
+ * `npm run bench:commands` measures short commands without a daemon against an empty Node.js program. With `--beside
+ * DIRECTORY` (dist/bin of another build), that build's commands alternate with these. It then measures the commands
+ * that agents call in their monitors.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -55,7 +55,7 @@ const rows = tried.map(({ name, tookMs }) => {
 });
 console.log(formatTable(['command', 'median ms', 'min', 'max', 'of Node.js'], rows));
 
-/** As a running daemon keeps it. */
+/** A run directory with the files that a running daemon keeps. */
 const running = mkdtempSync(join(tmpdir(), 'pairbeat-monitors-'));
 writeFileSync(join(running, 'heartbeat.pid'), `${process.pid}\n`);
 const files = createAttributeFiles(join(running, 'known'), { self: 'node1', peer: 'node2' }, (error) => {

@@ -1,6 +1,6 @@
 /**
- * What a product must offer to be measured. The benchmark does not know how it works: it makes a host crash or asks
- * for a change, and looks at the client. One contender object lives as long as its lab.
+ * The interface of a product that the failover benchmarks measure. The benchmark only crashes hosts or requests moves,
+ * and watches the client. A contender object lives as long as its lab.
  */
 import type { Host } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -15,21 +15,21 @@ export interface Timers {
 
 export interface Contender {
   readonly name: string;
-  /** Starts the product on a host; node1 is the preferred owner and takes the address back when it returns. */
+  /** Starts the product on a host. node1 is the preferred owner, and the address fails back to it. */
   readonly start: (host: Host) => Promise<void>;
-  /** Graceful stop, returns when the product has ended. */
+  /** Stops the product cleanly and resolves when it has exited. */
   readonly stop: (host: Host) => Promise<void>;
-  /** Asks the host to hand its resources over and stay up; absent where the product has no such command. */
+  /** Makes the host hand its resources over and stay up. It is absent if the product has no such command. */
   readonly standby?: (host: Host) => Promise<void>;
-  /** Brings the address back to node1 after a standby. */
+  /** Moves the address back to node1 after a standby. */
   readonly takeBack?: (lab: Lab) => Promise<void>;
-  /** Returns when both nodes have seen each other and nothing is under way. */
+  /** Resolves when both nodes have seen each other and are idle. */
   readonly settled: (lab: Lab) => Promise<void>;
 }
 
 export interface ContenderFactory {
   readonly name: string;
-  /** Why it cannot run here, or undefined. */
+  /** Returns the reason why the product cannot run here, if any. */
   readonly unavailable: (timers: Timers) => string | undefined;
   readonly create: (lab: Lab, timers: Timers) => Contender;
 }

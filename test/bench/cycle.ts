@@ -1,6 +1,6 @@
 /**
- * One contender in one lab, taken through its events again and again. Every cycle begins and ends with both nodes up
- * and the address on node1, so that contenders can take turns cycle by cycle in the same run.
+ * Runs one contender in one lab through repeated failover cycles. Every cycle begins and ends with both nodes up and
+ * the address on node1, so that contenders can alternate within one run.
  */
 import { createLab, type Lab } from '../lab/lab.ts';
 import { sleep } from '../lab/machine.ts';
@@ -13,21 +13,21 @@ export const benchEvents: readonly BenchEvent[] = ['crash', 'failback', 'standby
 
 export interface Sample {
   readonly event: BenchEvent;
-  /** The client's longest silence. */
+  /** The client's longest outage. */
   readonly outageMs: number;
-  /** Two hosts answered for the address at the same time, in milliseconds. */
+  /** The milliseconds in which two hosts answered for the address. */
   readonly doubleOwnerMs: number;
-  /** The address was not where it belonged when the event began: it had moved by itself. Not an outage of the event. */
+  /** Set if the address had moved by itself before the event began. Such a run does not count. */
   readonly strayed: boolean;
-  /** How long the machine kept even the probe, at a higher priority, from running. */
+  /** The longest stall of the probe itself, despite its higher priority. */
   readonly stallMs: number;
 }
 
 export interface Standing {
-  /** Times that the address changed its owner although nothing had happened. */
+  /** The number of times that the address moved without any event. */
   readonly moves: number;
   readonly longestMs: number;
-  /** How long the machine kept even the probe, at a higher priority, from running. */
+  /** The longest stall of the probe itself, despite its higher priority. */
   readonly stallMs: number;
 }
 
@@ -37,7 +37,7 @@ export class Bench {
   readonly timers: Timers;
   private readonly restMs: number;
   private readonly probe: Probe;
-  /** Looks for two owners every 2 ms, and takes a share of the processors for it. */
+  /** The observer that checks for two owners every 2 ms, which costs CPU time. */
   private readonly observer: Observer | undefined;
 
   private constructor(
@@ -56,7 +56,7 @@ export class Bench {
     this.observer = observer;
   }
 
-  /** `restMs`: between a start of the pair and the next event. */
+  /** Opens the benchmark. `restMs` is the pause between a start of the pair and the next event. */
   static async open(factory: ContenderFactory, timers: Timers, { restMs = 0, isWatched = true } = {}): Promise<Bench> {
     const lab = await createLab();
     const contender = factory.create(lab, timers);
@@ -68,13 +68,13 @@ export class Bench {
     return bench;
   }
 
-  /** Crash and failback are two halves of one cycle, so are a stop and the failback after it. */
+  /** Runs one cycle: the event, and the failback after it. */
   async cycle(event: 'crash' | 'standby' | 'stop'): Promise<Sample[]> {
     if (event === 'crash') return this.crashCycle();
     return event === 'stop' ? this.stopCycle() : this.standbyCycle();
   }
 
-  /** Does nothing for a while, and counts how often the address moved all the same. */
+  /** Waits without any event, and counts how often the address moves anyway. */
   async stand(durationMs: number): Promise<Standing> {
     const fromUs = this.lab.nowUs();
     await sleep(durationMs);
@@ -150,7 +150,7 @@ export class Bench {
     };
   }
 
-  /** A cluster is hardly ever moved in the second of its start. And keepalives must not be in step with the events. */
+  /** Waits a random time, so that events follow neither the start nor the rhythm of the keepalives. */
   private anyMoment(): Promise<void> {
     return sleep(this.restMs + Math.random() * this.timers.keepaliveMs);
   }

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:failover`: how long a client is without its address when a host crashes, gives the address away, is
- * stopped, or comes back. With `--peers` the established tools run in the same minutes, taking turns cycle by cycle,
- * so that the noise of the machine falls on all of them.
+ * `npm run bench:failover` measures a client's outage when a host crashes, hands over, is stopped or returns. With
+ * `--peers`, the established products run too, alternating cycle by cycle, so that the machine's noise affects all of
+ * them equally.
  */
 import { Command } from 'commander';
 import { enterLab } from '../lab/enter.ts';
@@ -35,9 +35,9 @@ interface Row {
   readonly event: BenchEvent;
   readonly outagesMs: readonly number[];
   readonly doubleOwnerMs: number;
-  /** Runs that do not count, for the address had moved by itself before. */
+  /** The runs that do not count because the address had moved by itself. */
   readonly strayed: number;
-  /** The longest that the machine itself stood still during one of the runs. */
+  /** The longest stall of the machine in any of the runs. */
   readonly stallMs: number;
 }
 
@@ -141,7 +141,10 @@ function printTable(rows: readonly Row[]): void {
   console.log(formatTable(header, cells, 3));
 }
 
-/** A crash beside its crash, every planned move beside its graceful stop, with the same timers in the same run. */
+/**
+ * Returns the ratio to keepalived with the same timers: to its crash for a crash, and to its clean stop for a planned
+ * move.
+ */
 function shareOfKeepalived(row: Row, rows: readonly Row[]): string {
   const event = row.event === 'crash' ? 'crash' : 'stop';
   const peer = rows.find(
@@ -157,7 +160,7 @@ function parseTimers(text: string): Timers {
   return { keepaliveMs: Number(match[1]), deadtimeMs: Number(match[2]) };
 }
 
-/** Progress goes to stderr, so that stdout is the result alone. */
+/** Prints progress to stderr, so that stdout has only the result. */
 function note(text: string): void {
   process.stderr.write(`${text}\n`);
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:guardian`: the daemon of the owner is killed, its machine lives on. Its guardian must let go of the
+ * `npm run bench:guardian` kills the owner's daemon while its machine keeps running. The guardian must release the
  * address before the peer starts it. Long timers run in several labs at once, because every run takes a deadtime.
  */
 import { join } from 'node:path';
@@ -22,7 +22,10 @@ interface Options {
 }
 
 interface Run {
-  /** After the kill: last answer of the old owner, and the start at the peer by its journal. */
+  /**
+   * The time from the kill to the old owner's last reply. The next field is the time to the peer's start, from its
+   * journal.
+   */
   readonly releasedMs: number;
   readonly startedMs: number;
   readonly doubleOwnerQuestions: number;
@@ -89,7 +92,7 @@ async function killOnce(pair: Pair, observer: Awaited<ReturnType<typeof openPair
     (owner) => owner === 'node1',
     patienceMs,
   );
-  // Not in step with the keepalives.
+  // Avoid the rhythm of the keepalives.
   await sleep(Math.random() * pair.options.keepaliveMs);
   const atUs = lab.nowUs();
   pair.daemon(node1).kill('SIGKILL');
@@ -102,7 +105,7 @@ async function killOnce(pair: Pair, observer: Awaited<ReturnType<typeof openPair
   const released = (await observer.owners(atUs)).findLast((spell) => spell.owner === 'node1')!.toUs;
   const started = await startOf(node2, atUs);
   const doubles = await observer.doubleOwners(atUs);
-  // Back to the beginning: the guardian has ended with its daemon, node1 takes its address home.
+  // Restore the start state: the guardian has exited, and the address fails back to node1.
   await sleep(500);
   await pair.start(node1);
   await pair.settled(patienceMs);

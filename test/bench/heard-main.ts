@@ -1,4 +1,4 @@
-/** Prints when each datagram came to the port of heartbeat: `MILLISECONDS ADDRESS`. Started in a machine of the lab. */
+/** Prints `MILLISECONDS ADDRESS` for each datagram that arrives on the heartbeat port. It runs in a lab machine. */
 import { createSocket } from 'node:dgram';
 import { bootTimeUs } from '../lab/libc.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The real Heartbeat 3.0.6 with its own configuration and its own IPaddr2 agent. It cannot start resources within its
- * first ten seconds, so its cycles are slow; below 50 ms of keepalive its resources move by themselves.
+ * The benchmark contender Heartbeat 3.0.6, with its own configuration and IPaddr2 agent. It starts no resources in its
+ * first ten seconds, so its cycles are slow. Below a keepalive of 50 ms, its resources move by themselves.
  */
 import { cpSync, lstatSync } from 'node:fs';
 import { findCommand } from '../lab/enter.ts';
@@ -48,10 +48,10 @@ function createHeartbeat(timers: Timers): Contender {
   };
 }
 
-/** A host that starts again has its links already (ldirectord's script is one), and Node.js refuses to copy them twice. */
+/** A rebooted host already has its symbolic links, and Node.js refuses to copy them again. */
 const isLink = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
 
-/** Both nodes active and no resource on its way: only then does it accept a request. */
+/** Waits until both nodes are active and no resource is in transition. Only then does Heartbeat accept a request. */
 async function settled(lab: Lab): Promise<void> {
   const giveUpAt = Date.now() + 90_000;
   for (;;) {

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:idle`: what a pair costs that has nothing to do. One group, one link, two ping addresses; processor time and
- * memory of the daemon and of the agent host of one of the two nodes, over some seconds after the pair has come to rest. Beside it
- * Node.js that does nothing but exchange signed datagrams: on a virtual machine both vary twofold and more from day to day.
+ * `npm run bench:idle` measures the CPU time and memory of an idle daemon and agent host, with one group, one link and
+ * two ping nodes. It compares them with a minimal Node.js program that only exchanges signed datagrams, because on a
+ * virtual machine both vary by a factor of two from day to day.
  */
 import { join } from 'node:path';
 import { Command } from 'commander';
@@ -26,7 +26,7 @@ interface Cost {
   readonly pssMb: number;
 }
 
-/** The rest after the start: the first collections of garbage, code that is compiled when it has run often enough. */
+/** The wait for the first garbage collections and for JIT compilation. */
 const warmUpMs = 5000;
 
 const program = new Command('bench:idle')
@@ -100,7 +100,10 @@ async function measureBareNode(keepaliveMs: string, seconds: number): Promise<nu
   }
 }
 
-/** Of all its threads so far, to the nanosecond: the ticks of /proc/PID/stat are as long as an idle host works in two seconds. */
+/**
+ * Returns the CPU time of all threads in nanosecond resolution. The ticks of /proc/PID/stat are too coarse for an idle
+ * process.
+ */
 async function runTimeMs(host: Host, pid: number): Promise<number> {
   const { stdout } = await host.exec(['sh', '-c', 'cat /proc/"$1"/task/*/schedstat', 'sh', String(pid)]);
   const lines = stdout.trim().split('\n');

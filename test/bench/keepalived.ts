@@ -1,7 +1,6 @@
 /**
- * keepalived (VRRP version 3) with the given advertisement interval and otherwise its defaults: the fastest of the
- * established tools on an address. Its detection time follows from the interval: three of them and a skew of
- * (256 - priority) / 256 of one.
+ * The benchmark contender keepalived (VRRP version 3), with the given advertisement interval and otherwise its
+ * defaults. It detects a failure after three intervals plus a skew of (256 - priority) / 256 of an interval.
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:load`: short timers on a busy machine. Busy loops take every core while the pair stands; every time the
- * address moves by itself is a false failover. Then the owner crashes, again and again, under the same load.
+ * `npm run bench:load` measures short timers while busy loops use every core. It first counts false failovers of an
+ * undisturbed pair, and then crashes the owner repeatedly under the same load.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -70,7 +70,7 @@ await enterLab(import.meta.url, async () => {
   return quiet.moves === 0 && strayed === 0 ? 0 : 1;
 });
 
-/** The last words of both logs: why did it move, or fall silent? */
+/** Returns the end of both logs, which shows why the address moved or stopped answering. */
 function whatNodesSaid(bench: Bench): string {
   const warnings = bench.lab.hosts.flatMap((host) => {
     const lines = readFileSync(join(host.logDirectory, 'ha-log'), 'utf8').split('\n');

@@ -1,4 +1,4 @@
-/** The real Pacemaker over Corosync, with one address and no fencing, as its tutorials begin. */
+/** The benchmark contender Pacemaker with Corosync, with one address and no fencing, as in its tutorials. */
 import { eventually, waitTimeoutMs } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -6,7 +6,7 @@ import { missingPrograms, RealPacemaker } from '../pacemaker/real-pacemaker.ts';
 import type { Contender, ContenderFactory, Timers } from './contender.ts';
 import { addressCib } from './pairbeat-crm.ts';
 
-/** On the private network of the lab. */
+/** The nodes' addresses on the lab's private network. */
 const places = [
   { name: 'node1', address: '192.168.1.6' },
   { name: 'node2', address: '192.168.1.8' },

@@ -1,4 +1,4 @@
-/** Pairbeat in crm mode, with the same address and the same link. */
+/** The benchmark contender Pairbeat in crm mode, with one address and one link. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Pair } from '../lab/pair.ts';

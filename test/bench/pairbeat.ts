@@ -1,4 +1,4 @@
-/** Pairbeat itself, with one address and, as the others have it, one link. */
+/** The benchmark contender Pairbeat in haresources mode, with one address and one link like the others. */
 import { existsSync } from 'node:fs';
 import type { Host } from '../lab/host.ts';
 import { Pair, program } from '../lab/pair.ts';

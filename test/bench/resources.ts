@@ -1,7 +1,7 @@
 /**
- * `npm run bench:resources`: how long a pair takes to start many stock Dummy resources, from the command that configures them until
- * the last one runs; how late keepalives are meanwhile; and what all processes of a host need afterwards. With `--pacemaker` beside real
- * Pacemaker, one after the other, with the same file and the same command.
+ * `npm run bench:resources` measures a pair with many stock Dummy resources: the time from the configuring command
+ * until the last one runs, the delay of keepalives meanwhile, and the memory afterwards. With `--pacemaker`, it then
+ * runs Pacemaker with the same file and command.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,16 +29,16 @@ interface Product {
   readonly name: string;
   readonly start: (lab: Lab) => Promise<void>;
   readonly command: (name: string, ...args: readonly string[]) => readonly string[];
-  /** Its processes, by their command lines. */
+  /** Recognizes the product's processes by their command lines. */
   readonly isOwn: (argv: readonly string[]) => boolean;
 }
 
 interface Row {
   readonly product: string;
   readonly startedS: number;
-  /** The longest time in which a host said nothing; only where it speaks to the port of heartbeat. */
+  /** The longest time without a packet from a host. It is measured only on the heartbeat port. */
   readonly longestSilenceMs: number | undefined;
-  /** Of each host at each reading. */
+  /** The memory of each host at each reading. */
   readonly hosts: readonly Memory[];
 }
 
@@ -47,9 +47,9 @@ interface Memory {
   readonly pssMb: number;
 }
 
-/** For processes to come to rest after a start. */
+/** The time for the processes to become idle after the start. */
 const restMs = 5000;
-/** Memory rises and falls with the garbage of monitors: it is read once a second, and the most counts. */
+/** Memory varies with the garbage of monitors, so it is read once a second and the maximum counts. */
 const readings = 30;
 const options = new Command('bench:resources')
   .description('start of many resources: time, late keepalives, memory')
@@ -60,7 +60,7 @@ const options = new Command('bench:resources')
   .parse()
   .opts<Options>();
 
-/** Nobody is to be taken for dead while the machine is busy with starting. */
+/** The deadtime is long, so that no node is declared dead while the machine is busy. */
 const timers: Timers = { keepaliveMs: Number(options.keepalive), deadtimeMs: 20 * Number(options.keepalive) };
 
 const pairbeat: Product = {
@@ -153,7 +153,7 @@ function sectionsOf(count: number): ReadonlyArray<readonly [section: string, tex
   ];
 }
 
-/** The agent keeps a file for each resource that runs. */
+/** Counts the running resources by the agent's state files. */
 function running({ hosts }: Lab): number {
   return hosts.flatMap((host) => readdirSync(host.path('/run'))).filter((file) => file.startsWith('bench-d')).length;
 }
@@ -182,7 +182,10 @@ function longestSilence(heard: string, fromMs: number, toMs: number): number | u
   return longest === undefined ? undefined : round(longest);
 }
 
-/** Of the processes that stay: between fork and exec an agent has the command line, and all the memory, of its parent. */
+/**
+ * Reads the memory of the permanent processes only. Between fork and exec, an agent has its parent's command line and
+ * memory.
+ */
 async function readMemory({ hosts }: Lab, { isOwn }: Product): Promise<Memory[]> {
   const pidsOn = (host: Host): number[] => host.processes().flatMap(({ argv, pid }) => (isOwn(argv) ? [pid] : []));
   const before = hosts.flatMap(pidsOn);

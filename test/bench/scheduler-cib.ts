@@ -36,7 +36,7 @@ function groupXml(group: number): string {
   return `<group id="grp${group}">${members.join('')}</group>`;
 }
 
-/** Odd groups go with the even one before them, which has the location that counts. */
+/** Returns a group's constraints. An odd group is colocated with the even one before it, whose location decides. */
 function constraintsXml(group: number): string[] {
   const location = `<rsc_location id="loc${group}" rsc="grp${group}" node="${home(group)}" score="100"/>`;
   if (group % 2 === 0) return [location];

@@ -77,7 +77,7 @@ function measure(primitives: number, history: boolean, shareMs: number): Measure
   writeFileSync(file, xml);
   const beganMs = performance.now();
   const isTime = (share: number): boolean => performance.now() - beganMs < shareMs * share;
-  // The first decisions of a process are slow; a daemon has made many.
+  // The first runs of a process are slow, and a real planner has already made many.
   const warm: number[] = [];
   let actions = 0;
   while (warm.length < 3 || (warm.length < 60 && isTime(0.4))) {
@@ -108,7 +108,7 @@ function decideOnce(xml: string): number {
   return decide(parsed.value.cib, { nowS: 1_700_000_000, md5 }).transition.length;
 }
 
-/** @returns the processor time that it took; undefined when time ran out before its end. */
+/** Returns the CPU time of a program, or `undefined` if time ran out before it finished. */
 function runProgram(command: string, args: readonly string[]): number | undefined {
   const beforeMs = childrenMs();
   const ended = spawnSync(command, args, {
@@ -124,7 +124,7 @@ function runProgram(command: string, args: readonly string[]): number | undefine
   return childrenMs() - beforeMs;
 }
 
-/** Processor time of all children that have ended: fields 16 and 17 of proc(5), in hundredths of a second. */
+/** Returns the CPU time of all exited children, from fields 16 and 17 of proc(5). */
 function childrenMs(): number {
   const fields = readFileSync('/proc/self/stat', 'utf8').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[13]) + Number(fields[14])) * 10;

@@ -1,7 +1,7 @@
 /**
- * `npm run bench:shares`: an address that both nodes answer (CLUSTERIP), 200 client addresses, 400 new connections and 400
- * datagrams a second. What becomes of them at rest, while shares and the director move, and when a node dies; and how evenly
- * random clients are divided.
+ * `npm run bench:shares` measures a CLUSTERIP address with 200 client addresses, 400 new connections and 400 datagrams
+ * a second. It measures losses when idle, while shares and the director move, and when a node dies. It also measures
+ * how evenly random clients are distributed.
  */
 import { Command } from 'commander';
 import { clientAddresses, giveAddresses, holdersOf, serve, startLoad } from '../lab/agents/shares.ts';
@@ -22,7 +22,7 @@ const words = { director: '8', 'shared hardware address': '8::mac' } as const;
 interface Row {
   readonly what: string;
   readonly report: LoadReport;
-  /** From the death of a node until every client was answered again. */
+  /** The time from the death of a node until every client was answered again. */
   readonly takenOverMs?: number;
 }
 
@@ -55,7 +55,7 @@ await enterLab(import.meta.url, async () => {
   return 0;
 });
 
-/** A run takes minutes: what is there already is worth seeing, and why connections failed tells whose fault it was. */
+/** Prints a row at once, with the reasons of failed connections, because a run takes minutes. */
 function told(row: Row): Row {
   const reasons = new Map<string, number>();
   for (const reason of row.report.connections.failed) reasons.set(reason, (reasons.get(reason) ?? 0) + 1);
@@ -79,7 +79,7 @@ async function openPair(options: string) {
   const [node1, node2] = [lab.host('node1'), lab.host('node2')];
   await parts(pair, node1, (holders) => holders.includes('node1') && holders.includes('node2'));
   await serve(lab.hosts, address);
-  // The nodes have found each other by then.
+  // Wait until the nodes have found each other.
   await sleep(2500);
   return { lab, pair, node1, node2 };
 }
@@ -99,7 +99,7 @@ async function order(pair: Pair, host: Host, name: string, ...words: readonly st
 
 async function measure(mode: string, options: string): Promise<Row[]> {
   const rows: Row[] = [];
-  /** `act` may answer when a node died. */
+  /** Measures during an action. The action may return the time at which a node died. */
   const during = async (client: Machine, what: string, act: () => Promise<unknown>): Promise<void> => {
     const load = startLoad(client, address, rate, clientAddresses);
     await sleep(3000);
@@ -137,7 +137,7 @@ async function measure(mode: string, options: string): Promise<Row[]> {
   return rows;
 }
 
-/** As the kernel divides them, twenty times other clients. */
+/** Measures the kernel's distribution for twenty sets of clients. */
 async function divide(): Promise<number[]> {
   const { lab } = await openPair(words.director);
   const halves: number[] = [];

@@ -1,4 +1,4 @@
-/** Median, extremes and tables for figures in milliseconds. */
+/** Computes the median and the extremes of measurements in milliseconds, and formats tables. */
 export interface Summary {
   readonly runs: number;
   readonly medianMs: number;
@@ -15,7 +15,7 @@ export function summarize(values: readonly number[]): Summary {
 
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
-/** Columns as wide as their longest cell; numbers (all but the first columns) to the right. */
+/** Formats a table. All columns except the first ones are right-aligned. */
 export function formatTable(header: readonly string[], rows: readonly (readonly string[])[], textColumns = 1): string {
   const widths = header.map((title, column) =>
     Math.max(title.length, ...rows.map((row) => (row[column] ?? '').length)),

@@ -1,6 +1,6 @@
 /**
- * `npm run bench:steps`: how long the daemon is busy with one event when it has many groups, recorder included. Meanwhile it neither
- * hears nor speaks. Two nodes in one process, without sockets and disks, with the flags of V8 that the daemon has.
+ * `npm run bench:steps` measures how long one event blocks a daemon with many groups, including the journal. It runs
+ * two nodes in one process, without sockets and disks, with the daemon's V8 flags.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -90,7 +90,7 @@ interface Daemon {
   readonly recorder: ReturnType<typeof createFlightRecorder>;
   readonly inbox: EngineEvent[];
   readonly running: Set<string>;
-  /** Answers of agents that were taken together so far. */
+  /** The number of agent results in the current batch. */
   inARow: number;
   alive: boolean;
 }
@@ -174,7 +174,7 @@ function timed(
   work: (effects: EngineEffect[]) => void,
 ): void {
   const effects: EngineEffect[] = [];
-  // Processor time: whatever else the machine does meanwhile counts for nothing.
+  // Measure CPU time, so that other load does not count.
   const from = process.cpuUsage();
   work(effects);
   for (const effect of effects) self.recorder.effect(world.nowUs, effect);

@@ -1,4 +1,4 @@
-/** What the kernel says about configured IPv4 addresses, over rtnetlink: its notifications, and a list on request. */
+/** Reads the IPv4 addresses of a machine from the kernel over rtnetlink, as notifications and as a list. */
 import { libc } from '../lab/libc.ts';
 
 const RTM_NEWADDR = 20;
@@ -10,7 +10,7 @@ const IFA_LOCAL = 2;
 const AF_INET = 2;
 const MSG_DONTWAIT = 0x40;
 
-/** For `routeSocketOf`: notifications of IPv4 addresses. */
+/** The multicast group of IPv4 address notifications, for `routeSocketOf`. */
 export const addressGroup = 0x10;
 
 export interface AddressNews {
@@ -20,7 +20,7 @@ export interface AddressNews {
 
 const buffer = Buffer.alloc(65_536);
 
-/** Everything that waits in a socket with notifications. */
+/** Reads all notifications that are queued in the socket. */
 export function readAddressNews(fd: number): AddressNews[] {
   const news: AddressNews[] = [];
   for (let size = receive(fd); size > 0; size = receive(fd)) {
@@ -33,7 +33,7 @@ export function readAddressNews(fd: number): AddressNews[] {
   return news;
 }
 
-/** The IPv4 addresses that are configured now; asked on a socket without notifications. Undefined if it says nothing. */
+/** Lists the current IPv4 addresses on a socket without notifications. Returns `undefined` if there is no answer. */
 export function listAddresses(fd: number): Set<string> | undefined {
   const request = Buffer.alloc(24);
   request.writeUInt32LE(24, 0);

@@ -1,9 +1,9 @@
 /**
- * The fence device of the lab: a management board that really cuts the power of a host, and can do so badly. On a node it
- * is a script of the kind `external/board`; its other half is here, outside the nodes. They talk through a directory that
- * both nodes share, which stands for a management network of its own. What the board does and what it answers are two
- * things: it can act and stay silent, or answer that it has failed after it has acted. It never says that it has done what
- * it has not: no cluster can be right about that.
+ * The fence device of the chaos test: a simulated BMC that really cuts a host's power, and can misbehave.
+ *
+ * Each node has a plugin `external/board`, which talks to this code through a shared directory that stands for a
+ * management network. The device can act without answering, or report a failure after it has acted. It never reports a
+ * false success, because no cluster can be safe against that.
  */
 import { closeSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,10 +14,10 @@ import { type ChaosNode, nodeNames } from './configuration.ts';
 import type { Supervisor } from './supervisor.ts';
 
 export interface BoardMood {
-  /** Before it acts. */
+  /** The delay before it acts. */
   readonly delayMs: number;
   readonly acts: boolean;
-  /** `nothing`: it hangs, and the caller gives up. */
+  /** The reported result. With `nothing`, it hangs until the caller times out. */
   readonly answers: 'success' | 'failure' | 'nothing';
 }
 
@@ -35,7 +35,7 @@ const lookEveryMs = 5;
 
 export class Board {
   readonly requests: BoardRequest[] = [];
-  /** What the lab itself could not do. */
+  /** The errors of the lab itself. */
   readonly troubles: string[] = [];
   mood: BoardMood = soundBoard;
   private readonly directory: string;
@@ -64,7 +64,7 @@ export class Board {
     closeSync(this.file);
   }
 
-  /** One request after the other, as a board with one processor does. */
+  /** Handles one request at a time, as a real BMC does. */
   private async serve(): Promise<void> {
     const buffer = Buffer.alloc(4096);
     let text = '';
@@ -93,13 +93,16 @@ export class Board {
   }
 }
 
-/** Lines of `ha.cf` and `pairbeat.conf` for a pair with the board. */
+/** The lines of `ha.cf` and `pairbeat.conf` for a pair with this device. */
 export const boardConfiguration = {
   haCf: [`stonith_host * external/board hostlist=${nodeNames.join()}`],
   pairbeat: ['fence_timeout 3', 'fence_delay 1', 'fence_probe_interval 5'],
 } as const;
 
-/** Longest way to a confirmed success once the board is sound again: a request under way, the pause of the core, one more. */
+/**
+ * The longest time to a confirmed success after a repair: one running request, the core's back-off, and one more
+ * request.
+ */
 export const boardBoundMs = 3000 + 1000 + 8000 + 3000;
 
 export function installBoard(host: Host, sharedDirectory: string): void {

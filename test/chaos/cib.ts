@@ -1,13 +1,13 @@
-/** What crm mode manages in a chaos round: the two groups of haresources, and on demand a resource with a promoted side. */
+/** The CIB of a chaos round in crm mode: the same two groups as in haresources, and optionally a promotable clone. */
 import { groups, nodeNames, type ProtectionKind, times } from './configuration.ts';
 
-/** Where the stock agent `ocf:pacemaker:Stateful` writes down whether it is promoted. */
+/** The file in which the stock agent `ocf:pacemaker:Stateful` records its role. */
 export const roleFile = '/run/chaos-db.state';
 export const roleAgent = '/usr/lib/ocf/resource.d/pacemaker/Stateful';
-/** Its primitive, and the attribute in which it keeps its promotion score. */
+/** The name of the clone's primitive, which also names its promotion score. */
 export const roleName = 'db';
 export const roleScore = `master-${roleName}`;
-/** This group is where the promoted instance is. */
+/** The group that is colocated with the promoted instance. */
 export const groupWithRole = groups[1]!;
 
 const milliseconds = (ms: number): string => `${ms}ms`;
@@ -30,7 +30,7 @@ function monitor(id: string, intervalMs = times.monitorIntervalMs, more = ''): s
   return `<op id="${id}-monitor" name="monitor" interval="${milliseconds(intervalMs)}" timeout="${milliseconds(times.stopTimeoutMs)}" ${more}/>`;
 }
 
-/** The same two groups at home on the same nodes, with the same times. */
+/** Returns the CIB, with the same preferred nodes and timeouts as in haresources mode. */
 export function cibOf(protection: ProtectionKind, roles: boolean): string {
   const resources = groups.map(({ address, service }) => {
     const ip = `ip-${service}`;
@@ -56,7 +56,7 @@ export function cibOf(protection: ProtectionKind, roles: boolean): string {
 `;
 }
 
-/** Of the same interval there may be one monitor only. */
+/** Each monitor needs a different interval. */
 const monitors = ['Promoted', 'Unpromoted']
   .map((role, at) => monitor(`${roleName}-${role}`, times.monitorIntervalMs + at, `role="${role}"`))
   .join('');

@@ -1,9 +1,9 @@
 /**
- * A wall clock for each daemon that can be put forward and back while it runs, without touching the machine's. libfaketime (a
- * package of Debian) answers for CLOCK_REALTIME; the monotonic clocks and timers are the kernel's own. It keeps shared
- * memory that a killed process leaves behind, so each daemon gets a /dev/shm of its own, which ends with it.
+ * Gives each daemon a wall clock that can be changed while it runs, without touching the machine's.
  *
- * The agent host has the machine's clock: it begins with an empty environment. It reads the wall clock for its log only.
+ * libfaketime overrides CLOCK_REALTIME, and the monotonic clocks and timers stay real. The library leaves shared memory
+ * behind when a process is killed, so each daemon gets its own /dev/shm. The agent host starts with an empty
+ * environment and keeps the real clock, which it uses only for its log.
  */
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ const libraries = ['x86_64-linux-gnu/', 'aarch64-linux-gnu/', '']
   .map((architecture) => `/usr/lib/${architecture}faketime/libfaketimeMT.so.1`)
   .concat('/usr/lib64/faketime/libfaketimeMT.so.1');
 
-/** Undefined where it is not installed: the daemons then have the machine's clock. */
+/** The path of libfaketime. If it is not installed, the daemons use the machine's clock. */
 const library = libraries.find((file) => existsSync(file));
 
 const clockFile = 'chaos/clock';
@@ -22,15 +22,15 @@ export function clockProblem(): string | undefined {
   return library === undefined ? 'libfaketime is not installed' : undefined;
 }
 
-/** By how much the wall clock of the daemons of this host is away from the machine's, from now on. */
+/** Sets the offset of this host's daemons from the real wall clock. */
 export function setClock(host: Host, seconds: number): void {
-  // The daemon may look at any moment: it must never find half a file.
+  // Replace the file atomically, because the daemon may read it at any moment.
   host.writeFile(`${clockFile}.new`, `${seconds < 0 ? '' : '+'}${seconds}\n`);
   const file = join(host.configurationDirectory, clockFile);
   renameSync(`${file}.new`, file);
 }
 
-/** The program, with the clock that can be set. It keeps its process id. */
+/** Wraps a command so that it uses the adjustable clock. The process ID stays the same. */
 export function withClock(argv: readonly string[]): string[] {
   if (library === undefined) return [...argv];
   const variables = [

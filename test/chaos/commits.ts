@@ -1,6 +1,6 @@
 /**
- * Somebody who changes the configuration five times a second, on either node, whatever happens to them. What he is told to be on both is
- * never lost; and when the pair is whole, both soon go by the same again.
+ * Commits a CIB change five times a second during a chaos round, on either node. A change that was acknowledged on both
+ * nodes must never be lost, and after each recovery both nodes must soon have the same CIB.
  */
 import { waitTimeoutMs } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
@@ -9,24 +9,24 @@ import { change, optionIn, readFrom, withOption } from '../lab/live-configuratio
 import { sleep } from '../lab/machine.ts';
 
 const everyMs = 200;
-/** Each change leaves a mark of its own, until the one after so many takes its place. */
+/** Each change sets its own marker, which is reused after this many changes. */
 const marksKept = 50;
 const lookEveryMs = 50;
 
 export interface CommitCount {
-  /** On both nodes, on one only, and refused or without an answer. */
+  /** The number of commits that reached both nodes. The next fields count those on one node, and those that failed. */
   readonly both: number;
   readonly one: number;
   readonly refused: Readonly<Record<string, number>>;
-  /** How long the nodes had different configurations at most, once the pair was whole. */
+  /** The longest time for which the configurations differed after a recovery. */
   readonly agreedMs: number;
-  /** Each a sentence. */
+  /** The violations, each as a sentence. */
   readonly troubles: readonly string[];
 }
 
 export class Committer {
   readonly #hosts: readonly Host[];
-  /** By the name of the mark: the last change that was said to be on both nodes. */
+  /** The last change that was acknowledged on both nodes, by marker. */
   readonly #committed = new Map<string, number>();
   readonly #refused: Record<string, number> = {};
   readonly #troubles: string[] = [];
@@ -59,7 +59,7 @@ export class Committer {
     };
   }
 
-  /** The pair is whole. */
+  /** Compares the nodes' configurations after a recovery. */
   async compare(when: string): Promise<void> {
     this.#isPaused = true;
     const beganMs = performance.now();
@@ -78,7 +78,7 @@ export class Committer {
     this.#isPaused = false;
   }
 
-  /** But for the status, which is of the node that is asked. */
+  /** Compares CIBs without their status sections, which differ by node. */
   #isSame(texts: readonly (string | undefined)[]): boolean {
     const [one, other] = texts.map((text) => text?.replace(/<status[\s\S]*/, '').replace(/^<cib[^>]*>/, ''));
     return one !== undefined && one === other;
@@ -106,7 +106,7 @@ export class Committer {
   }
 }
 
-/** The machine may lose its power in the middle. */
+/** Ignores errors, because the machine may lose power during the request. */
 async function quietly<Answer>(asked: Promise<Answer>): Promise<Answer | undefined> {
   try {
     return await asked;

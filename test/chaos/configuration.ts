@@ -1,8 +1,11 @@
-/** The pair of a chaos round: two groups, two links, an address and a service each, and the times that bounds are computed from. */
+/**
+ * The configuration of a chaos round: two links, two groups with an address and a service each, and the timeouts from
+ * which the bounds are computed.
+ */
 import type { HostConfiguration } from '../lab/host.ts';
 
 export type ProtectionKind = 'none' | 'fence';
-/** Who decides what runs: haresources, or crm mode with a CIB that says the same. */
+/** The mode: haresources, or crm mode with an equivalent CIB. */
 export type ManagerKind = 'haresources' | 'crm';
 
 export interface Times {
@@ -28,7 +31,7 @@ export const times: Times = {
 };
 
 export interface ChaosGroup {
-  /** The first resource word, by which the product names the group. */
+  /** The first resource, which is the name of the group. */
   readonly key: string;
   readonly owner: string;
   readonly address: string;
@@ -40,7 +43,7 @@ export const groups: readonly ChaosGroup[] = [
   { key: 'IPaddr::192.168.1.101/24/eth0', owner: 'node2', address: '192.168.1.101', service: 'two' },
 ];
 
-/** What `pairbeat status` and commands call the parts of a group. */
+/** Returns the names that `pairbeat status` and commands use for a group's parts. */
 export function keysOf({ key, service }: ChaosGroup, manager: ManagerKind): readonly string[] {
   return manager === 'haresources' ? [key] : [`ip-${service}`, service];
 }
@@ -50,7 +53,7 @@ export const relayPort = 694;
 export const nodeNames = ['node1', 'node2'] as const;
 export type ChaosNode = (typeof nodeNames)[number];
 
-/** Lines of the fence device, when there is one, come from whoever made it. */
+/** Returns the configuration files. The caller supplies the lines of any fence device. */
 export function configurationOf(
   fenceLines: readonly string[],
   pairbeatLines: readonly string[],
@@ -89,18 +92,18 @@ export function configurationOf(
 }
 
 export type AgentAction = 'start' | 'stop' | 'status';
-/** What the service's script does when it is asked: as it should, or not. */
+/** How the service's script behaves. */
 export type AgentMood = 'works' | 'fails' | 'hangs' | 'slow' | 'leaves children' | 'noisy' | 'lies';
 
-/** The file below `/etc/ha.d` that holds the mood. */
+/** Returns the file below `/etc/ha.d` that sets this behaviour. */
 export function moodFile(service: string, action: AgentAction): string {
   return `chaos/${service}-${action}`;
 }
 
 /**
- * The service: a process that wants the lock of its service (flock on a file that both nodes share, the kernel decides),
- * says at once whether it got it, and writes who it is and when into a log, fifty times a second, for as long as it
- * exists. It goes on without the lock: it is a witness, not a guard. In bash, which can wait without a child.
+ * Returns the service program. It tries to take an flock on a file that both nodes share, reports at once whether it
+ * got it, and then appends its identity and the time to a log fifty times a second. It keeps running without the lock,
+ * because it only records double ownership. It is written in bash, which can sleep without a child process.
  */
 export function writerProgram(sharedDirectory: string): string {
   return `#!/bin/bash
@@ -120,7 +123,7 @@ done
 `;
 }
 
-/** The R1 script that starts, stops and asks for the service, in whatever mood it is told to be. */
+/** The Heartbeat (R1) script that starts, stops and checks the service, with the configured behaviour. */
 export const writerScript = `#!/bin/bash
 service=$1
 action=$2

@@ -1,4 +1,4 @@
-/** Plays one episode: its faults, each at its time, all undone in the end. */
+/** Runs one episode of a chaos round: injects each fault at its time, and undoes all of them at the end. */
 import { bootTimeUs } from '../lab/libc.ts';
 import { sleep } from '../lab/machine.ts';
 import type { FaultKind } from './faults/fault-kind.ts';
@@ -10,9 +10,9 @@ export interface PlayedFault {
   readonly planned: PlannedFault;
   readonly fromUs: number;
   readonly toUs: number;
-  /** It could not happen then, and why. */
+  /** The reason why the fault could not be injected. */
   readonly notApplied?: string;
-  /** The lab could not do it or undo it: nobody's fault but the lab's. */
+  /** An error of the lab while it injected or undid the fault. It is not the product's fault. */
   readonly labError?: string;
 }
 

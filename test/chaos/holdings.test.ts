@@ -1,8 +1,9 @@
+/** Tests how the chaos observer tracks owners and their overlaps. */
 import { describe, expect, it } from 'vitest';
 import { Holdings } from './holdings.ts';
 
 describe('holdings', () => {
-  it('see no overlap when one lets go before the other begins', () => {
+  it('show no overlap when one owner ends before the other begins', () => {
     const holdings = new Holdings();
     holdings.begin('vip', 'node1', 0);
     holdings.end('vip', 'node1', 1000);
@@ -11,7 +12,7 @@ describe('holdings', () => {
     expect(holdings.nodesOf('vip')).toEqual(['node2']);
   });
 
-  it('count an overlap from the second holder to the first that lets go', () => {
+  it("count an overlap from the second owner's start until either ends", () => {
     const holdings = new Holdings();
     holdings.begin('vip', 'node1', 0);
     holdings.begin('vip', 'node2', 2000);
@@ -22,7 +23,7 @@ describe('holdings', () => {
     ]);
   });
 
-  it('show an overlap that still lasts', () => {
+  it('show an overlap that is still going on', () => {
     const holdings = new Holdings();
     holdings.begin('vip', 'node1', 0);
     holdings.begin('vip', 'node2', 2000);
@@ -30,7 +31,7 @@ describe('holdings', () => {
     expect(holdings.openOverlaps()).toEqual([{ resource: 'vip', nodes: ['node1', 'node2'] }]);
   });
 
-  it('two processes of one node are one holder, which ends with the last of them', () => {
+  it('count two processes of one node as one owner, until the last one ends', () => {
     const holdings = new Holdings();
     holdings.begin('service', 'node1', 0);
     holdings.begin('service', 'node1', 10);
@@ -41,7 +42,7 @@ describe('holdings', () => {
     expect(holdings.overlapSpells(50)).toMatchObject([{ fromUs: 30, toUs: 40 }]);
   });
 
-  it('power off ends all that a node held', () => {
+  it('end everything on a node when it loses power', () => {
     const holdings = new Holdings();
     holdings.begin('vip', 'node1', 0);
     holdings.begin('service', 'node1', 0);

@@ -1,16 +1,15 @@
 /**
- * Who holds what, since when, and when two nodes did at once. Pure: the watcher feeds it with what the kernel says, and
- * the same class counts in the unit test.
+ * Tracks which node has each resource since when, and the periods in which both have it. It is pure, and the chaos
+ * watcher feeds it with the kernel's reports.
  *
- * A node holds a resource from the instant at which the kernel has it (an address configured, a process that exists)
- * until the instant at which the kernel has it no more. A frozen process still exists, and a frozen machine still
- * answers for its address: both are holders. Only power that is off ends a holding by itself.
+ * A node has a resource for as long as its kernel has the address or the process. A suspended process or machine still
+ * counts. Only a power loss ends everything on a node.
  */
 export interface HoldingSpell {
   readonly resource: string;
   readonly node: string;
   readonly fromUs: number;
-  /** Absent while it lasts. */
+  /** The end of the period. It is absent while the period lasts. */
   readonly toUs?: number;
 }
 
@@ -19,13 +18,13 @@ export interface OverlapSpell {
   readonly nodes: readonly string[];
   readonly fromUs: number;
   readonly toUs: number;
-  /** The part of it in which no holder was stopped by a signal, as the watcher's polls saw it. */
+  /** The part of the overlap in which no owner was suspended, according to the watcher's polls. */
   readonly awakeMs: number;
 }
 
 type Open = { fromUs: number; nodes: string[]; awakeUs: number };
 
-/** More spells than a round can have; the oldest go. */
+/** The limit on stored periods. It exceeds what a round can have, and the oldest are dropped. */
 const spellsMax = 50_000;
 
 export class Holdings {
@@ -34,7 +33,7 @@ export class Holdings {
   private readonly spells: HoldingSpell[] = [];
   private readonly overlaps: OverlapSpell[] = [];
 
-  /** One more holder (an address on a device, a process) of a node. */
+  /** Adds one instance (an address on a device, or a process) on a node. */
   begin(resource: string, node: string, atUs: number): void {
     const holders = this.holders(resource);
     const known = holders.get(node);
@@ -61,7 +60,7 @@ export class Holdings {
     if (holders.size < 2) this.close(resource, atUs);
   }
 
-  /** The power of a node is off: it holds nothing any more. */
+  /** Ends everything on a node that has lost power. */
   endAll(node: string, atUs: number): void {
     for (const [resource, holders] of this.held) {
       const known = holders.get(node);
@@ -71,7 +70,7 @@ export class Holdings {
     }
   }
 
-  /** Overlaps that go on; a poll that finds every holder awake says so with `addAwake`. */
+  /** Returns the current overlaps. A poll that finds no owner suspended reports that with `addAwake`. */
   openOverlaps(): readonly { readonly resource: string; readonly nodes: readonly string[] }[] {
     return [...this.open.keys()].map((resource) => ({ resource, nodes: [...this.holders(resource).keys()] }));
   }
@@ -85,7 +84,7 @@ export class Holdings {
     return [...this.holders(resource).keys()].sort();
   }
 
-  /** Ended ones, then those that still last. */
+  /** Returns the ended periods, and then the current ones. */
   holdingSpells(): HoldingSpell[] {
     const lasting = [...this.held].flatMap(([resource, holders]) =>
       [...holders].map(([node, { fromUs }]) => ({ resource, node, fromUs })),

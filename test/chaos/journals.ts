@@ -1,6 +1,6 @@
 /**
- * The journals of a round: replayed with the core that wrote them they must come to the same decisions and states, and a
- * core with one decision changed must not. The changed ones are copies of the built product in the lab's own memory.
+ * Replays the journals of a chaos round. The core that wrote them must reach the same decisions and states, and a copy
+ * of the core with one changed decision must not.
  */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ export interface ReplayedJournal {
   readonly decisions: number;
   readonly daemons: number;
   readonly statesCompared: number;
-  /** What could not be replayed: a full disk and a cut of power leave gaps, which are no difference. */
+  /** The parts that could not be replayed. A full disk or a power cut leaves gaps, which are not differences. */
   readonly gaps: readonly string[];
   readonly divergence: unknown;
   readonly code: number;
@@ -23,7 +23,7 @@ export interface ReplayedJournal {
 
 export interface ChangedCore {
   readonly name: string;
-  /** Nodes whose journal this core does not come out of as it was written. */
+  /** The nodes whose journal this core replays differently. */
   readonly refusedBy: readonly string[];
 }
 
@@ -32,9 +32,9 @@ interface Change {
   readonly file: string;
   readonly find: string;
   readonly replace: string;
-  /** The decision is never asked for without a fence device. */
+  /** Set if the decision is made only with this kind of protection. */
   readonly onlyWith?: ProtectionKind;
-  /** The planner of crm mode decides about it before the gate is asked. */
+  /** Set if the decision is made only in this mode, because in crm mode the planner decides before the gate. */
   readonly onlyBy?: ManagerKind;
 }
 
@@ -71,7 +71,7 @@ export async function replayJournals(world: World): Promise<ReplayedJournal[]> {
   return replayed;
 }
 
-/** `wasNeeded`: somebody fell silent, so that the decision about it was made at all. */
+/** Replays with each changed core. `wasNeeded` is true if a node fell silent, so that the changed decision was made. */
 export async function tryChangedCores(world: World, wasNeeded: boolean): Promise<ChangedCore[]> {
   const tried: ChangedCore[] = [];
   for (const [index, change] of changes.entries()) {
@@ -100,7 +100,7 @@ function build({ name, file, find, replace }: Change, directory: string): string
   return copy;
 }
 
-/** Both daemons have ended: the journal is whole. */
+/** Replays a node's journal. Both daemons must have exited, so that it is complete. */
 async function replay(world: World, node: string, dist: string): Promise<ReplayedJournal> {
   const journal = join(world.lab.host(node).stateDirectory, 'journal');
   const args = [join(dist, 'src', 'bin', 'pairbeat.js'), 'replay', journal, '--json'];

@@ -1,4 +1,4 @@
-/** A helper program of the lab that is asked questions: one JSON object a line over its stdin and stdout. */
+/** Starts a child program of the chaos test and sends it requests, one JSON object per line over stdin and stdout. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -9,14 +9,14 @@ export interface JsonChild {
   readonly stop: () => Promise<void>;
 }
 
-/** `enter`: the command that comes before `node`, to run the program inside a machine. Resolves when it says that it is ready. */
+/** Starts the program and resolves when it is ready. `enter` is a command prefix that runs it inside a machine. */
 export async function startJsonChild(
   program: string,
   args: readonly string[],
   enter: readonly string[] = [],
 ): Promise<JsonChild> {
   const script = join(import.meta.dirname, `${program}.js`);
-  // As for the lab's measuring programs: no helper threads that a real-time thread would wait for.
+  // As for the lab's measuring programs, disable the V8 threads that a real-time thread would wait for.
   const argv = [...enter, process.execPath, '--single-threaded', '--max-semi-space-size=2', script, ...args];
   const child = spawn(argv[0]!, argv.slice(1), { stdio: ['pipe', 'pipe', 'pipe'] });
   const waiting: Array<{ resolve: (answer: unknown) => void; reject: (error: Error) => void }> = [];

@@ -1,3 +1,4 @@
+/** Tests which observations of a chaos round count as violations. */
 import { describe, expect, it } from 'vitest';
 import type { PlayedFault } from './episode.ts';
 import { judge } from './judgement.ts';
@@ -42,7 +43,7 @@ const overlap = { resource: 'address 192.168.1.100', nodes: ['node1', 'node2'], 
 const service = { ...overlap, resource: 'service one' };
 
 describe('the judgement of a round', () => {
-  it('has nothing to say against a sound one', () => {
+  it('finds no violation in a sound round', () => {
     expect(judge(sound)).toEqual([]);
     expect(judge({ ...sound, protection: 'none', protectedMs: 0 })).toEqual([]);
   });
@@ -89,13 +90,13 @@ describe('the judgement of a round', () => {
       'recovered after 2000 ms, x',
     ],
     ['a fault of the lab', { episodes: [episode([{ ...fault('disk full'), labError: 'no dd' }])] }, 'no dd'],
-  ])('with a fence device objects to %s', (_, change, words) => {
+  ])('with a fence device, reports %s', (_, change, words) => {
     const found = judge({ ...sound, ...change });
     expect(found).toHaveLength(1);
     expect(found[0]).toContain(words);
   });
 
-  it('without protection tolerates an overlap that a fault excuses, and no other', () => {
+  it('without fencing, tolerates only an overlap that a fault excuses', () => {
     const without = (kind: string, overlaps: RoundObservations['overlaps']) =>
       judge({ ...sound, protection: 'none', protectedMs: 0, overlaps, episodes: [episode([fault(kind)])] });
     expect(without('every link cut', [overlap, service])).toEqual([]);

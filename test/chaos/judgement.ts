@@ -1,10 +1,10 @@
-/** Judges what was seen in a round: each violation a sentence. Pure. */
+/** Evaluates the observations of a chaos round and returns each violation as a sentence. It is pure. */
 import { sentenceOf } from './episode.ts';
 import { kindsByName } from './faults/all.ts';
 import { causesOf, explain } from './report.ts';
 import type { PlayedEpisode, RoundObservations } from './results.ts';
 
-/** Descriptors at rest may differ by connections that come and go. */
+/** The tolerated growth in descriptors, for connections that come and go. */
 const descriptorsGrowthMax = 12;
 const rssMostMbMax = 200;
 export function judge(seen: RoundObservations): string[] {
@@ -51,7 +51,9 @@ function overlapTrouble({ overlaps, lockConflicts, doubleAnswers, lockLogs }: Ro
   ];
 }
 
-/** Without protection a double owner is tolerated, but only where silence was mistaken for death. */
+/**
+ * Returns the overlaps that no fault excuses. Without fencing, an overlap is tolerated only if a live node seemed dead.
+ */
 function unexplained({ overlaps, episodes }: RoundObservations): string[] {
   const strange = overlaps.filter((spell) => {
     const excuses = causesOf(spell, episodes).map(({ planned }) => kindsByName.get(planned.kind)?.mayDouble);

@@ -1,3 +1,4 @@
+/** Tests the leak detection of the chaos test. */
 import { expect, it } from 'vitest';
 import { growthOf, type Sample } from './leaks.ts';
 
@@ -6,7 +7,7 @@ const life = (...descriptors: number[]): Sample[] =>
     ...{ node: 'node1', program: 'agent host', pid: 1, atMs: at * 5000, descriptors: count, rssKb: 40_000 },
   }));
 
-it('has a program grow that holds more and more, and not one that was only just beginning', () => {
+it('reports a program that keeps growing, but not one that was only starting', () => {
   const growth = (...descriptors: number[]) => growthOf(life(...descriptors), 'agent host').descriptorsGrowth;
   expect(growth(18, 35)).toBe(0);
   expect(growth(18, 35, 37, 35)).toBe(0);

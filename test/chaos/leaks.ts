@@ -1,4 +1,7 @@
-/** What must not grow while the pair lives, and what must be gone when it has ended. */
+/**
+ * Detects leaks in a chaos round: memory and descriptors that grow while the pair runs, and anything that remains after
+ * it has stopped.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../lab/host.ts';
@@ -18,13 +21,13 @@ export interface Sample {
 export interface Growth {
   readonly samples: number;
   readonly descriptorsMost: number;
-  /** Over all lives of the program: the most that one life had more at rest in the end than at its first two rests. */
+  /** The largest growth of any run of the program, from its first two idle samples to its last. */
   readonly descriptorsGrowth: number;
   readonly rssMostMb: number;
   readonly rssGrowthMb: number;
 }
 
-/** Taken while the pair is at rest, so that two of them can be compared. */
+/** Takes a sample. The pair must be idle, so that samples are comparable. */
 export function sample(world: World): Sample[] {
   return nodeNames.flatMap((node) => {
     const host = world.lab.host(node);
@@ -52,7 +55,7 @@ function measure(pid: number): { readonly descriptors: number; readonly rssKb: n
   }
 }
 
-/** Compares each life of a program with itself. */
+/** Computes the growth within each run of a program. */
 export function growthOf(samples: readonly Sample[], program: Sample['program']): Growth {
   const lives = new Map<string, Sample[]>();
   for (const one of samples) {
@@ -63,7 +66,7 @@ export function growthOf(samples: readonly Sample[], program: Sample['program'])
   const growth = { samples: 0, descriptorsMost: 0, descriptorsGrowth: 0, rssMostMb: 0, rssGrowthMb: 0 };
   for (const life of lives.values()) {
     const last = life.at(-1)!;
-    // At the first it may only just have begun, and open half of what it needs in the next moment.
+    // At the first sample the program may still be starting.
     const begin = (of: (one: Sample) => number): number => Math.max(...life.slice(0, 2).map(of));
     growth.samples += life.length;
     growth.descriptorsMost = Math.max(growth.descriptorsMost, ...life.map((one) => one.descriptors));
@@ -74,7 +77,7 @@ export function growthOf(samples: readonly Sample[], program: Sample['program'])
   return growth;
 }
 
-/** What is left after both daemons were stopped: each a sentence. */
+/** Describes everything that remains after both daemons were stopped. */
 export async function leftovers(world: World, sharedMemoryBefore: readonly string[]): Promise<string[]> {
   const found: string[] = [];
   for (const host of world.lab.hosts) {
@@ -95,7 +98,7 @@ export async function leftovers(world: World, sharedMemoryBefore: readonly strin
       .map((name) => `shared memory ${name}`),
   );
   const links = await exec('ip', ['-o', 'link']);
-  // Only of this lab: those of one that was closed before are the kernel's to take away, and it may be in no hurry.
+  // Check only this lab's ports, because the kernel removes those of a closed lab with a delay.
   const ports = [...links.stdout.matchAll(/: (p(\d+)m\d+g\d+[^@:]*)/g)]
     .filter(([, , lab]) => Number(lab) === world.lab.number)
     .map(([, name]) => name);
@@ -111,7 +114,7 @@ export function sharedMemory(): string[] {
   return existsSync('/dev/shm') ? readdirSync('/dev/shm') : [];
 }
 
-/** Files that are written first and renamed then must not stay under their first name. */
+/** Lists temporary files that should have been renamed. */
 function temporaryFiles(host: Host): string[] {
   const roots = [host.stateDirectory, host.configurationDirectory, host.path('/run/heartbeat')];
   return roots.flatMap((root) =>

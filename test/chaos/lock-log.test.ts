@@ -1,3 +1,4 @@
+/** Tests the analysis of the writers' shared log. */
 import { describe, expect, it } from 'vitest';
 import { readLockLog } from './lock-log.ts';
 
@@ -5,11 +6,11 @@ const log = (...writers: string[]): string => writers.map((writer, index) => `${
 const [one, two, again] = ['node1 boot1 20', 'node2 boot1 31', 'node1 boot1 44'] as const;
 
 describe('the common log of the writers', () => {
-  it('shows nobody twice when each has ended before the next begins', () => {
+  it('shows no overlap when each writer ends before the next begins', () => {
     expect(readLockLog('one', log(one, one, two, two, again))).toEqual({ lines: 5, writers: 3, interleavings: [] });
   });
 
-  it('shows who went on writing after another had begun', () => {
+  it('shows a writer that continued after another had begun', () => {
     const { interleavings, writers } = readLockLog('one', log(one, two, one, two, again));
     expect(writers).toBe(3);
     expect(interleavings).toEqual([
@@ -18,7 +19,7 @@ describe('the common log of the writers', () => {
     ]);
   });
 
-  it('is empty without lines, and a line that a loss of power has cut short is left out', () => {
+  it('is empty without lines, and ignores a line that a power loss truncated', () => {
     expect(readLockLog('one', '')).toEqual({ lines: 0, writers: 0, interleavings: [] });
     expect(readLockLog('one', `${log(one)}node1 boo`).lines).toBe(1);
   });

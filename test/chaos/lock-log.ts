@@ -1,11 +1,10 @@
 /**
- * What the writers of a service wrote down, fifty times a second each, into one file: `NODE BOOT PID UPTIME`. The file
- * keeps the order in which the kernel took the lines, so no clock is needed: when a writer writes again after another one
- * has begun, both were alive at once.
+ * Analyses the log that all writers of a service append to, with lines of `NODE BOOT PID UPTIME`. The kernel keeps the
+ * order of the lines, so no clock is needed: if one writer writes after another has begun, both were running at once.
  */
 export interface Interleaving {
   readonly service: string;
-  /** Who had begun, and who still wrote after that. */
+  /** The writer that had begun when another was still writing. */
   readonly begun: string;
   readonly goesOn: string;
 }

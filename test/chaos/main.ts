@@ -1,6 +1,6 @@
 /**
- * `npm run chaos -- --minutes M`: real daemons, agents and links under faults, and an observer who belongs to neither
- * node. docs/internals/testing.md tells what is done and what is measured.
+ * The entry point of `npm run chaos -- --minutes M`. It runs real daemons, agents and links under random faults, with
+ * an independent observer. docs/internals/testing.md describes the faults and the measurements.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

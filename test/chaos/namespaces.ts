@@ -1,4 +1,7 @@
-/** The system calls with which one process looks into several machines: sockets of another network namespace, and pidfds. */
+/**
+ * The system calls with which the chaos watcher inspects several machines: sockets in another network namespace, and
+ * pidfds.
+ */
 import { closeSync, openSync } from 'node:fs';
 import koffi from 'koffi';
 import { libc } from '../lab/libc.ts';
@@ -12,7 +15,7 @@ const syscall = c.func('long syscall(long number, long first, long second)') as 
 ) => number;
 
 const CLONE_NEWNET = 0x40000000;
-/** The same number on every architecture that Node is built for. */
+/** The number is the same on every architecture that Node.js supports. */
 const SYS_pidfd_open = 434;
 
 const AF_NETLINK = 16;
@@ -20,7 +23,7 @@ const SOCK_RAW = 3;
 const SOCK_CLOEXEC = 0o2000000;
 const NETLINK_ROUTE = 0;
 
-/** An rtnetlink socket in the network of the machine whose first process is `pid`; `groups` 0: no notifications. */
+/** Opens an rtnetlink socket in the network namespace of `pid`. With `groups` 0 it gets no notifications. */
 export function routeSocketOf(pid: number, groups: number): number {
   const own = openSync('/proc/self/ns/net', 'r');
   const other = openSync(`/proc/${pid}/ns/net`, 'r');
@@ -39,7 +42,7 @@ export function routeSocketOf(pid: number, groups: number): number {
   }
 }
 
-/** Becomes readable when the process has ended. Undefined when it has ended already. */
+/** Returns a descriptor that becomes readable when the process exits, or `undefined` if it has already exited. */
 export function openPidfd(pid: number): number | undefined {
   const fd = syscall(SYS_pidfd_open, pid, 0);
   return fd < 0 ? undefined : fd;

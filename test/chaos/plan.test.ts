@@ -1,3 +1,4 @@
+/** Tests how the plan of a chaos round is drawn. */
 import { describe, expect, it } from 'vitest';
 import { createPlan, type PlannedKind } from './plan.ts';
 
@@ -8,13 +9,13 @@ const kinds: PlannedKind[] = Array.from({ length: 20 }, (_, index) => ({
 }));
 
 describe('a plan', () => {
-  it('is the same for the same seed, and another for another', () => {
+  it('is the same for the same seed, and differs for another seed', () => {
     const episodes = (seed: number) => Array.from({ length: 30 }, (_, index) => createPlan(seed, kinds).episode(index));
     expect(episodes(7)).toEqual(episodes(7));
     expect(episodes(7)).not.toEqual(episodes(8));
   });
 
-  it('leaves out some kinds, and has each of them in some round', () => {
+  it('omits some kinds, and has each kind in some round', () => {
     const plans = Array.from({ length: 30 }, (_, seed) => createPlan(seed, kinds).kinds);
     expect(plans.every((plan) => plan.length < kinds.length)).toBe(true);
     expect(new Set(plans.flat()).size).toBe(kinds.length);
@@ -31,7 +32,7 @@ describe('a plan', () => {
     }
   });
 
-  it('draws with one kind only, too', () => {
+  it('can be drawn from a single kind', () => {
     expect(createPlan(1, kinds.slice(0, 1)).kinds).toEqual(['kind 0']);
   });
 });

@@ -1,35 +1,35 @@
 /**
- * The schedule of a round, drawn from a seed: episodes of one to three faults that overlap, and a calm after each in
- * which the pair must recover. Swarm style: a round leaves out about a third of the kinds that it could have, so that
- * what one of them hides another round shows. Plain data; the same seed and the same kinds give the same plan.
+ * Draws the plan of a chaos round from a seed. It has episodes of one to three overlapping faults, each followed by a
+ * pause in which the pair must recover. A round omits about a third of the kinds (swarm testing), so that one kind
+ * cannot always hide another's bugs.
  */
 import { createRandom, nextUint32, type RandomState, randomBetween } from '../../src/core/base/random.ts';
 import { type ChaosNode, nodeNames } from './configuration.ts';
 
-/** What a plan needs to know of a kind of fault. */
+/** The properties of a kind of fault that the plan uses. */
 export interface PlannedKind {
   readonly name: string;
-  /** How often it is drawn, relative to the others. */
+  /** The relative frequency of this kind. */
   readonly weight: number;
   readonly durationMs: readonly [shortest: number, longest: number];
 }
 
 export interface PlannedFault {
   readonly kind: string;
-  /** After the beginning of the episode. */
+  /** The delay after the beginning of the episode. */
   readonly afterMs: number;
   readonly forMs: number;
   readonly node: ChaosNode;
   readonly device: 'eth0' | 'eth1';
   readonly direction: 'in' | 'out';
   readonly service: 'one' | 'two';
-  /** How bad, from 0 to 1: what that means is the kind's own matter. */
+  /** The severity from 0 to 1, which each kind interprets. */
   readonly amount: number;
 }
 
 export interface Episode {
   readonly faults: readonly PlannedFault[];
-  /** The pair is left alone so long after it has recovered. */
+  /** The pause after the pair has recovered. */
   readonly calmMs: number;
 }
 
@@ -44,7 +44,7 @@ export function createPlan(seed: number, available: readonly PlannedKind[]): Pla
   return {
     seed,
     kinds: chosen.map((kind) => kind.name),
-    // Each episode draws for itself, so that the number of episodes that fit into a round changes none of them.
+    // Each episode has its own random stream, so that the length of the round changes none of them.
     episode: (index) => drawEpisode(createRandom(seed * 1_000_003 + index * 7919 + 1), chosen),
   };
 }

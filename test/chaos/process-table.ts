@@ -1,7 +1,7 @@
-/** What /proc says of one process. */
+/** Reads the state and the parent of a process from /proc. */
 import { readFileSync } from 'node:fs';
 
-/** The fields of stat behind the name: state, parent, ...; the twentieth is the time at which it began. */
+/** Returns the fields of /proc/PID/stat after the name: state, parent, and so on. The twentieth is the start time. */
 export function statOf(pid: number): string[] | undefined {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'latin1');
@@ -11,7 +11,7 @@ export function statOf(pid: number): string[] | undefined {
   }
 }
 
-/** None for the children of the lab itself. */
+/** Returns the parent, except for children of the lab itself. */
 export function parentOf(pid: number): number[] {
   const parent = Number(statOf(pid)?.[1] ?? 0);
   return parent > 1 ? [parent] : [];

@@ -1,6 +1,6 @@
 /**
- * After the faults have ended: what counts as recovered, how long that may take, and the operator who does what the
- * product asks of one.
+ * Waits for the pair to recover after a chaos episode. It defines what counts as recovered and how long that may take,
+ * and plays the operator who follows the product's advice.
  */
 import { rmSync } from 'node:fs';
 import type { StatusReport } from '../../src/protocol/status.ts';
@@ -12,25 +12,25 @@ import { impatiently } from './impatiently.ts';
 import { supervisorDelays } from './supervisor.ts';
 import type { World } from './world.ts';
 
-/** The state must hold this long to count; the time counted ends when it began. */
+/** The healthy state must last this long. The recovery time ends at its beginning. */
 const steadyMs = 250;
 const lookEveryMs = 50;
 const operatorEveryMs = 1000;
 const patienceS = 5;
 
 export interface Recovery {
-  /** From the end of the last fault. */
+  /** The time since the end of the last fault. */
   readonly ms: number;
-  /** False: it had not recovered when the waiting ended. */
+  /** False if the pair had not recovered when the wait ended. */
   readonly recovered: boolean;
-  /** What was still missing when the bound was over, in words. */
+  /** A description of what was still missing when the bound expired. */
   readonly missing?: string;
 }
 
 /**
- * The longest way back that the configuration allows: power and daemon come back, the node waits for its peer, silence is
- * declared on either side, a fence device is asked, every stop is tried as often as it may be, every start takes all of
- * its time, and the same once more for what only shows afterwards. Half as much again, and three seconds for the machine.
+ * Returns the longest recovery that the configuration allows. It adds the boot, the wait for the peer, the deadtime,
+ * fencing, all stop retries and all start timeouts, twice for faults that show only later. It then adds half of that,
+ * and three seconds.
  */
 export function recoveryBoundMs(fenceMs: number): number {
   const { initdeadMs, deadtimeMs, stopTries, stopTimeoutMs, stopRetryDelayMs, startTimeoutMs, monitorIntervalMs } =
@@ -41,7 +41,7 @@ export function recoveryBoundMs(fenceMs: number): number {
   return Math.round(1.5 * (back + fenceMs + services) + operatorEveryMs + 3000);
 }
 
-/** Waits until the pair is whole, at most `giveUpMs`. `boundMs` decides what is reported as missing. */
+/** Waits at most `giveUpMs` for the recovery, and records what is missing at `boundMs`. */
 export async function awaitRecovery(world: World, boundMs: number, giveUpMs: number): Promise<Recovery> {
   const beganMs = performance.now();
   let sinceMs: number | undefined;
@@ -67,7 +67,7 @@ export async function awaitRecovery(world: World, boundMs: number, giveUpMs: num
   }
 }
 
-/** What is not yet as it should be, in words; undefined when the pair is whole. */
+/** Describes what is not healthy yet, or returns `undefined` if the pair has recovered. */
 export async function whatIsMissing(world: World, sinceMs: number): Promise<string | undefined> {
   for (const name of nodeNames) {
     if (!world.lab.host(name).running) return `${name} has no power`;
@@ -109,8 +109,8 @@ function troubleIn(report: StatusReport): string | undefined {
 }
 
 /**
- * What a careful administrator does about a pair that says that something has failed: makes sure that the group really
- * is off where it could not be stopped, then cleans up; and acknowledges a split that is over.
+ * Acts as a careful administrator: makes sure that a group with a failed stop is really stopped, cleans up, and
+ * acknowledges a past split brain.
  */
 async function operatorRound(world: World, sinceMs: number): Promise<void> {
   for (const name of nodeNames) {
@@ -122,12 +122,12 @@ async function operatorRound(world: World, sinceMs: number): Promise<void> {
         Object.values(group.holdings).some((word) => word.endsWith('-failed')),
       );
       for (const group of failed) if (group.holdings[name] === 'stop-failed') await switchOff(world, name, group.key);
-      // Crm mode: what has failed too often stays where it is, or stopped, until somebody has looked at it.
+      // In crm mode, a resource with too many failures stays stopped until a cleanup.
       const isIdle = report.groups.some(({ idle }) => idle !== undefined);
       if (failed.length > 0 || isIdle) await host.exec(impatiently(program('pairbeat', 'cleanup'), patienceS));
       if (report.split !== undefined) await host.exec(impatiently(program('pairbeat', 'acknowledge-split'), patienceS));
     } catch {
-      // The machine lost its power meanwhile; the next round finds it as it is then.
+      // The machine has lost power. The next pass deals with it.
     }
   }
 }

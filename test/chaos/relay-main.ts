@@ -1,9 +1,9 @@
 /**
- * A UDP relay between the two nodes, for what the kernel here cannot do to packets: delay and reorder them, by its own
- * clock. Both nodes have a `ucast` link to its address and it sends what comes from one to the other. It can also lose,
- * repeat, damage, cut short, and play old packets again, all from a seed. Everything it keeps is bounded.
+ * A UDP relay between the two nodes, which delays and reorders packets without kernel support. Both nodes have a
+ * `ucast` link to its address. It can also drop, duplicate, corrupt, truncate and replay packets, all from a seed and
+ * in bounded memory.
  *
- * Started as: relay-main ADDRESS PORT ADDRESS_OF_ONE ADDRESS_OF_OTHER SEED. Talks JSON lines: see relay.ts.
+ * Usage: relay-main ADDRESS PORT ADDRESS_OF_ONE ADDRESS_OF_OTHER SEED. `relay.ts` defines its JSON commands.
  */
 import { createSocket } from 'node:dgram';
 import { createInterface } from 'node:readline';
@@ -12,7 +12,7 @@ import { calmRelay, type RelayCount, type RelayMood, type RelayOrder } from './r
 
 const [, , address = '', portText = '', one = '', other = '', seed = '0'] = process.argv;
 const port = Number(portText);
-/** Packets under way; more are lost, as in a switch. */
+/** The limit on delayed packets. Further ones are dropped, as in a switch. */
 const waitingMax = 5000;
 const recordedMax = 500;
 
@@ -69,7 +69,7 @@ function changed(bytes: Buffer): Buffer {
   return bytes.subarray(0, nextUint32(random) % (bytes.length + 1));
 }
 
-/** A random part of the delay makes packets overtake each other. */
+/** Sends a packet after a delay, whose random part reorders packets. */
 function send(bytes: Buffer, to: string): void {
   const delayMs = mood.delayMs + (mood.jitterMs > 0 ? nextUint32(random) % mood.jitterMs : 0);
   if (delayMs === 0) return sendNow(bytes, to);
@@ -90,7 +90,7 @@ function sendNow(bytes: Buffer, to: string): void {
   socket.send(bytes, port, to, () => {});
 }
 
-/** Every tenth packet: old ones come from far back. */
+/** Keeps every tenth packet, so that replays reach far back. */
 function remember(bytes: Buffer, to: string): void {
   if (count.received % 10 !== 0) return;
   recorded.push({ bytes, to });

@@ -1,17 +1,17 @@
-/** The round's handle on the UDP relay (relay-main.ts). */
+/** Starts and controls the UDP relay (`relay-main.ts`) of a chaos round. */
 import type { Machine } from '../lab/machine.ts';
 import { type JsonChild, startJsonChild } from './json-child.ts';
 
-/** What the relay does to packets from now on. */
+/** The faults that the relay applies to packets. */
 export interface RelayMood {
   readonly delayMs: number;
-  /** A random delay up to this comes on top: packets overtake each other. */
+  /** The largest additional random delay, which reorders packets. */
   readonly jitterMs: number;
   readonly lossPercent: number;
   readonly repeatPercent: number;
   readonly damagePercent: number;
   readonly cutShortPercent: number;
-  /** So often a packet from long ago comes along, perhaps of an earlier life of its sender. */
+  /** The probability of replaying an old packet, possibly from an earlier incarnation of its sender. */
   readonly oldPercent: number;
 }
 
@@ -58,7 +58,7 @@ export class Relay {
     return new Relay(await startJsonChild('relay-main', args, enter));
   }
 
-  /** Changes what is named; the rest is as in a calm relay. */
+  /** Sets the given faults and clears all others. */
   be(mood: Partial<RelayMood>): Promise<RelayCount> {
     return this.child.ask<RelayCount>({ do: 'mood', mood: { ...calmRelay, ...mood } } satisfies RelayOrder);
   }

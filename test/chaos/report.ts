@@ -1,10 +1,10 @@
-/** What a run says at its end: figures first, then each overlap with the faults that were going on. */
+/** Formats the final report of a chaos run: the figures, and then each overlap with the faults that were active. */
 import type { CommitCount } from './commits.ts';
 import { type PlayedFault, sentenceOf } from './episode.ts';
 import type { OverlapSpell } from './holdings.ts';
 import type { PlayedEpisode, RoundResult } from './results.ts';
 
-/** Faults that ended this long before an overlap began may still be its cause: a deadtime, and a takeover. */
+/** A fault that ended this long before an overlap may still be its cause: one deadtime and a takeover. */
 const causeUs = 3_000_000;
 const explainedMax = 12;
 
@@ -20,7 +20,7 @@ export function spanOf(values: readonly number[]): Span {
   return { runs: values.length, medianMs: Math.round(middle), maxMs: Math.round(sorted.at(-1) ?? 0) };
 }
 
-/** Of each kind: how often it happened, and how long the client was without an address where it was alone. */
+/** Lists for each kind of fault how often it occurred, and the outages when it was the only fault. */
 export function faultTable(rounds: readonly RoundResult[]): Record<string, { happened: number; outage: Span }> {
   const table: Record<string, { happened: number; alone: number[] }> = {};
   for (const { faults, outageMs } of rounds.flatMap((round) => round.episodes)) {
@@ -41,7 +41,7 @@ export function overlapMs(overlaps: readonly OverlapSpell[]): Record<string, num
   return sum;
 }
 
-/** Faults that were going on when it began, or had ended shortly before. */
+/** Returns the faults that were active when an overlap began, or had just ended. */
 export function causesOf(spell: OverlapSpell, episodes: readonly PlayedEpisode[]): PlayedFault[] {
   return episodes
     .flatMap((episode) => episode.faults)
@@ -58,7 +58,7 @@ export function explain(spell: OverlapSpell, episodes: readonly PlayedEpisode[])
   return `${spell.resource} on ${spell.nodes.join(' and ')} for ${ms.toFixed(1)} ms (${spell.awakeMs.toFixed(0)} ms with both awake): ${text}`;
 }
 
-/** What belongs to all rounds together. */
+/** Returns the summary of all rounds. */
 export function reportLines(rounds: readonly RoundResult[]): string[] {
   const table = Object.entries(faultTable(rounds)).map(([kind, { happened, outage }]) => {
     const alone =

@@ -1,4 +1,4 @@
-/** What a round is told as: types only. Times are microseconds of the boot-time clock where the name ends in Us. */
+/** The types of a chaos round's results. Fields that end in Us are microseconds of the boot-time clock. */
 import type { BoardRequest } from './board.ts';
 import type { CommitCount } from './commits.ts';
 import type { ProtectionKind } from './configuration.ts';
@@ -18,18 +18,18 @@ export interface PlayedEpisode {
   readonly toUs: number;
   readonly faults: readonly PlayedFault[];
   readonly recovery: Recovery;
-  /** Address to the longest time in which nobody answered for it, from the first fault to recovery. */
+  /** The longest outage of each address, from the first fault to the recovery. */
   readonly outageMs: Readonly<Record<string, number>>;
 }
 
-/** Two nodes answered the same question for an address. */
+/** A period in which two nodes answered the same request for an address. */
 export interface DoubleAnswer {
   readonly address: string;
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-/** What was seen in a round, before anybody judges it. */
+/** The observations of a round, before they are evaluated. */
 export interface RoundObservations {
   readonly protection: ProtectionKind;
   readonly seed: number;
@@ -39,16 +39,16 @@ export interface RoundObservations {
   readonly episodes: readonly PlayedEpisode[];
   readonly boundMs: number;
   readonly protectedMs: number;
-  /** What the nodes said of their protection, and how often they were heard saying it. */
+  /** The protection states that the nodes reported, and how often. */
   readonly protectionWords: Readonly<Record<string, number>>;
   readonly overlaps: readonly OverlapSpell[];
-  /** How often somebody was promoted; absent where nothing can be. */
+  /** The number of promotions. It is absent without a promotable clone. */
   readonly promotions?: number;
   readonly doubleAnswers: readonly DoubleAnswer[];
-  /** Only in crm mode. */
+  /** The commits, in crm mode only. */
   readonly commits?: CommitCount;
   readonly lockConflicts: readonly LockConflict[];
-  /** Service to what its writers wrote down. */
+  /** The writers' log of each service. */
   readonly lockLogs: Readonly<Record<string, LockLog>>;
   readonly relay: RelayCount;
   /** Requests to the fence device. */
@@ -60,15 +60,15 @@ export interface RoundObservations {
   readonly daemon: Growth;
   readonly agentHost: Growth;
   readonly leftovers: readonly string[];
-  /** Exit codes of the daemons, stopped in the end. */
+  /** The exit codes of the daemons at the final stop. */
   readonly ends: readonly string[];
   readonly watcher: { readonly polls: number; readonly longestStallMs: number };
   readonly load: number;
-  /** What the lab itself could not do. */
+  /** The errors of the lab itself. */
   readonly labTroubles: readonly string[];
 }
 
 export interface RoundResult extends RoundObservations {
-  /** Each a sentence; a round without any has passed. */
+  /** The violations, each as a sentence. A round without any has passed. */
   readonly violations: readonly string[];
 }

@@ -1,3 +1,4 @@
+/** Tests how the chaos watcher reads which node is promoted. */
 import { describe, expect, it } from 'vitest';
 import { promotedOn, type WatchedMachine } from './roles.ts';
 
@@ -6,7 +7,7 @@ const machines: readonly WatchedMachine[] = [
   { name: 'node2', pid: 2 },
 ];
 
-/** What each look at a machine finds, one after the other. */
+/** Returns a reader that gives these results for each machine, one after the other. */
 function looks(found: Readonly<Record<string, readonly boolean[]>>): (machine: WatchedMachine) => boolean {
   const counts = new Map<string, number>();
   return ({ name }) => {
@@ -16,16 +17,16 @@ function looks(found: Readonly<Record<string, readonly boolean[]>>): (machine: W
   };
 }
 
-describe('who is promoted', () => {
-  it('is both when both say so at the same time', () => {
+describe('the promoted nodes', () => {
+  it('are both if both report it at the same time', () => {
     expect(promotedOn(machines, '', looks({ node1: [true], node2: [true] }))).toEqual(['node1', 'node2']);
   });
 
-  it('is one when the role has moved between two looks', () => {
+  it('are one if the role moved between two reads', () => {
     expect(promotedOn(machines, '', looks({ node1: [true, false], node2: [true] }))).toEqual(['node2']);
   });
 
-  it('is nobody without power', () => {
+  it('exclude a node without power', () => {
     expect(promotedOn([{ name: 'node1', pid: 2 ** 31 - 1 }], '/run/state')).toEqual([]);
   });
 });

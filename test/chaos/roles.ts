@@ -1,13 +1,13 @@
-/** Who is promoted, by what the agents have written down on their machines. */
+/** Determines which nodes are promoted, from the agents' state files. */
 import { readFileSync } from 'node:fs';
 
 export interface WatchedMachine {
   readonly name: string;
-  /** Its first process, as the lab sees it. */
+  /** The ID of the machine's PID 1 in the lab's namespace. */
   readonly pid: number;
 }
 
-/** Looks at everybody until two looks agree: a role that moves from one machine to the other between two looks is not on both. */
+/** Reads all machines until two passes agree, so that a role that moves between two reads does not count twice. */
 export function promotedOn(
   machines: readonly WatchedMachine[],
   file: string,
@@ -27,7 +27,7 @@ function isPromoted({ pid }: WatchedMachine, file: string): boolean {
   try {
     return readFileSync(`/proc/${pid}/root${file}`, 'latin1').trim() === 'Promoted';
   } catch {
-    // Not started, or without power.
+    // The instance is not started, or the machine has no power.
     return false;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * One round: a pair, one kind of protection, one seed. Episodes of faults, each followed by healing and recovery within
- * the bound; in the end both daemons are stopped as an administrator stops them, and what is left is looked at.
+ * Runs one chaos round with one pair, one kind of protection and one seed. After each episode of faults, the pair must
+ * recover within the bound. At the end, both daemons are stopped and the machines are checked for leftovers.
  */
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -28,17 +28,17 @@ export interface RoundOptions {
   readonly roles?: boolean;
   readonly seed: number;
   readonly forMs: number;
-  /** These instead of what the seed draws, and no others: to play again what has gone wrong. */
+  /** Episodes to run instead of the drawn ones, to reproduce a failure. */
   readonly episodes?: readonly Episode[];
-  /** Also try cores with a changed decision on the journals; copies of the product are made for them. */
+  /** Whether to also replay the journals with changed cores. */
   readonly changedCores: boolean;
-  /** Logs and journals of both nodes are copied there in the end. */
+  /** A directory to which the logs and journals of both nodes are copied at the end. */
   readonly logs?: string;
-  /** A line of progress. */
+  /** Prints a line of progress. */
   readonly tell: (line: string) => void;
 }
 
-/** A pair that has not recovered so long after the bound never will. */
+/** The time after the bound at which the wait for a recovery is given up. */
 const patienceMs = 15_000;
 
 export async function playRound(options: RoundOptions): Promise<RoundResult> {
@@ -134,7 +134,7 @@ function keepLogs({ lab }: World, directory: string): void {
   }
 }
 
-/** Children that an agent left behind may live a little longer than the daemon. */
+/** Waits for leftovers to disappear, because an agent's children may briefly outlive the daemon. */
 async function nothingLeft(world: World, sharedMemoryBefore: readonly string[]): Promise<string[]> {
   for (let tries = 0; ; tries += 1) {
     const left = await leftovers(world, sharedMemoryBefore);
@@ -169,7 +169,10 @@ async function outages(world: World, fromUs: number, toUs: number): Promise<Reco
   return found;
 }
 
-/** Somebody else who has the address (a clash is one of the faults) is not a second owner of ours. */
+/**
+ * Returns the double answers of the two nodes. A third machine with the address, which one fault creates, does not
+ * count.
+ */
 async function doubles(world: World): Promise<DoubleAnswer[]> {
   const found: DoubleAnswer[] = [];
   for (const { address } of groups) {

@@ -1,4 +1,4 @@
-/** Asks both daemons for their status ten times a second, and adds up the time in which the pair calls itself protected. */
+/** Polls the status of both daemons ten times a second, and adds up the time in which the pair reports PROTECTED. */
 import { existsSync } from 'node:fs';
 import { ask } from '../../src/client/connection.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
@@ -7,9 +7,9 @@ import type { Lab } from '../lab/lab.ts';
 import { sleep } from '../lab/machine.ts';
 
 const everyMs = 100;
-/** A node that does not answer within this is not asked again before. */
+/** The timeout of a request. A node is not asked again while one is pending. */
 const timeoutMs = 1000;
-/** Two answers further apart than this say nothing about the time between them. */
+/** The time between two answers counts only if they are at most this far apart. */
 const gapMs = 500;
 const wordsMax = 30;
 
@@ -20,9 +20,9 @@ interface Said {
 }
 
 export class StatusPoller {
-  /** Milliseconds in which at least one living node called the pair PROTECTED, by its own word. */
+  /** The milliseconds in which at least one node reported PROTECTED. */
   protectedMs = 0;
-  /** The word and its reason, as the nodes gave them, to how often. */
+  /** The count of each reported protection state with its reason. */
   readonly words = new Map<string, number>();
   private readonly lab: Lab;
   private readonly said = new Map<string, Said>();
@@ -42,7 +42,7 @@ export class StatusPoller {
     this.going = false;
   }
 
-  /** What a node said last, if it was asked after `sinceMs` (of `performance.now()`) and not long ago. */
+  /** Returns a node's latest status, if it is recent and was requested after `sinceMs` (of `performance.now()`). */
   latest(node: string, sinceMs: number): StatusReport | undefined {
     const said = this.said.get(node);
     const fresh = said !== undefined && said.askedMs >= sinceMs && performance.now() - said.atMs <= gapMs;
@@ -67,7 +67,7 @@ export class StatusPoller {
     if (this.words.has(word) || this.words.size < wordsMax) this.words.set(word, (this.words.get(word) ?? 0) + 1);
     const wasProtected = before?.report.protection.state === 'PROTECTED' && report.pid === before.report.pid;
     if (!wasProtected || report.protection.state !== 'PROTECTED' || atMs - before.atMs > gapMs) return;
-    // Time that the other node has already vouched for counts once.
+    // Time that the other node has already reported counts only once.
     this.protectedMs += Math.max(0, atMs - Math.max(before.atMs, this.protectedUntilMs));
     this.protectedUntilMs = Math.max(this.protectedUntilMs, atMs);
   }
@@ -81,7 +81,7 @@ async function statusOf(host: Host): Promise<StatusReport | undefined> {
     const answer = await ask(runDirectory, 'status', {}, { timeoutMs });
     return answer.ok ? (answer.value as StatusReport) : undefined;
   } catch {
-    // The machine lost its power while it was asked.
+    // The machine lost power during the request.
     return undefined;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What stands around a node in a data centre: power that comes back, and a service manager that starts the daemon again
- * when it has died. A fault takes either away for a while; once nobody holds them they are given back.
+ * Simulates the environment of a node: power that returns after a loss, and a service manager that restarts a dead
+ * daemon. A fault can suspend either for a while.
  */
 import { writeFileSync } from 'node:fs';
 import type { Host } from '../lab/host.ts';
@@ -12,9 +12,9 @@ import { childrenOf, nameOf, statOf } from './process-table.ts';
 import type { Watcher } from './watcher.ts';
 
 export interface SupervisorDelays {
-  /** From the loss of power to its return. */
+  /** The time from a power loss until the power returns. */
   readonly bootMs: number;
-  /** From the death of the daemon to its next start, as RestartSec. */
+  /** The time from the death of the daemon to its restart, like RestartSec. */
   readonly restartMs: number;
 }
 
@@ -50,7 +50,7 @@ export class Supervisor {
     this.watcher = watcher;
   }
 
-  /** The daemon that runs now. */
+  /** The process ID of the current daemon. */
   get daemonPid(): number | undefined {
     return this.daemon?.pid;
   }
@@ -65,24 +65,24 @@ export class Supervisor {
     await this.loop;
   }
 
-  /** Power does not come back while it is held off; answers how to let it. */
+  /** Keeps the power off until the returned function is called. */
   holdPower(): () => void {
     return hold(this.powerHolds);
   }
 
-  /** The daemon is not started while it is held. */
+  /** Keeps the daemon from being started until the returned function is called. */
   holdDaemon(): () => void {
     return hold(this.daemonHolds);
   }
 
   /**
-   * Takes the power away as a fence device does: answers when the last process of the machine has ended, so that what
-   * rests on the answer is true. A machine that was off stays as it was. Power comes back as after any loss.
+   * Cuts the power as a fence device does, and resolves when the machine's last process has ended. The power returns as
+   * after any loss.
    */
   async cutPower(): Promise<void> {
     const release = this.holdPower();
     try {
-      // A machine in the middle of its boot has no first process to kill yet.
+      // A booting machine has no PID 1 to kill yet.
       while (this.booting) await sleep(2);
       if (!this.host.running) return;
       const { pid } = this.host;
@@ -99,7 +99,7 @@ export class Supervisor {
     }
   }
 
-  /** Stops the daemon as an administrator does, and leaves it stopped. Answers how it ended: `0`, a signal, or in words. */
+  /** Stops the daemon as an administrator would, and leaves it stopped. Returns `0`, a signal, or a description. */
   async stopForGood(timeoutMs: number): Promise<string> {
     this.holdDaemon();
     const { daemon } = this;
@@ -114,7 +114,7 @@ export class Supervisor {
       try {
         await this.look();
       } catch {
-        // The machine lost its power in the middle of it: it is found as it is next time.
+        // The machine lost power during the start. The next check deals with it.
       }
       await sleep(lookEveryMs);
     }
@@ -164,12 +164,12 @@ export class Supervisor {
   }
 }
 
-/** The kernel ends every other process of a machine before it lets the first one become a zombie. */
+/** Returns whether a machine is running. Its PID 1 becomes a zombie only after all its other processes have ended. */
 function isAlive(pid: number): boolean {
   return !'ZX'.includes(statOf(pid)?.[0] ?? 'X');
 }
 
-/** One that stopped with the process that it brought in must go on, to collect what is dead. */
+/** Resumes each nsenter that was suspended with its child, so that it can reap it. */
 function wakeEntrances(): void {
   for (const pid of childrenOf(process.pid)) {
     if (statOf(pid)?.[0] === 'T' && nameOf(pid) === 'nsenter') sendSignal(pid, 'SIGCONT');

@@ -1,11 +1,14 @@
 /**
- * The outside observer of a chaos round, a process of its own at a real-time priority above the daemons: it belongs to
- * no node, so nothing that happens to one can blind it. By events and a hundred times a second it asks the kernel, never
- * a daemon: which addresses are configured in each machine's network, which writer processes exist, whether the machine
- * has power. Writers announce themselves in a file that both nodes share; a writer that did not get the lock says so,
- * and then the kernel has seen two owners, however short it was. Whether a resource is promoted it reads in the agent's own note.
+ * The independent observer of a chaos round. It runs outside both nodes, at a higher real-time priority than the
+ * daemons.
  *
- * Started as: watcher-main SHARED_DIRECTORY ADDRESS,ADDRESS SERVICE,SERVICE '{"RESOURCE":"FILE"}'. Talks JSON lines: see watcher.ts.
+ * It never asks a daemon. Through events and a hundred polls a second, it learns from the kernel which addresses each
+ * machine has, which writer processes exist, and whether the machine has power. Writers announce themselves in a shared
+ * file, and one that did not get the lock proves two owners, however briefly. Roles are read from the agent's state
+ * file.
+ *
+ * Usage: watcher-main SHARED_DIRECTORY ADDRESS,ADDRESS SERVICE,SERVICE '{"RESOURCE":"FILE"}'. `watcher.ts` defines its
+ * JSON commands.
  */
 import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 import { join } from 'node:path';
@@ -76,7 +79,7 @@ function watch(): void {
     const lateUs = nowUs() - dueUs;
     if (lateUs > stallUs) longestStallMs = Math.max(longestStallMs, lateUs / 1000);
     const ready = new Set(watched.filter((_, index) => readable[index]));
-    // What has ended goes first: within one turn nobody can say which of two came first.
+    // Handle endings first, because the order of two events within one iteration is unknown.
     for (const machine of [...machines.values()]) if (ready.has(machine.pidfd)) powerOff(machine);
     for (const writer of [...writers]) if (ready.has(writer.pidfd)) writerEnded(writer);
     takeNews();
@@ -107,7 +110,7 @@ function writerEnded(writer: Writer): void {
   holdings.end(`service ${writer.service}`, writer.node, nowUs());
 }
 
-/** Removals of all machines before additions of any, for the same reason. */
+/** Handles the removals of all machines before any addition, for the same reason. */
 function takeNews(): void {
   const added: Array<() => void> = [];
   for (const machine of machines.values()) {
@@ -130,7 +133,7 @@ function setAddress(machine: Machine, address: string, configured: boolean): voi
   }
 }
 
-/** A notification can be lost when a socket is full; the list cannot. */
+/** Reads the full lists, because a full socket can lose notifications. */
 function poll(): void {
   const sinceUs = nowUs() - lastPollUs;
   lastPollUs = nowUs();
@@ -154,7 +157,7 @@ function setPromoted(resource: string, file: string): void {
   for (const node of found) if (!known.includes(node)) holdings.begin(resource, node, nowUs());
 }
 
-/** An address is answered for by the kernel, whoever sleeps; a role is held by who has written so. */
+/** Returns whether the owner is active. The kernel answers for an address even if its processes are suspended. */
 function isAwake(resource: string, node: string): boolean {
   if (!resource.startsWith('service ')) return true;
   return [...writers].some((one) => `service ${one.service}` === resource && one.node === node && !isStopped(one.pid));
@@ -168,7 +171,7 @@ function isStopped(pid: number): boolean {
   }
 }
 
-/** Lines of `SERVICE NODE PID lock|conflict UPTIME`; the pid is that of the machine. */
+/** Reads lines of `SERVICE NODE PID lock|conflict UPTIME`. The PID is in the machine's namespace. */
 function readAnnouncements(): void {
   const size = readSync(announcements, readBuffer, 0, readBuffer.length, null);
   if (size === 0) return;
@@ -186,7 +189,7 @@ function writerBegan(service: string, node: string, pidInside: number): void {
   const machine = machines.get(node);
   const pid = machine === undefined ? undefined : outerPid(machine.pidNamespace, pidInside);
   const pidfd = pid === undefined ? undefined : openPidfd(pid);
-  // It has ended already, or its machine has.
+  // The process or its machine has already ended.
   if (pid === undefined || pidfd === undefined) return;
   writers.add({ service, node, pid, pidfd });
   holdings.begin(`service ${service}`, node, nowUs());
@@ -199,7 +202,7 @@ function outerPid(pidNamespace: string, pidInside: number): number | undefined {
       const inside = /^NSpid:.*\s(\d+)$/m.exec(readFileSync(`/proc/${entry}/status`, 'latin1'))?.[1];
       if (Number(inside) === pidInside && readlinkSync(`/proc/${entry}/ns/pid`) === pidNamespace) return Number(entry);
     } catch {
-      // It has just ended.
+      // The process has just exited.
     }
   }
   return undefined;

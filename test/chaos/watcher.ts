@@ -1,22 +1,25 @@
-/** The round's handle on the outside observer (watcher-main.ts). Times are microseconds of the boot-time clock. */
+/**
+ * Starts and queries the independent observer (`watcher-main.ts`) of a chaos round. Times are microseconds of the
+ * boot-time clock.
+ */
 import type { HoldingSpell, OverlapSpell } from './holdings.ts';
 import { type JsonChild, startJsonChild } from './json-child.ts';
 
 export type WatcherOrder =
-  /** A machine has power now; `pid` is its first process as the lab sees it. */
+  /** Reports that a machine has power. `pid` is its PID 1 in the lab's namespace. */
   | { readonly do: 'attach'; readonly name: string; readonly pid: number }
   | { readonly do: 'holders' }
   | { readonly do: 'report' };
 
-/** Resource (`address 192.168.1.100`, `service one`, `role db`) to the nodes that hold it now. */
+/** The nodes that have each resource now. Resources are named `address 192.168.1.100`, `service one` or `role db`. */
 export type Holders = Readonly<Record<string, readonly string[]>>;
 
-/** A writer that began while another one had the lock. */
+/** A writer that started while another had the lock. */
 export interface LockConflict {
   readonly atUs: number;
   readonly service: string;
   readonly node: string;
-  /** Nodes with a writer of the service at that moment, as far as the watcher knows. */
+  /** The nodes that had a writer of the service at that moment, as far as the watcher knows. */
   readonly holders: readonly string[];
 }
 
@@ -25,7 +28,7 @@ export interface WatcherReport {
   readonly overlaps: readonly OverlapSpell[];
   readonly holdings: readonly HoldingSpell[];
   readonly conflicts: readonly LockConflict[];
-  /** The longest time for which the watcher itself did not run: overlaps shorter than this can hide in it. */
+  /** The longest stall of the watcher itself, in which a shorter overlap could go unnoticed. */
   readonly longestStallMs: number;
   readonly polls: number;
   readonly descriptors: number;
@@ -42,14 +45,14 @@ export class Watcher {
     sharedDirectory: string,
     addresses: readonly string[],
     services: readonly string[],
-    /** Resource to the file in which its agent writes that it is `Promoted`. */
+    /** The state file of each promotable resource. */
     roles: Readonly<Record<string, string>> = {},
   ): Promise<Watcher> {
     const watched = [addresses.join(), services.join(), JSON.stringify(roles)];
     return new Watcher(await startJsonChild('watcher-main', [sharedDirectory, ...watched]));
   }
 
-  /** Answers false when the machine has lost its power again meanwhile. */
+  /** Starts watching a machine. Returns false if it has lost power again. */
   attach(name: string, pid: number): Promise<boolean> {
     return this.child.ask<boolean>({ do: 'attach', name, pid } satisfies WatcherOrder);
   }

@@ -1,7 +1,6 @@
 /**
- * The machines, the pair, and everything around them that a fault may touch: two hosts on two networks, the relay on the
- * second one, the watcher, what each daemon says of itself ten times a second, and the hand that gives power and starts
- * daemons again as a data centre does.
+ * Sets up everything that a chaos fault can touch: two hosts on two networks, the relay on the second network, the
+ * watcher, the status poller, and the supervisors that restore power and restart daemons.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -35,7 +34,7 @@ export interface World {
   readonly lab: Lab;
   readonly protection: ProtectionKind;
   readonly manager: ManagerKind;
-  /** Crm mode with an instance of a clone that is promoted. */
+  /** Whether the CIB has a promotable clone. */
   readonly roles: boolean;
   readonly sharedDirectory: string;
   readonly relay: Relay;
@@ -43,9 +42,9 @@ export interface World {
   readonly observers: ReadonlyMap<string, Observer>;
   readonly supervisors: ReadonlyMap<ChaosNode, Supervisor>;
   readonly status: StatusPoller;
-  /** Only in crm mode. */
+  /** The source of commits, in crm mode only. */
   readonly committer: Committer | undefined;
-  /** The fence device; absent without protection. */
+  /** The fence device. It is absent in an unprotected round. */
   readonly board: Board | undefined;
   readonly close: () => Promise<void>;
 }
@@ -57,9 +56,9 @@ export interface WorldOptions {
   readonly seed: number;
 }
 
-/** The disk that the daemon keeps its state and its journal on, so that it alone can be full or read-only. */
+/** The size of the daemon's state disk, which is separate so that it alone can be full or read-only. */
 const stateBytes = 160 * 1024 * 1024;
-/** A question for each address so often; a lab with one address asks five times as often. */
+/** The interval between requests for each address. */
 const askEveryMs = 5;
 
 let worldNumber = 0;
@@ -104,7 +103,7 @@ export async function openWorld(options: WorldOptions): Promise<World> {
   return { lab, protection, manager, roles, sharedDirectory, ...seen, close };
 }
 
-/** The machine is booted again, for what is mounted from outside must be there before its first process is. */
+/** Prepares a host and reboots it, because outside mounts must exist before its PID 1 starts. */
 async function prepare(
   host: Host,
   sharedDirectory: string,

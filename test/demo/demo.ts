@@ -1,6 +1,6 @@
 /**
- * `npm run demo`: a cluster of two nodes on this machine, in namespaces that vanish with it, and everything that
- * Pairbeat is for happening before one's eyes. `-- --keep` leaves the pair running to play with.
+ * The entry point of `npm run demo`. It runs a two-node cluster on this machine, in namespaces that disappear
+ * afterwards, and shows a failover, a failback and a handover. `-- --keep` leaves the pair running for experiments.
  */
 import { Command } from 'commander';
 import { currentLabMode, enterLab, labAvailability } from '../lab/enter.ts';

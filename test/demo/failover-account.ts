@@ -1,6 +1,6 @@
 /**
- * One failover, told twice: by the journal of the node that took over, and by the client that was without its address.
- * Both use the boot-time clock, so the two accounts can be laid over each other.
+ * Describes one failover of the demo from two sources: the journal of the node that took over, and the client's outage.
+ * Both use the boot-time clock, so they can be compared.
  */
 import { join } from 'node:path';
 import type { JournalRecord } from '../../src/core/journal/records.ts';
@@ -13,18 +13,18 @@ import type { Paint } from './picture.ts';
 
 export interface FailoverAccount {
   readonly report: FailoverReport;
-  /** Last keepalive heard, or request received: zero of the phases. */
+  /** The time of the last keepalive or of the request, from which the phases are counted. */
   readonly zeroUs: number;
-  /** By the journal the address was announced at this time. */
+  /** The time at which the address was announced, according to the journal. */
   readonly announcedUs: number;
 }
 
-/** How well the two accounts must agree to be called one. */
+/** The largest difference at which the two sources count as agreeing. */
 export const agreementMs = 2;
 
 const barWidth = 44;
 
-/** Reads the journal of the new owner until it tells of an address that began to serve after `sinceUs`. */
+/** Reads the new owner's journal until it shows an address that started after `sinceUs`. */
 export async function accountOf(host: Host, sinceUs: number): Promise<FailoverAccount> {
   const account = await eventually(
     `the journal of ${host.name} tells of the failover`,
@@ -34,7 +34,7 @@ export async function accountOf(host: Host, sinceUs: number): Promise<FailoverAc
   return account!;
 }
 
-/** The address is the first resource of its group; what comes after it in the group is not the client's matter. */
+/** Builds the description up to the start of the address, which is all that the client sees. */
 function accountFrom(records: readonly JournalRecord[], sinceUs: number): FailoverAccount | undefined {
   const ofAddress = records.filter((record) => !('index' in record) || record.index === 0);
   const served = ofAddress.findLast((record) => record.kind === 'operationResult' && record.action === 'start');
@@ -44,7 +44,7 @@ function accountFrom(records: readonly JournalRecord[], sinceUs: number): Failov
   return { report, announcedUs: served.announcedUs, zeroUs: served.announcedUs - report.totalMs * 1000 };
 }
 
-/** The phases as bars on one scale, and the client's account under the same zero. */
+/** Formats the phases as bars on one scale, with the client's outage on the same time axis. */
 export function tellAccount({ report, zeroUs, announcedUs }: FailoverAccount, outage: Outage, paint: Paint): string[] {
   const since = (us: number) => (us - zeroUs) / 1000;
   const scaleMs = Math.max(report.totalMs, since(outage.toUs));

@@ -1,4 +1,7 @@
-/** `--keep`: the pair stays, and the reader plays. Keys on a terminal; a shell on each node from another one. */
+/**
+ * The interactive part of the demo (`--keep`). The pair keeps running, keys trigger events, and another terminal can
+ * open a shell on each node.
+ */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +11,7 @@ import { program } from '../lab/pair.ts';
 import { cleanEnvironment } from '../lab/processes.ts';
 import type { Stage } from './story.ts';
 
-/** The product's commands under their own names, for a shell on a node. */
+/** The directory with the product's commands, for a shell on a node. */
 const commandDirectory = '/run/pairbeat-demo';
 const commandNames = ['heartbeat', 'pairbeat', 'cl_status', 'hb_standby', 'hb_takeover'];
 
@@ -29,7 +32,7 @@ export async function keepPlaying(stage: Stage): Promise<void> {
   else await new Promise<never>(() => setInterval(() => {}, 60_000));
 }
 
-/** Runs in a process of its own, outside the lab: finds the node's first process and enters its namespaces. */
+/** Opens a shell on a node from outside the lab, by entering the namespaces of its PID 1. */
 export function openShell(nodeName: string): number {
   const found = readdirSync('/proc').find((pid) => /^\d+$/.test(pid) && isFirstProcessOf(pid, nodeName));
   if (found === undefined) {

@@ -1,15 +1,15 @@
 /**
- * The picture of the pair, as lines of text: two nodes, the keepalive paths between them, who owns the address, what
- * the client sees. A pure function of what is known, so that the same picture is drawn live and printed as plain text.
+ * Draws the demo's picture as lines of text: two nodes, their links, the owner of the address, and the client's view.
+ * It is a pure function, so the live and the plain output show the same picture.
  */
 export interface NodeView {
   readonly name: string;
   readonly power: boolean;
-  /** Word of the cluster for this node: active, dead, ...; `starting` before anybody said anything. */
+  /** The node's status, such as active or dead. It is `starting` before the first report. */
   readonly state: string;
   readonly owns: boolean;
   readonly services: readonly string[];
-  /** Milliseconds since the other node heard it, on its freshest link. */
+  /** The milliseconds since the peer received its last keepalive on any link. */
   readonly heardAgoMs?: number;
 }
 
@@ -18,10 +18,10 @@ export interface PairView {
   readonly links: readonly string[];
   readonly address: string;
   readonly keepaliveMs: number;
-  /** Who answered the client last; undefined while nobody does. */
+  /** The node that last answered the client, or `undefined` during an outage. */
   readonly answering?: string;
   readonly silentMs: number;
-  /** Said on the picture when the address is not a real one. */
+  /** A note on the picture if the address is not a real one. */
   readonly label?: string;
 }
 
@@ -59,7 +59,7 @@ function drawNode(node: NodeView, view: PairView, paint: Paint): string[] {
   ];
 }
 
-/** Two directions: a beat runs from the sender to the listener within one keepalive interval. */
+/** Draws both directions. A keepalive moves from sender to receiver within one interval. */
 function drawWires(view: PairView, paint: Paint): string[] {
   const [left, right] = view.nodes;
   const title = view.links.join(' ').slice(0, wireWidth - 2);

@@ -1,4 +1,4 @@
-/** The client of the pretended demo: looks every millisecond at whose file exists. */
+/** The client of the demo without namespaces. Every millisecond it checks which node's file exists. */
 import { existsSync } from 'node:fs';
 import { sleep } from '../lab/machine.ts';
 
@@ -16,7 +16,7 @@ export class PretendedClient {
     setInterval(() => this.look(), 1).unref();
   }
 
-  /** The longest time since `fromMs` in which nobody had the address. */
+  /** Returns the longest time since `fromMs` in which no node had the address. */
   outage(fromMs: number): { readonly ms: number; readonly before: string; readonly after: string } {
     let best = { ms: 0, before: 'nobody', after: 'nobody' };
     for (let index = 1; index < this.looks.length; index += 1) {

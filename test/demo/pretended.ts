@@ -1,7 +1,7 @@
 /**
- * The demo where the kernel gives no namespaces: two real daemons talk over the loopback device, but the address that
- * they move is only a file in a temporary directory. Every line that could be mistaken for the real thing says
- * PRETENDED, and nothing here counts as a test.
+ * The demo for machines without namespaces. Two real daemons communicate over the loopback device, but their address is
+ * only a file in a temporary directory. Every line that could be mistaken for a real result says PRETENDED, and nothing
+ * here counts as a test.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -138,7 +138,7 @@ function start(node: PretendedNode): void {
     PAIRBEAT_STATE_DIR: join(directory, 'state'),
     PAIRBEAT_RUN_DIR: join(directory, 'run'),
   };
-  // Where the system has it, the kernel ends the daemon together with this program.
+  // If setpriv is available, the kernel ends the daemon together with this program.
   const leash = findCommand('setpriv') === undefined ? [] : ['setpriv', '--pdeathsig', 'KILL', '--'];
   const [first, ...rest] = [...leash, command!, script!, '-f'];
   node.daemon = spawn(first!, rest, { env: environment, stdio: ['ignore', 'pipe', 'pipe'] });

@@ -1,4 +1,4 @@
-/** Every process below one, as /proc tells it. */
+/** Lists all descendants of a process from /proc. */
 import { readdirSync, readFileSync } from 'node:fs';
 
 export function descendantsOf(pid: number): number[] {
@@ -6,11 +6,11 @@ export function descendantsOf(pid: number): number[] {
   for (const entry of readdirSync('/proc')) {
     if (!/^\d+$/.test(entry)) continue;
     try {
-      // The name in parentheses may contain anything; the parent is the second field after it.
+      // The name in parentheses may contain anything, and the parent is the second field after it.
       const fields = readFileSync(`/proc/${entry}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
       parents.set(Number(entry), Number(fields[1]));
     } catch {
-      // It has just ended.
+      // The process has just exited.
     }
   }
   const found: number[] = [];

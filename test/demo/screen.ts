@@ -1,17 +1,17 @@
 /**
- * Where the demo draws. On a terminal the picture stays below and is redrawn in place while the events scroll above
- * it; anywhere else every event is a plain line, and the picture is printed at the turns of the story.
+ * The demo's output. On a terminal, the picture stays at the bottom and is redrawn while events scroll above it.
+ * Otherwise every event is a plain line, and the picture is printed at each milestone.
  */
 import { drawPair, type Paint, type PairView } from './picture.ts';
 
 export interface Screen {
-  /** A line of the story, with the milliseconds since the demo began. */
+  /** Prints an event with the milliseconds since the demo began. */
   readonly event: (text: string, atUs?: number) => void;
-  /** Lines that belong together, as they are. */
+  /** Prints several lines unchanged. */
   readonly block: (lines: readonly string[]) => void;
-  /** The picture has changed. */
+  /** Redraws the picture. */
   readonly draw: (view: PairView) => void;
-  /** The story has turned: worth a picture even where nothing moves. */
+  /** Marks a milestone, at which the picture is also printed without a terminal. */
   readonly turn: (view: PairView) => void;
   readonly paint: Paint;
   readonly close: () => void;
@@ -35,7 +35,7 @@ export function openScreen(nowUs: () => number, live: boolean): Screen {
     if (height > 0) process.stdout.write(`\x1b[${height}A\x1b[J`);
     height = 0;
   };
-  /** Over the old picture, line by line, so that nothing flickers. */
+  /** Overwrites the old picture line by line, to avoid flicker. */
   const redraw = () => {
     if (!live || last === undefined) return;
     const lines = ['', ...drawPair(last, paint)];

@@ -1,6 +1,6 @@
 /**
- * The demo's story: two nodes come up with the seed configuration, node1 loses power, node2 takes over, node1 returns
- * and gets its resources back, and is then relieved on request. Everything shown was measured while it happened.
+ * The demo's steps. Two nodes start with the seed configuration, node1 loses power, and node2 takes over. Then node1
+ * returns, gets its resources back, and hands them over on request. Every figure shown is measured live.
  */
 import { formatTable } from '../bench/statistics.ts';
 import type { Host } from '../lab/host.ts';
@@ -131,7 +131,7 @@ async function planned(
   return { title, outage };
 }
 
-/** Lets the pair come to rest, and the reader. */
+/** Waits until the pair is idle, and gives the viewer time to read. */
 async function rest({ pair, watcher }: Stage, patienceMs: number): Promise<void> {
   await pair.settled(patienceMs);
   watcher.turn();

@@ -1,4 +1,4 @@
-/** Keeps the picture up to date: asks both daemons how they are, and listens to what the client's probe sees. */
+/** Keeps the demo's picture up to date, from the status of both daemons and the client's probe. */
 import type { StatusReport } from '../../src/protocol/status.ts';
 import type { Host } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -59,7 +59,7 @@ export class Watcher {
       this.answering = owner;
       this.lastOwner = owner;
       this.silentSinceUs = undefined;
-      // A hiccup of the machine under the demo is not news.
+      // Ignore a short stall of the machine that runs the demo.
       if (!moved && event.silentMs < hiccupMs) return;
       const gap = event.silentMs > 0 ? `, ${event.silentMs.toFixed(1)} ms after the last answer` : '';
       const text = `the client's answers come from ${owner}${gap}`;

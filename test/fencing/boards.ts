@@ -1,6 +1,6 @@
 /**
- * A management board for each host, on the client's machine: `ipmi_sim` (Debian package openipmi) speaks IPMI, and its
- * chassis script turns the outlet of the lab's power switch. What fences through it, fences through the real protocol.
+ * A simulated BMC for each host, on the client machine. `ipmi_sim` (Debian package openipmi) implements IPMI, and its
+ * chassis script switches the lab's power outlet, so that fencing uses the real protocol.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -19,13 +19,13 @@ export interface Board {
 export const boardUser = 'admin';
 export const boardPassword = 'Kx9-board-secret';
 
-/** Addresses of the client: its own, and one for each board, all on the port that IPMI has. */
+/** The address of each BMC. They are extra addresses of the client, each with the IPMI port. */
 export const boardAddresses: Readonly<Record<string, string>> = { node1: '192.168.1.211', node2: '192.168.1.212' };
 export const clientWithBoards = {
   eth0: ['192.168.1.200/24', ...Object.values(boardAddresses).map((address) => `${address}/24`)],
 };
 
-/** `CHASSIS HOST get power`, `set power 0|1`, `set reset 1`, as ipmi_sim calls it. */
+/** The script that ipmi_sim calls as `CHASSIS HOST get power`, `set power 0|1` or `set reset 1`. */
 const chassisScript = `#!/bin/sh
 ${askTheSwitch}
 host=$1
@@ -62,7 +62,7 @@ user 1 true "" "test" user 10 none md2 md5 straight
 user 2 true "${boardUser}" "${boardPassword}" admin 10 none md2 md5 straight
 `;
 
-/** The boards are up when this resolves. */
+/** Starts the BMCs and resolves when they answer. */
 export async function startBoards(lab: Lab, power: PowerSwitch): Promise<Readonly<Record<string, Board>>> {
   const { client } = lab;
   power.attach(client);

@@ -1,4 +1,4 @@
-/** Fencing through IPMI, end to end: the boards of boards.ts, driven by the stock fence_ipmilan and external/ipmi. */
+/** End-to-end tests of fencing through IPMI, with the simulated BMCs and the stock fence_ipmilan and external/ipmi. */
 import { eventually, expectEqual, expectTrue } from '../lab/expect.ts';
 import { sleep } from '../lab/machine.ts';
 import { installPowerSwitch, type PowerSwitch } from '../lab/power-switch.ts';
@@ -9,7 +9,7 @@ import { type Board, boardAddresses, boardPassword, boardUser, clientWithBoards,
 
 type IpmiScene = Scene & { readonly power: PowerSwitch; readonly boards: Readonly<Record<string, Board>> };
 
-/** Who has the board of the other one. */
+/** Each node with the peer whose BMC it uses. */
 const others = [
   ['node1', 'node2'],
   ['node2', 'node1'],
@@ -50,7 +50,7 @@ async function openIpmi(context: LabTestContext, extra: readonly string[], ready
   return { ...scene, power, boards };
 }
 
-/** Nothing of the machine answers any more, and it is not off: only its board can end it. */
+/** Freezes node1, so that it neither answers nor is off and only its BMC can end it. */
 function freeze({ node1 }: IpmiScene): number {
   const atUs = node1.isolate(false);
   node1.pause();
@@ -83,7 +83,7 @@ async function expectNothing(scene: IpmiScene, attempts: number, what: string): 
 }
 
 export const ipmiTests: readonly LabTest[] = [
-  labTest('ipmi: fence_ipmilan switches a frozen node off, and its groups follow', async (context) => {
+  labTest('ipmi: fence_ipmilan powers a frozen node off, and its groups move', async (context) => {
     const scene = await openIpmi(context, agentLines(boardPassword));
     await expectTakeover(context, scene, freeze(scene));
     await eventually(
@@ -99,7 +99,7 @@ export const ipmiTests: readonly LabTest[] = [
   }),
 
   labTest(
-    'ipmi: a wrong password takes nothing over; the right one, reloaded, does',
+    'ipmi: a wrong password prevents the takeover, and a reload with the right one allows it',
     async (context) => {
       const scene = await openIpmi(context, agentLines('wrong'), 'CANNOT FAIL OVER');
       const { lab, pair, node2 } = scene;
@@ -124,7 +124,7 @@ export const ipmiTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'ipmi: a board that says yes and does not switch proves nothing',
+    'ipmi: a BMC that reports success without switching confirms nothing',
     async (context) => {
       const scene = await openIpmi(context, agentLines(boardPassword));
       scene.power.behave('half', scene.lab.client);
@@ -138,7 +138,7 @@ export const ipmiTests: readonly LabTest[] = [
   ),
 
   labTest(
-    'ipmi: a board that does not answer takes nothing over; when it answers again, it happens',
+    'ipmi: a BMC that does not answer prevents the takeover until it answers again',
     async (context) => {
       const scene = await openIpmi(context, agentLines(boardPassword));
       const { client } = scene.lab;
@@ -151,11 +151,11 @@ export const ipmiTests: readonly LabTest[] = [
     90_000,
   ),
 
-  labTest('ipmi: only the links are cut, both boards work: node1 survives', async (context) => {
+  labTest('ipmi: only the links are cut and both BMCs work: node1 survives', async (context) => {
     const scene = await openIpmi(context, agentLines(boardPassword));
     const { node1, node2, lab, probe, power } = scene;
     const atUs = lab.nowUs();
-    // The boards are on eth0's network: only what the nodes say to each other is lost.
+    // The BMCs are on eth0's network, so drop only the packets between the nodes.
     for (const host of lab.hosts) expectEqual((await host.exec(['nft', dropHeartbeats])).code, 0, 'exit code of nft');
     await eventually(
       'one node is dark',

@@ -1,6 +1,7 @@
 /**
- * `npm run test:fencing [-- PART OF A NAME ...]`: fence devices that are not ours, in the lab. Needs Debian packages that
- * the default tests do not (openipmi, ipmitool, fence-agents, cluster-glue). With FENCING=required a skip fails.
+ * The entry point of `npm run test:fencing [-- PART OF A NAME ...]`, which tests third-party fence agents in the lab.
+ * It needs extra Debian packages (openipmi, ipmitool, fence-agents, cluster-glue). With FENCING=required, a skip is a
+ * failure.
  */
 import { currentLabMode, enterLab, findCommand, labAvailability } from '../lab/enter.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from '../lab/runner.ts';

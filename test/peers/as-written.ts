@@ -1,6 +1,6 @@
 /**
- * docs/start/from-heartbeat.md, typed as it stands by a machine: two real nodes become Pairbeat, and real again. With
- * auto_failback off, because then nothing moves by itself and every command of the page is needed.
+ * Runs the commands of docs/start/from-heartbeat.md as written: two Heartbeat 3 nodes migrate to Pairbeat and back.
+ * auto_failback is off, so that nothing moves by itself and every command of the page is needed.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,10 +15,10 @@ import { overlaps, serviceSpells } from './services.ts';
 import { configurationOf, groupOf } from './setup.ts';
 import { installStandIns } from './stand-ins.ts';
 
-/** The compiled program lies one level deeper than its source. */
+/** The compiled program is one folder deeper than its source. */
 const page = join(import.meta.dirname, '../../..', 'docs/start/from-heartbeat.md');
 
-/** A real node may take 10 s of rest and some retries before it does what it is asked. */
+/** A Heartbeat 3 node may need 10 s and some retries before it carries out a request. */
 const patienceMs = 240_000;
 
 export const asWrittenTests: readonly LabTest[] = [
@@ -54,7 +54,7 @@ async function followThePage(context: LabTestContext): Promise<void> {
   for (const instruction of instructions) {
     if (instruction.section !== section) await sectionEnds(instruction.section);
     await follow(type, lab.host(instruction.node), instruction);
-    // Nobody types the next command within the same second, and a real node refuses what comes before it is at rest.
+    // Pause as a person would, because Heartbeat 3 refuses a request before it is idle.
     await sleep(2000);
   }
   await sectionEnds('');

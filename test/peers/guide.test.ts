@@ -1,3 +1,4 @@
+/** Tests how commands and expected output are read from a page of the manual. */
 import { describe, expect, it } from 'vitest';
 import { firstMissingLine, instructionsOf } from './guide.ts';
 

@@ -1,18 +1,19 @@
 /**
- * Reads the commands out of a page of instructions, so that a test can do exactly what an administrator is told to do.
- * In a fenced block marked `console`, `node1# command` is typed on that node, a `\` at the end goes on in the next line,
- * and the lines that follow are what the command must print before one goes on; it may have to be repeated until then.
- * `both# command` is typed on node1 and then on node2. A here-document belongs to its command, `...` stands for omitted
- * output, and a block may be indented in a list.
+ * Reads the commands from a page of the manual, so that a test can do exactly what an administrator is told.
+ *
+ * In a fenced block marked `console`, `node1# command` is run on that node, and `both# command` on node1 and then
+ * node2. A trailing `\` continues the line, and a here-document belongs to its command. The following lines are the
+ * expected output, in which `...` stands for omitted text. A command may have to be repeated until it prints that. A
+ * block may be indented in a list.
  */
 export interface Instruction {
   readonly node: string;
   readonly command: string;
-  /** Lines that must be among the output; none: only the exit code counts. */
+  /** The lines that the output must contain. If there are none, only the exit code counts. */
   readonly prints: readonly string[];
-  /** Line of the page, from 1. */
+  /** The line number in the page, from 1. */
   readonly line: number;
-  /** Heading of the section. */
+  /** The heading of the section. */
   readonly section: string;
 }
 

@@ -1,4 +1,4 @@
-/** The judges of the peers tests must be able to condemn. */
+/** Tests that the checks of the mixed-pair tests can fail. */
 import { describe, expect, it } from 'vitest';
 import { isAboutItself, merged, ofEitherSide, unknownComplaints } from './log-judge.ts';
 import { complaints, parseLog, templateOf } from './log-lines.ts';
@@ -13,8 +13,8 @@ Nov 25 13:24:22 node1 heartbeat: [16]: WARN: Gmain_timeout_dispatch: Dispatch fu
 Nov  5 03:04:12 node1 heartbeat: [16]: CRIT: Cluster node node2 returning after partition.
 `;
 
-describe('the log of a real node', () => {
-  it('complains in lines of the daemon and of its scripts', () => {
+describe('the log of a Heartbeat 3 node', () => {
+  it('has warnings in lines of the daemon and of its scripts', () => {
     expect(complaints(parseLog(log)).map(templateOf)).toEqual([
       'WARN: Initial dead time [NUMBER ms] may be too small!',
       'ERROR: Return code NUMBER from /etc/ha.d//resource.d/SERVICE',
@@ -23,7 +23,7 @@ describe('the log of a real node', () => {
     ]);
   });
 
-  it('may complain about its own scripts, which a busy machine holds up', () => {
+  it('may warn about its own scripts, which a busy machine delays', () => {
     const text = "Ignored standby message 'done' from node2 in state 0";
     expect([isAboutItself('node2', text), isAboutItself('node1', text)]).toEqual([true, false]);
   });
@@ -35,20 +35,20 @@ describe('the log of a real node', () => {
   });
 });
 
-describe('the comparison with what real nodes say about each other', () => {
+describe('the comparison with the warnings between two Heartbeat 3 nodes', () => {
   const known = { node1: { 'WARN: late': 2 }, node2: {} };
 
-  it('accepts what is known', () => {
+  it('accepts known warnings', () => {
     expect(unknownComplaints({ node1: { 'WARN: late': 3 }, node2: {} }, known)).toEqual([]);
   });
 
-  it('condemns a new complaint, one of the other node, and a flood', () => {
+  it('rejects a new warning, a warning of the other node, and a flood', () => {
     expect(unknownComplaints({ node1: { 'ERROR: new': 1 }, node2: { 'WARN: late': 1 } }, known)).toHaveLength(2);
     expect(unknownComplaints({ node1: { 'WARN: late': 50 } }, known)).toHaveLength(1);
     expect(unknownComplaints({ node1: { 'WARN: late': 1 } }, undefined)).toHaveLength(1);
   });
 
-  it('measures each node by both where chance decides who complains', () => {
+  it("allows either node's warnings where chance decides which node logs them", () => {
     expect(unknownComplaints({ node2: { 'WARN: late': 1 } }, ofEitherSide(known))).toEqual([]);
     expect(unknownComplaints({ node2: { 'ERROR: new': 1 } }, ofEitherSide(known))).toHaveLength(1);
   });
@@ -75,7 +75,7 @@ describe('services that ran on both hosts', () => {
     ]);
   });
 
-  it('run until they are stopped, the power is cut, or now', () => {
+  it('count as running until a stop, a power cut or the present', () => {
     const at = (atUs: number, action: string) => ({ atUs, service: 'httpd', action });
     const actions = [at(10, 'start'), at(20, 'stop-failed'), at(30, 'stop'), at(40, 'start'), at(70, 'start')];
     expect(spellsOf('node1', actions, [60], 90).map(({ fromUs, toUs }) => [fromUs, toUs])).toEqual([
@@ -85,7 +85,7 @@ describe('services that ran on both hosts', () => {
     ]);
   });
 
-  it('are not two services, nor one after the other by a clock of hundredths', () => {
+  it("exclude different services, and overlaps within the clock's resolution", () => {
     expect(overlaps([spell('node1', 0, 500_000)], [spell('node2', 0, 900_000, 'ftpd')])).toEqual([]);
     expect(overlaps([spell('node1', 0, 500_000)], [spell('node2', 490_000, 900_000)])).toEqual([]);
   });

@@ -1,6 +1,6 @@
 /**
- * Keys beside a real node, as far as its mistake allows: it checks what is in the netstring form with the secret of its
- * own sending key, so a node that signs with another key has to speak the classic form to it.
+ * Tests of key changes in a pair with Heartbeat 3. Heartbeat verifies netstring messages with its own sending key, so a
+ * node that signs with another key must use the classic format.
  */
 import { chmodSync, copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -109,12 +109,12 @@ function pairbeat(node: PeerNode, ...argv: readonly string[]): Promise<ExecResul
   return node.host.exec(program('pairbeat', ...argv));
 }
 
-/** On one line, wherever the terminal would break it. */
+/** Returns the status text on one line, however the terminal would wrap it. */
 async function statusText(node: PeerNode): Promise<string> {
   return (await pairbeat(node, 'status')).stdout.replace(/\s+/g, ' ');
 }
 
-/** SIGHUP, as its init script sends it: authkeys is read again if it is younger than before. */
+/** Sends SIGHUP as Heartbeat's init script does. It rereads authkeys if the file is newer. */
 async function reloadHeartbeat(node: PeerNode): Promise<void> {
   const before = node.log('real').length;
   await node.host.exec(['/usr/libexec/heartbeat/heartbeat', '-r']);
@@ -125,7 +125,7 @@ async function reloadHeartbeat(node: PeerNode): Promise<void> {
   );
 }
 
-/** Lines in which the real node says that a packet did not verify. */
+/** Counts the log lines in which Heartbeat reports a failed authentication. */
 function refusals(node: PeerNode): number {
   return node.log('real').filter(({ text }) => /authentic|bad sig|Bad message/i.test(text)).length;
 }

@@ -1,20 +1,20 @@
 /**
- * Whether a real node complained about its peer more than it would about another real node. `baselines.json` has the
- * templates of everything that real nodes complain about among themselves, scenario by scenario;
- * `npm run test:peers -- --record` writes it.
+ * Checks that a Heartbeat 3 node logs no more warnings about Pairbeat than about another Heartbeat 3 node.
+ * `baselines.json` has the warning templates of pure Heartbeat pairs by scenario, and `npm run test:peers -- --record`
+ * writes it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { complaints, templateOf } from './log-lines.ts';
 import type { Stage } from './stage.ts';
 
-/** By node, by template: how often. */
+/** The number of warnings, by node and template. */
 export type Complaints = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
-/** By scenario; the counts are the highest of any recording. */
+/** The warnings by scenario. Each count is the highest of any recording. */
 export type Baselines = Record<string, Complaints>;
 
-/** The compiled program lies one level deeper than its source. */
+/** The compiled program is one folder deeper than its source. */
 const baselineFile = join(import.meta.dirname, '../../..', 'test/peers/baselines.json');
 
 export function complaintsAtWork(stage: Stage): Complaints {
@@ -28,11 +28,11 @@ export function complaintsAtWork(stage: Stage): Complaints {
   );
 }
 
-/** Its own scripts were so slow, on a busy machine, that what they report was over before. */
+/** Recognizes a warning that a busy machine causes by delaying Heartbeat's own scripts. */
 export const isAboutItself = (name: string, text: string): boolean =>
   text.startsWith('Ignored standby message') && text.includes(` from ${name} `);
 
-/** What a node complained about that no recording has, and what it repeated far more often. */
+/** Returns the warnings that no recording has, and those that occur far more often. */
 export function unknownComplaints(found: Complaints, baseline: Complaints | undefined): string[] {
   return Object.entries(found).flatMap(([node, counts]) =>
     Object.entries(counts).flatMap(([template, count]) => {
@@ -44,7 +44,7 @@ export function unknownComplaints(found: Complaints, baseline: Complaints | unde
   );
 }
 
-/** Timing decides how often some lines come; a flood is another matter. */
+/** Returns the tolerated count. Timing varies the count of some lines, but a flood is a failure. */
 function tolerated(known: number): number {
   return 3 * known + 2;
 }
@@ -60,13 +60,13 @@ export function merged(one: Complaints | undefined, other: Complaints): Complain
   );
 }
 
-/** On disk, what real nodes complain about in every scenario stands once and not in each of them. */
+/** The stored form, which lists the warnings that all scenarios share only once. */
 interface BaselineFile {
   readonly everywhere: Readonly<Record<string, number>>;
   readonly scenarios: Baselines;
 }
 
-/** Each node may say what either node said. */
+/** Allows each node the warnings of either node. */
 export function ofEitherSide(complaints: Complaints = {}): Complaints {
   const { node1 = {}, node2 = {} } = complaints;
   const { node1: both = {} } = merged({ node1 }, { node1: node2 });
@@ -78,7 +78,7 @@ export function readBaselines(): Baselines {
   return mapNodes(scenarios, (counts) => ({ ...everywhere, ...counts }));
 }
 
-/** For a scenario that two real nodes do not play: what any of them says whenever it starts. */
+/** Returns the warnings of any start, for a scenario that has no recording. */
 export function baselineOfAnyStart(): Complaints {
   const { everywhere } = readFile();
   return { node1: everywhere, node2: everywhere };

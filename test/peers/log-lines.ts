@@ -1,21 +1,21 @@
 /**
- * Heartbeat's log file, line by line, and the template of a line: the line without what differs from run to run, so
- * that a complaint in one run can be looked up among those of another.
+ * Parses Heartbeat's log file, and reduces a line to its template: the text without the parts that differ between runs.
+ * Templates let a warning of one run be looked up in another.
  */
 export interface LogLine {
   readonly level: string;
   readonly text: string;
 }
 
-/** Levels at which a real node complains. Scripts log through the same file with levels of their own. */
+/** The levels that count as warnings. Scripts log to the same file with their own levels. */
 const complaining = new Set(['WARN', 'WARNING', 'ERROR', 'CRIT', 'CRITICAL', 'EMERG', 'ALERT']);
 
-/** How late its own main loop was: a matter between it and the computer, whoever the peer is. */
+/** Warnings about Heartbeat's own late main loop, which do not depend on the peer. */
 const aboutThisComputer = /^G\w+: Dispatch function for .* (was delayed|took too long to execute)/;
 
-/** The daemon's lines, `Nov 25 13:24:12 node1 heartbeat: [16]: WARN: text`. */
+/** A line of the daemon: `Nov 25 13:24:12 node1 heartbeat: [16]: WARN: text`. */
 const daemonLine = /^[A-Z][a-z]{2} +\d+ [\d:]{8} \S+ \S+ \[\d+\]: ([A-Za-z]+): ?(.*)$/;
-/** Those of its scripts, `2026/11/25_13:24:22  ResourceManager(default)[234]:    info: text`, some without a level. */
+/** A line of a script, some without a level: `2026/11/25_13:24:22  ResourceManager(default)[234]:    info: text`. */
 const scriptLine = /^\d{4}\/\d\d\/\d\d_[\d:]{8}\s+\S+\[\d+\]:\s+(?:([A-Za-z]+):)?\s*(.*)$/;
 
 export function parseLog(text: string): LogLine[] {
@@ -32,9 +32,9 @@ export function complaints(lines: readonly LogLine[]): LogLine[] {
   return lines.filter((line) => complaining.has(line.level) && !aboutThisComputer.test(line.text));
 }
 
-/** The level and the words; numbers, node names, addresses and devices are replaced by what they are. */
+/** Returns the level and the text, with numbers, node names, addresses and devices replaced by placeholders. */
 export function templateOf({ level, text }: LogLine): string {
-  // A dumped packet says the same thing once for each of its fields.
+  // A dumped packet has one line per field.
   if (/^MSG(\[\d+\])?[ :]/.test(text)) return `${level}: MSG: a packet, dumped`;
   const words = text
     .replace(/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/gi, 'UUID')

@@ -1,6 +1,6 @@
 /**
- * The rolling migration: two real nodes serve an address; each is replaced by Pairbeat with the same files, and then
- * back again. What a client of the address lost at each step is the result, besides that nothing ever ran twice.
+ * Tests the rolling migration. Each of two Heartbeat 3 nodes is replaced by Pairbeat with the same files, and then back
+ * again. Nothing may run twice, and the test reports the client's outage at each step.
  */
 import { expectEqual } from '../lab/expect.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
@@ -15,7 +15,7 @@ interface Step {
   readonly outageMs: number;
 }
 
-/** Runs one after another with `PEERS_RUNS` in the environment; the figures are medians then. */
+/** The number of runs, from `PEERS_RUNS`. The figures are their medians. */
 const runs = Number(process.env['PEERS_RUNS'] ?? 1);
 
 const timeoutMs = 600_000;
@@ -34,7 +34,7 @@ async function migrateOften(context: LabTestContext): Promise<void> {
   for (const [what, ms] of outages) context.note(`${what}: ${figures(ms)}`);
 }
 
-/** One time through; answers the client's longest outage of each step, in order. */
+/** Migrates once, and returns the client's longest outage of each step. */
 async function migrate(context: LabTestContext): Promise<Step[]> {
   const stage = await Stage.open(context, realPair, setupOf({ groups: 'one' }, 'bcast', 'sha1'));
   const steps: Step[] = [];
@@ -64,7 +64,7 @@ async function migrate(context: LabTestContext): Promise<Step[]> {
   }
 }
 
-/** A planned handover of everything to node2, so that the stop that follows has nothing left to stop. */
+/** Hands everything over to node2, so that the following stop has nothing to stop. */
 async function giveUp(stage: Stage): Promise<void> {
   await stage.node1.standby('all');
   await stage.holding('none', 'all');

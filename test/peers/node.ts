@@ -1,6 +1,6 @@
 /**
- * One node of a mixed pair: a lab host on which either the real Heartbeat or Pairbeat runs, with the same files. The
- * software can be replaced while `/etc/ha.d` and `/var/lib/heartbeat` stay, as in a migration.
+ * One node of a mixed pair: a lab host that runs either Heartbeat 3 or Pairbeat with the same files. The software can
+ * be replaced while `/etc/ha.d` and `/var/lib/heartbeat` stay, as in a migration.
  */
 import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,13 +13,13 @@ import { installHeartbeatFiles, type Kind, prepareRun, software } from './softwa
 
 export type Scope = 'all' | 'local' | 'foreign';
 
-/** A stretch of the log file that one kind of software wrote. Both write `/var/log/ha-log`. */
+/** A part of `/var/log/ha-log` that one of the two products wrote. */
 interface LogPart {
   readonly kind: Kind;
   readonly fromByte: number;
 }
 
-/** Everything that a node's disk has before any daemon starts. */
+/** Installs the files that a node needs before any daemon starts. */
 export function installNode(host: Host, configuration: HostConfiguration): void {
   installHeartbeatFiles(host);
   installServices(host);
@@ -47,12 +47,12 @@ export class PeerNode {
     return this.kindNow;
   }
 
-  /** The daemon has been started and neither stopped nor lost its power. */
+  /** Whether the daemon was started and has neither stopped nor lost power. */
   get up(): boolean {
     return this.daemon !== undefined && this.host.running;
   }
 
-  /** Starts the daemon in the foreground, as a service manager does, and boots the host before if it is off. */
+  /** Starts the daemon in the foreground as a service manager does, and boots the host first if it is off. */
   async start(): Promise<void> {
     if (!this.host.running) await this.host.boot();
     await prepareRun(this.host);
@@ -60,7 +60,7 @@ export class PeerNode {
     this.daemon = await this.host.spawn(software[this.kindNow].daemon);
   }
 
-  /** SIGTERM, as a service manager does; answers the exit code once the daemon has ended. */
+  /** Sends SIGTERM as a service manager does, and returns the exit code. */
   async stop(timeoutMs = 60_000): Promise<number | null> {
     const daemon = this.running();
     daemon.kill('SIGTERM');
@@ -72,17 +72,17 @@ export class PeerNode {
     return code;
   }
 
-  /** SIGTERM without waiting: for a daemon that is expected to refuse. */
+  /** Sends SIGTERM without waiting, for a daemon that is expected to refuse. */
   askToStop(): void {
     this.running().kill('SIGTERM');
   }
 
-  /** `undefined` while it runs. */
+  /** Returns the exit code, or `undefined` while the daemon runs. */
   async exitCode(): Promise<number | null | undefined> {
     return Promise.race([this.running().exited.then(({ code }) => code), sleep(0).then(() => undefined)]);
   }
 
-  /** Power cut; answers when, in microseconds of the boot-time clock. */
+  /** Cuts the power, and returns the time in microseconds of the boot-time clock. */
   crash(): number {
     const atUs = this.host.crash();
     this.powerCutsUs.push(atUs);
@@ -90,7 +90,7 @@ export class PeerNode {
     return atUs;
   }
 
-  /** The other software from the next start on. The files stay. */
+  /** Selects the software for the next start. The files stay. */
   replace(kind: Kind): void {
     if (this.daemon !== undefined) throw new Error(`stop ${this.kindNow} on ${this.name} first`);
     this.kindNow = kind;
@@ -104,7 +104,7 @@ export class PeerNode {
     return this.request(software[this.kindNow].takeover, scope);
   }
 
-  /** What the node's own `cl_status rscstatus` says. */
+  /** Returns the node's own `cl_status rscstatus`. */
   async view(): Promise<string> {
     if (!this.up) return 'down';
     const { stdout, stderr } = await this.host.exec([...software[this.kindNow].clStatus, 'rscstatus'], {
@@ -113,7 +113,7 @@ export class PeerNode {
     return stdout.trim() || stderr.trim();
   }
 
-  /** `cl_status nodestatus` about a node. */
+  /** Returns `cl_status nodestatus` for a node. */
   async nodeStatus(name: string): Promise<string> {
     if (!this.up) return 'down';
     const { stdout } = await this.host.exec([...software[this.kindNow].clStatus, 'nodestatus', name], {
@@ -128,12 +128,12 @@ export class PeerNode {
     return stdout.includes(` ${address}/`);
   }
 
-  /** As in `/var/lib/heartbeat/hb_generation`. */
+  /** Returns the number in `/var/lib/heartbeat/hb_generation`. */
   generation(): number {
     return Number(readFileSync(join(this.host.stateDirectory, 'hb_generation'), 'utf8').trim());
   }
 
-  /** What the software of a kind has logged on this host so far. */
+  /** Returns the lines that one of the products has logged on this host. */
   log(kind: Kind): LogLine[] {
     const file = this.logFile();
     if (!existsSync(file)) return [];

@@ -1,4 +1,7 @@
-/** One performance of a scenario: who plays whom, over which medium; and what is asked when it is over. */
+/**
+ * Defines one run of a mixed-pair scenario: which software runs on which node, over which kind of link, and the checks
+ * at its end.
+ */
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
@@ -20,12 +23,12 @@ const mixed: readonly [Cast, Cast] = [
   { node1: 'pairbeat', node2: 'real' },
 ];
 
-/** Starting and stopping machines on a busy computer, many times what it takes on a quiet one. */
+/** The timeout allows for booting machines on a busy computer. */
 const timeoutMs = 1_200_000;
 
 /**
- * Every scenario meets every medium and every method once, and both casts; over all scenarios each medium meets each
- * method and each cast.
+ * Returns the runs. Every scenario gets each link type, each authentication method and both assignments, and all
+ * scenarios together cover every pair of these.
  */
 export function matrixOf(scenarios: readonly Scenario[]): Performance[] {
   return scenarios.flatMap((scenario, row) =>
@@ -46,7 +49,7 @@ export function nameOf({ scenario, cast, setup }: Performance): string {
   return `${scenario.name} (${describeSetup(setup)}, node1 ${cast.node1}, node2 ${cast.node2})`;
 }
 
-/** `judge` gets what the real nodes complained about, by node. */
+/** Returns the lab test of a run. `judge` gets the warnings of the Heartbeat 3 nodes, by node. */
 export function testOf(performance: Performance, judge: (complaints: Complaints) => void): LabTest {
   return labTest(nameOf(performance), (context) => perform(context, performance, judge), timeoutMs);
 }
@@ -70,7 +73,7 @@ async function perform(
   }
 }
 
-/** With `PEERS_RECORDS=DIRECTORY` in the environment: logs and packets of every performance, to read at leisure. */
+/** Saves the logs and packets of every run if `PEERS_RECORDS=DIRECTORY` is set. */
 function keepRecords(stage: Stage, name: string): void {
   const root = process.env['PEERS_RECORDS'];
   if (root === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Ping nodes, ipfail and dopd with a real Heartbeat on the other node, whose own ipfail and dopd run. The client answers
- * pings on eth0; keepalives run on eth1, so that a node can lose the one and keep the other.
+ * Tests of ping nodes, ipfail and dopd in a pair with Heartbeat 3, which runs its own ipfail and dopd. The client
+ * answers pings on eth0 and keepalives use eth1, so that a node can lose one and keep the other.
  */
 import { drbdCalls, installDrbd, outdateEndsWith } from '../lab/drbd.ts';
 import { eventually, expectEqual } from '../lab/expect.ts';
@@ -36,7 +36,7 @@ async function open(context: LabTestContext, cast: Cast): Promise<Stage> {
   const configuration = configurationOf(setup);
   for (const { host } of stage.nodes) {
     host.writeConfiguration({ ...configuration, haCf: `${configuration.haCf}${lines.join('\n')}\n` });
-    // The package's systemd-tmpfiles snippet makes it at boot.
+    // The package's systemd-tmpfiles snippet creates this directory at boot.
     await host.exec(['mkdir', '-p', '/run/heartbeat/dopd']);
     await installDrbd(host);
   }
@@ -53,7 +53,7 @@ const casts: readonly Cast[] = [
 
 export const pingPeerTests: readonly LabTest[] = casts.flatMap((cast) => [
   labTest(
-    `ipfail: node1 ${cast.node1}, node2 ${cast.node2}: whoever loses the gateway gives everything to the other`,
+    `ipfail: node1 ${cast.node1}, node2 ${cast.node2}: the node that loses the gateway hands everything over`,
     async (context) => {
       const stage = await open(context, cast);
       const { node1, node2 } = stage;
@@ -70,7 +70,7 @@ export const pingPeerTests: readonly LabTest[] = casts.flatMap((cast) => [
     180_000,
   ),
   labTest(
-    `dopd: node1 ${cast.node1}, node2 ${cast.node2}: each has the other's copy outdated`,
+    `dopd: node1 ${cast.node1}, node2 ${cast.node2}: each marks the other's copy outdated`,
     async (context) => {
       const { node1, node2 } = await open(context, cast);
       for (const [asker, asked] of [
@@ -84,7 +84,7 @@ export const pingPeerTests: readonly LabTest[] = casts.flatMap((cast) => [
           [1, 20],
         ] as const) {
           outdateEndsWith(asked.host, ends);
-          // A real dopd crashes after every answer and is started again, with growing patience.
+          // Heartbeat's dopd crashes after every answer, and is restarted with a growing delay.
           await eventually(
             `${asker.kind} asks ${asked.kind}, whose drbdadm ends with ${ends}: ${code}`,
             () => outdaterOf(asker, asked.name),
@@ -100,7 +100,7 @@ export const pingPeerTests: readonly LabTest[] = casts.flatMap((cast) => [
   ),
 ]);
 
-/** It loses the gateway, the groups go, it reaches it again, and nothing moves any more. */
+/** Checks that the groups move when a node loses the gateway, and stay when it returns. */
 async function moves(
   stage: Stage,
   loser: PeerNode,

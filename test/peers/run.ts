@@ -1,7 +1,7 @@
 /**
- * `npm run test:peers [-- [--real | --record] PART OF A NAME ...]`: Pairbeat and the real Heartbeat 3.0.6 in one
- * cluster. `--real` casts real nodes for both roles, which tries the harness and the baselines; `--record` does the
- * same and writes what the real nodes complained about to baselines.json, adding to what is there.
+ * The entry point of `npm run test:peers [-- [--real | --record] PART OF A NAME ...]`, which runs Pairbeat and
+ * Heartbeat 3.0.6 in one cluster. `--real` runs Heartbeat on both nodes, to test the harness and the baselines.
+ * `--record` does the same and adds their warnings to baselines.json.
  */
 import { currentLabMode, enterLab, labAvailability } from '../lab/enter.ts';
 import { expectEqual } from '../lab/expect.ts';
@@ -34,7 +34,7 @@ const options = process.argv.slice(2).filter((word) => word.startsWith('--'));
 const wanted = process.argv.slice(2).filter((word) => !word.startsWith('--'));
 const recording = options.includes('--record');
 const realOnly = recording || options.includes('--real');
-/** Real nodes mostly wait; two labs side by side do not disturb each other. */
+/** Heartbeat 3 nodes mostly wait, so two labs can run at once. */
 const running = { atOnce: 2, requiredBy: 'PEERS' };
 
 const scenarios: readonly Scenario[] = [

@@ -1,4 +1,7 @@
-/** A scenario is a short play for two nodes. It does not know which software plays which node. */
+/**
+ * Defines a scenario of the mixed-pair tests: a sequence of steps for two nodes that does not depend on which software
+ * each runs.
+ */
 import type { Setup } from './setup.ts';
 import type { Cast, Stage } from './stage.ts';
 
@@ -6,13 +9,13 @@ export interface Scenario {
   readonly name: string;
   readonly setup?: Partial<Pick<Setup, 'autoFailback' | 'groups' | 'deadtimeMs' | 'initdeadMs'>>;
   readonly play: (stage: Stage) => Promise<void>;
-  /** In a play where two nodes act for a while without hearing each other, something runs twice by its nature. */
+  /** Set if the nodes are partitioned for a while, so that resources necessarily run twice. */
   readonly splits?: boolean;
-  /** Chance decides which of the nodes complains: each is measured by what either was recorded to say. */
+  /** Set if chance decides which node logs the warnings, so that each is allowed those of either. */
   readonly eitherSide?: boolean;
-  /** A play about Pairbeat: with two real nodes it would end otherwise. */
+  /** Set if the scenario tests Pairbeat's own behaviour, and would end differently with two Heartbeat 3 nodes. */
   readonly mixedOnly?: boolean;
 }
 
-/** Everybody is a real node: what it logs then is the measure for what it may log beside Pairbeat. */
+/** A pair of two Heartbeat 3 nodes, whose warnings are the baseline for a mixed pair. */
 export const realPair: Cast = { node1: 'real', node2: 'real' };

@@ -1,6 +1,6 @@
 /**
- * The services of the groups: R1 scripts that keep a note of everything that was asked of them. From the notes of both
- * hosts follows whether a service ever ran on both at once, whatever any daemon believes or logs.
+ * The services of the mixed-pair tests: Heartbeat (R1) scripts that log every call. The logs of both hosts show whether
+ * a service ever ran twice, whatever the daemons report.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import type { Host } from '../lab/host.ts';
 export const serviceNames = ['httpd', 'ftpd'] as const;
 export type ServiceName = (typeof serviceNames)[number];
 
-/** Time during which a host had a service running. Microseconds of the boot-time clock. */
+/** A period in which a host ran a service, in microseconds of the boot-time clock. */
 export interface ServiceSpell {
   readonly host: string;
   readonly service: string;
@@ -23,14 +23,14 @@ export interface ServiceAction {
   readonly action: string;
 }
 
-/** /proc/uptime, from which the scripts take the time, counts in hundredths of a second. */
+/** The resolution of /proc/uptime, from which the scripts take the time. */
 const clockStepUs = 10_000;
 
 export function installServices(host: Host): void {
   for (const name of serviceNames) host.writeFile(`resource.d/${name}`, serviceScript, 0o755);
 }
 
-/** Makes `stop` of a service fail on this host from now on, or work again. Its status goes on saying `running`. */
+/** Makes a service's `stop` fail on this host, or work again. Its status keeps reporting `running`. */
 export function failStop(host: Host, service: ServiceName, fails: boolean): void {
   host.writeFile(`lab-${service}-stop`, fails ? 'fail\n' : 'work\n');
 }
@@ -39,7 +39,7 @@ export function serviceRuns(host: Host, service: string): boolean {
   return host.running && existsSync(host.path(`/run/${service}.running`));
 }
 
-/** Every line that the scripts wrote on a host, oldest first. */
+/** Returns every line that the scripts logged on a host, oldest first. */
 export function serviceActions(host: Host): ServiceAction[] {
   const file = join(host.logDirectory, 'service-actions');
   if (!existsSync(file)) return [];
@@ -50,7 +50,7 @@ export function serviceActions(host: Host): ServiceAction[] {
   });
 }
 
-/** `powerCutsUs`: when the host lost its power, which ended everything on it. */
+/** Returns the periods in which services ran. `powerCutsUs` lists the host's power cuts, which end all of them. */
 export function serviceSpells(host: Host, powerCutsUs: readonly number[], nowUs: number): ServiceSpell[] {
   return spellsOf(host.name, serviceActions(host), powerCutsUs, nowUs);
 }
@@ -79,7 +79,7 @@ export function spellsOf(
   return spells;
 }
 
-/** Pairs of spells of the same service on two hosts that overlap by more than the clock of the scripts can blur. */
+/** Returns the periods of one service on two hosts that overlap by more than the clock's resolution. */
 export function overlaps(left: readonly ServiceSpell[], right: readonly ServiceSpell[]): string[] {
   return left.flatMap((one) =>
     right.flatMap((other) => {

@@ -1,6 +1,6 @@
 /**
- * The configuration of a mixed pair. Both hosts get the same files, as Heartbeat wants it. Keepalives run on eth1 and
- * service addresses live on eth0, so that a split of the pair does not hide anybody from the outside observer.
+ * The configuration of a mixed pair. Both hosts get the same files, as Heartbeat requires. Keepalives use eth1 and
+ * service addresses eth0, so that the observer sees both nodes during a partition.
  */
 import type { HostConfiguration } from '../lab/host.ts';
 import { serviceNames } from './services.ts';
@@ -12,7 +12,7 @@ export interface Setup {
   readonly medium: Medium;
   readonly method: Method;
   readonly autoFailback: 'on' | 'off' | 'legacy';
-  /** `one`: everything belongs to node1, as in the seed configuration. `two`: node2 owns a group as well. */
+  /** With `one`, node1 owns everything, as in the seed configuration. With `two`, node2 owns a group too. */
   readonly groups: 'one' | 'two';
   readonly deadtimeMs: number;
   readonly initdeadMs: number;
@@ -20,14 +20,14 @@ export interface Setup {
 
 export const keepaliveMs = 250;
 export const shortDeadtimeMs = 3000;
-/** Long enough for a machine to reboot within it, even on a busy computer. */
+/** A deadtime within which a machine can reboot, even on a busy computer. */
 export const patientDeadtimeMs = 240_000;
-/** Long enough for two machines to boot on a busy computer. */
+/** An initdead within which two machines can boot on a busy computer. */
 export const patientInitdeadMs = 240_000;
-/** As short as Heartbeat takes without a warning: for a node that is meant to find itself alone. */
+/** The shortest initdead that Heartbeat accepts without a warning, for a node that should start alone. */
 export const shortInitdeadMs = 10_000;
 
-/** Address and service of the group that a node owns. */
+/** The address and the service of each node's group. */
 export const groupOf = {
   node1: { address: '192.168.1.100', service: serviceNames[0] },
   node2: { address: '192.168.1.101', service: serviceNames[1] },

@@ -1,4 +1,7 @@
-/** The two programs that can be a node: how each is started and asked. Both find the same files on the host. */
+/**
+ * Defines how Heartbeat 3 and Pairbeat are started and queried in the mixed-pair tests. Both use the same files on the
+ * host.
+ */
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCommand } from '../lab/enter.ts';
@@ -7,7 +10,7 @@ import { program } from '../lab/pair.ts';
 
 export type Kind = 'real' | 'pairbeat';
 
-/** What an administrator types, as argument arrays. */
+/** The administrator's commands of one product, as argument arrays. */
 export interface Software {
   readonly daemon: readonly string[];
   readonly standby: readonly string[];
@@ -33,7 +36,7 @@ export const software: Record<Kind, Software> = {
   },
 };
 
-/** Why the real Heartbeat cannot run here, `undefined` if it can. */
+/** Returns the reason why Heartbeat 3 cannot run here, if any. */
 export function realUnavailable(): string | undefined {
   const missing = [heartbeatDaemon, join(heartbeatTools, 'hb_standby'), '/etc/ha.d/harc'].find(
     (file) => !existsSync(file),
@@ -46,13 +49,13 @@ export function realUnavailable(): string | undefined {
     : undefined;
 }
 
-/** What the Debian package puts on a host's disk: hooks, resource scripts, directories. */
+/** Installs the files of the Debian package on a host: hooks, resource scripts and directories. */
 export function installHeartbeatFiles(host: Host): void {
   cpSync('/etc/ha.d', host.configurationDirectory, { recursive: true });
   cpSync('/var/lib/heartbeat', host.stateDirectory, { recursive: true });
 }
 
-/** Directories in /run that systemd-tmpfiles makes at boot for the Debian packages. */
+/** Creates the directories in /run that systemd-tmpfiles makes at boot for the Debian packages. */
 export async function prepareRun(host: Host): Promise<void> {
   await host.exec(['mkdir', '-p', '/run/heartbeat', '/run/resource-agents']);
 }

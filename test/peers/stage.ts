@@ -1,6 +1,6 @@
 /**
- * Where a scenario plays: a lab with two nodes of given kinds, the client's probe, an observer for each service address,
- * and the questions that every scenario asks at its end.
+ * The environment of a mixed-pair scenario: a lab with two nodes, the client's probe, an observer for each service
+ * address, and the checks that end every scenario.
  */
 
 import { eventually, expectEqual } from '../lab/expect.ts';
@@ -18,19 +18,19 @@ import { Wire } from './wire.ts';
 export type NodeName = 'node1' | 'node2';
 export type Cast = Readonly<Record<NodeName, Kind>>;
 
-/** What `cl_status rscstatus` says on a node that is up and at rest. */
+/** The result of `cl_status rscstatus` on an idle node. */
 export type Holding = 'none' | 'local' | 'foreign' | 'all';
 
 const heartbeatDevice = 'eth1';
 const heartbeatAddress: Record<NodeName, string> = { node1: '10.0.9.103', node2: '10.0.9.121' };
 
-/** A real node waits 10 s before it takes anything after a joint start. */
+/** The timeout for waits. Heartbeat 3 waits 10 s before it starts anything after a joint start. */
 const patienceMs = 240_000;
 
 export interface Verdict {
-  /** Milliseconds during which two hosts answered for an address, by address. */
+  /** The milliseconds in which two hosts answered, by address. */
   readonly doubleOwnerMs: Readonly<Record<string, number>>;
-  /** Services that ran on both hosts at the same time. */
+  /** The services that ran on both hosts at the same time. */
   readonly doubleServices: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export class Stage {
   readonly node1: PeerNode;
   readonly node2: PeerNode;
   readonly wire = new Wire();
-  /** Asks for node1's address. */
+  /** The probe of node1's address. */
   readonly probe: Probe;
   private readonly observers: ReadonlyMap<string, Observer>;
 
@@ -70,7 +70,7 @@ export class Stage {
     return [this.node1, this.node2];
   }
 
-  /** The nodes on which a kind of software is cast. */
+  /** Returns the nodes that run the given software. */
   nodesOf(kind: Kind): PeerNode[] {
     return this.nodes.filter((node) => node.kind === kind);
   }
@@ -93,8 +93,8 @@ export class Stage {
   }
 
   /**
-   * Waits until both nodes are at rest with these holdings, each by its own word, and the addresses and services are
-   * where that means. `down` is a node that nothing is asked of.
+   * Waits until both nodes are idle and report these classes, and the addresses and services are where that implies. A
+   * node given as `down` is not checked.
    */
   async holding(one: Holding | 'down', two: Holding | 'down'): Promise<void> {
     const wanted = { node1: one, node2: two };
@@ -110,7 +110,7 @@ export class Stage {
     );
   }
 
-  /** Waits until every address and every service is somewhere, and nowhere twice, for a while. */
+  /** Waits until every address and service has run on exactly one node for a while. */
   async eachOnce(): Promise<void> {
     const expected = 2 * groupsOf(this.setup).length;
     const places = async () => (await this.placement()).split(', ').map((place) => place.split(' on ')[0]!);
@@ -120,12 +120,12 @@ export class Stage {
     await eventually('each address and service still once', places, once, patienceMs);
   }
 
-  /** Long enough for a real node to regard itself as stable again and to accept the next request. */
+  /** Waits until a Heartbeat 3 node considers itself stable and accepts the next request. */
   async rest(): Promise<void> {
     await sleep(2000);
   }
 
-  /** Where everything is: `httpd+192.168.1.100 on node1` for each group. */
+  /** Describes the placement, such as `httpd+192.168.1.100 on node1` for each group. */
   async placement(): Promise<string> {
     const places: string[] = [];
     for (const { address, service } of groupsOf(this.setup)) {
@@ -137,7 +137,7 @@ export class Stage {
     return places.join(', ');
   }
 
-  /** Drops this share of the keepalive traffic in both directions, until `percent` is 0. */
+  /** Drops this percentage of the keepalive traffic in both directions. */
   async lose(percent: number): Promise<void> {
     for (const node of this.nodes) {
       const port = node.host.port(heartbeatDevice);
@@ -146,7 +146,7 @@ export class Stage {
     }
   }
 
-  /** Cuts or heals the cable that carries the keepalives. */
+  /** Cuts or restores the cable that carries the keepalives. */
   async cut(node: PeerNode, direction: 'both' | 'in' | 'out'): Promise<number> {
     return node.host.cut({ device: heartbeatDevice, direction });
   }
@@ -165,14 +165,14 @@ export class Stage {
     return { doubleOwnerMs, doubleServices: overlaps(spells[0]!, spells[1]!) };
   }
 
-  /** Nothing ever ran twice. */
+  /** Checks that nothing ever ran twice. */
   async expectNothingTwice(): Promise<void> {
     const { doubleOwnerMs, doubleServices } = await this.verdict();
     for (const [address, ms] of Object.entries(doubleOwnerMs)) expectEqual(ms, 0, `ms with two owners of ${address}`);
     expectEqual(doubleServices, [], 'services that ran on both nodes');
   }
 
-  /** A deaf node must not stop talking because it does not hear the answers of ARP either. */
+  /** Adds static neighbour entries, so that a node with a one-way fault keeps sending without ARP replies. */
   private async introduce(node: PeerNode): Promise<void> {
     const other = this.other(node);
     const neighbour = [heartbeatAddress[other.name as NodeName], 'lladdr', other.host.macAddress(heartbeatDevice)];
@@ -188,7 +188,7 @@ function groupsOf(setup: Setup): ReadonlyArray<{ readonly address: string; reado
   return setup.groups === 'two' ? [groupOf.node1, groupOf.node2] : [groupOf.node1];
 }
 
-/** The same words as `placement`, from what the views should be. */
+/** Returns the expected result of `placement` for the given classes. */
 function placementOf(wanted: Readonly<Record<NodeName, Holding | 'down'>>, setup: Setup): string {
   const owners = ['node1', 'node2'] as const;
   const places = groupsOf(setup).flatMap(({ address, service }, index) => {

@@ -1,6 +1,6 @@
 /**
- * A lab host has no service manager, and npm has no network there. These scripts take the place of `systemctl` and
- * `npm` for the instructions of a page: they do to the host what the real ones would do, from the real unit files.
+ * Fakes of `systemctl` and `npm` for the commands of a manual page, because a lab host has no service manager or
+ * network. They act on the host as the real commands would, from the real unit files.
  */
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,14 +8,14 @@ import type { Host } from '../lab/host.ts';
 import { program } from '../lab/pair.ts';
 import { cleanEnvironment } from '../lab/processes.ts';
 
-/** The compiled program lies one level deeper than its source. */
+/** The compiled program is one folder deeper than its source. */
 const project = join(import.meta.dirname, '../../..');
 
 const programs = ['heartbeat', 'pairbeat', 'cl_status', 'hb_standby', 'hb_takeover'];
 
 const unitDirectory = '/etc/systemd/system';
 
-/** Prepares a running host; answers the environment in which its administrator types. */
+/** Installs the fakes on a running host, and returns the administrator's environment. */
 export async function installStandIns(host: Host): Promise<Record<string, string>> {
   const bin = join(host.storage, 'bin');
   const modules = join(host.storage, 'node_modules');
@@ -29,7 +29,7 @@ export async function installStandIns(host: Host): Promise<Record<string, string
   return { PATH: `${bin}:${cleanEnvironment['PATH']}` };
 }
 
-/** `install -g` puts the programs of this project on the path, `root -g` says where the package would be. */
+/** A fake npm. `install -g` puts this project's programs in the PATH, and `root -g` prints the package's place. */
 function npm(bin: string, modules: string): string {
   const links = programs.map((name) => {
     const line = program(name).join(' ');
@@ -47,7 +47,7 @@ esac
 `;
 }
 
-/** Start, stop, and what needs nothing; Type=notify is waited for by asking the daemon. */
+/** A fake systemctl with start and stop. For Type=notify, it waits until the daemon answers. */
 const systemctl = `#!/bin/sh
 unit=${unitDirectory}/heartbeat.service
 [ -e $unit ] || unit=/lib/systemd/system/heartbeat.service

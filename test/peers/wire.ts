@@ -1,6 +1,6 @@
 /**
- * What the nodes said to each other, taken from their bridge ports, in short: for whoever must find out why a scenario
- * failed. Keepalives of one node that differ in nothing are folded into one line.
+ * Captures the messages between the nodes at their bridge ports, for debugging a failed scenario. Identical keepalives
+ * of one node are folded into one line.
  */
 
 import { type Field, textOf } from '../../src/core/transport/codec/message.ts';
@@ -18,14 +18,14 @@ interface Heard {
 
 const heardLimit = 20_000;
 
-/** Fields that are on every message and tell nothing about the conversation. */
+/** The fields that every message has, which are not printed. */
 const everyday = new Set(['t', 'src', 'srcuuid', 'destuuid', 'ts', 'ld', 'ttl', 'auth', 'pbver', 'seq']);
 
 export class Wire {
   private heard: Heard[] = [];
   private captures: Capture[] = [];
 
-  /** Listens at the port that a host's device is plugged into; call again after a boot, which makes a new port. */
+  /** Captures at the port of a host's device. Call it again after a boot, which creates a new port. */
   listen(host: Host, device: string, address: string): void {
     const opened = openCapture(host.port(device), 694, (datagram) => {
       if (datagram.source === address) this.note(host.name, datagram);
@@ -39,7 +39,7 @@ export class Wire {
     this.captures = [];
   }
 
-  /** The last `limit` lines, without acknowledgements. */
+  /** Returns the last `limit` lines, without acknowledgements. */
   transcript(limit = 80): string[] {
     const ordered = this.heard
       .filter(({ text }) => !text.includes('NS_ackmsg'))
@@ -55,7 +55,7 @@ export class Wire {
     return lines.slice(-limit);
   }
 
-  /** Types of the messages that a host sent, with `info` where there is one, without keepalives. */
+  /** Returns the types of the messages that a host sent, with their `info` field, without keepalives. */
   said(name: string): string[] {
     return this.heard.filter((one) => one.from === name && !one.keepalive).map((one) => one.text);
   }

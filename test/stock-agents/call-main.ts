@@ -1,6 +1,6 @@
 /**
- * Runs inside a machine of the lab: `call-main '{"provider":"heartbeat","type":"Dummy","parameters":{},"actions":["start"]}'` calls an agent as the
- * agent host does, in the same environment, and prints what each action ended with.
+ * Calls an agent inside a lab machine with the same environment as the agent host, and prints the result of each
+ * action. Usage: `call-main '{"provider":"heartbeat","type":"Dummy","parameters":{},"actions":["start"]}'`.
  */
 
 import { groupKey } from '../../src/core/base/types.ts';
@@ -19,7 +19,7 @@ export interface AgentOrder {
 
 export interface AgentWord {
   readonly action: string;
-  /** -1: it did not end by itself. */
+  /** The exit code, or -1 if the action was killed. */
   readonly exitCode: number;
   readonly said: string;
   readonly tookMs: number;
@@ -70,5 +70,5 @@ async function take(action: string): Promise<AgentWord> {
 const words: AgentWord[] = [];
 for (const action of actions) words.push(await take(action));
 process.stdout.write(`${JSON.stringify(words)}\n`);
-// What an agent has left running holds its pipes.
+// Exit explicitly, because a process that an agent left running holds the pipes.
 process.exit(0);

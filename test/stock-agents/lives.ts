@@ -1,4 +1,4 @@
-/** Agents that others wrote, called as in production: what they say of themselves, and what their actions end with. */
+/** Tests stock agents through Pairbeat's own agent runner: their meta-data, and the exit codes of their actions. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import type { AgentOrder, AgentWord } from './call-main.ts';
 const main = fileURLToPath(new URL('./call-main.js', import.meta.url));
 const root = '/usr/lib/ocf/resource.d';
 
-/** `validate-all`, then whether it runs, and everything twice: done is done. */
+/** The full sequence: `validate-all`, a probe, and then every action twice to check that it is idempotent. */
 const whole = 'validate-all 0, probe 7, start 0, start 0, monitor 0, stop 0, stop 0, monitor 7';
 const withoutValidation = whole.replace('validate-all 0, ', '');
 const promoted =
@@ -23,10 +23,10 @@ const promoted =
 interface Life {
   readonly agent: string;
   readonly parameters?: Readonly<Record<string, string>>;
-  /** What it needs of the machine before. */
+  /** The commands that prepare the machine. */
   readonly before?: readonly (readonly string[])[];
   readonly life?: string;
-  /** Commands or files without which it cannot do anything. */
+  /** The commands or files that the agent needs. */
   readonly needs?: readonly string[];
 }
 
@@ -42,7 +42,7 @@ const lives: readonly Life[] = [
   {
     agent: 'heartbeat:IPsrcaddr',
     parameters: { ipaddress: address, cidr_netmask: '24' },
-    // Version 4.12 objects to a second stop.
+    // Version 4.12 fails a second stop.
     life: whole.replace('stop 0, stop 0', 'stop 0, stop 1'),
     before: [
       ['ip', 'address', 'add', `${address}/24`, 'dev', 'eth0'],
@@ -52,7 +52,7 @@ const lives: readonly Life[] = [
   { agent: 'heartbeat:SendArp', parameters: { ip: '192.168.1.6', nic: 'eth0' } },
   { agent: 'heartbeat:Route', parameters: { destination: '10.99.0.0/24', device: 'eth0' } },
   { agent: 'heartbeat:Filesystem', before: [['mkdir', '-p', '/run/mounted']] },
-  // Its validation asks a server that does not run yet.
+  // Its validation contacts a server that is not running yet.
   { agent: 'heartbeat:nginx', life: withoutValidation, needs: ['nginx'], before: [['mkdir', '-p', '/var/log/nginx']] },
   { agent: 'heartbeat:anything', parameters: { binfile: '/bin/sleep', cmdline_options: '1000' } },
   { agent: 'heartbeat:symlink', parameters: { target: '/etc/hostname', link: '/run/linked' } },
@@ -66,7 +66,7 @@ const lives: readonly Life[] = [
 ];
 
 export const stockAgentTests: readonly LabTest[] = [
-  labTest('each installed agent says what it is, and is understood', async (context) => {
+  labTest('the meta-data of every installed agent can be parsed', async (context) => {
     const names = ['heartbeat', 'pacemaker'].flatMap((provider) =>
       readdirSync(join(root, provider))
         .filter((name) => !name.startsWith('.'))
@@ -85,8 +85,8 @@ export const stockAgentTests: readonly LabTest[] = [
     expectEqual(odd, [], 'agents without start, stop and monitor');
   }),
 
-  labTest('stock agents live as the OCF API wants it', async (context) => {
-    // Some tell the cluster what they have found.
+  labTest('stock agents follow the OCF API', async (context) => {
+    // Some agents set node attributes, so they need a running cluster.
     const { node1 } = await openScene(context);
     await node1.exec(['mkdir', '-p', '/run/resource-agents']);
     const disk = openDisk();
@@ -104,7 +104,7 @@ export const stockAgentTests: readonly LabTest[] = [
   }),
 ];
 
-/** Empty: each action ended with the code that it should. */
+/** Runs the sequence, and returns the actions whose exit code was unexpected. */
 async function walk(host: Host, { agent, parameters = {}, before = [], life = whole, needs = [] }: Life, disk: string) {
   const [provider = '', type = ''] = agent.split(':');
   const lacking = needs.find((command) => findCommand(command) === undefined);
@@ -129,7 +129,7 @@ async function call(host: Host, order: AgentOrder): Promise<readonly AgentWord[]
   return JSON.parse(stdout) as AgentWord[];
 }
 
-/** A file system in a file, gone with the memory file system of the lab. */
+/** Creates a file system in a file on the lab's tmpfs. */
 function openDisk(): string {
   const file = join('/run', `disk-${process.pid}`);
   execFileSync('truncate', ['-s', '32M', file]);

@@ -1,4 +1,4 @@
-/** Our own agents under `ocf-tester` of the package resource-agents: each as an executable, as other cluster managers call it. */
+/** Runs `ocf-tester` from the resource-agents package on each built-in agent's stand-alone executable. */
 import { join } from 'node:path';
 import { agentTemplate } from '../../src/core/agent-kit/template.ts';
 import { installDrbd } from '../lab/drbd.ts';
@@ -12,7 +12,7 @@ const built = join(import.meta.dirname, '..', '..');
 const face = join(built, 'bin', 'agent-face.js');
 const place = ['nic=eth0', 'cidr_netmask=24'];
 
-/** As `pairbeat ra new` writes it. */
+/** The name of the agent that `pairbeat ra new` generates for this test. */
 const written = 'MyDaemon';
 
 const agents: Readonly<Record<string, readonly string[]>> = {
@@ -34,9 +34,9 @@ const agents: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const ownAgentTests: readonly LabTest[] = [
-  labTest('ocf-tester finds nothing wrong with our own agents', async (context) => {
+  labTest('ocf-tester accepts the built-in agents', async (context) => {
     if (findCommand('ocf-tester') === undefined) context.skip('ocf-tester is not installed');
-    // pingd tells the cluster what it has found.
+    // pingd sets a node attribute, so it needs a running cluster.
     const { node1 } = await openScene(context);
     await node1.exec(['mkdir', '-p', '/run/resource-agents']);
     await node1.exec(['ip', 'route', 'replace', 'default', 'via', '192.168.1.250', 'dev', 'eth0']);

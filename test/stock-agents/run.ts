@@ -1,6 +1,7 @@
 /**
- * `npm run test:agents [-- PART OF A NAME ...]`: every agent of Debian's packages resource-agents and pacemaker-resource-agents is read, and
- * many are taken through their lives by what calls them in production; our own are given to `ocf-tester`. With AGENTS=required a skip fails.
+ * The entry point of `npm run test:agents [-- PART OF A NAME ...]`. It parses the meta-data of every agent in Debian's
+ * resource-agents and pacemaker-resource-agents, runs many of them, and runs `ocf-tester` on the built-in agents. With
+ * AGENTS=required, a skip is a failure.
  */
 import { existsSync } from 'node:fs';
 import { currentLabMode, enterLab, labAvailability } from '../lab/enter.ts';

@@ -1,3 +1,4 @@
+/** Tests how the events of `npm run test:week` are drawn. */
 import { expect, it } from 'vitest';
 import { drawEvents, roundLength, shortWeek } from './draw.ts';
 import { describeEvent, devices, handicaps, losses, programs, scopes, type WeekEvent } from './events.ts';

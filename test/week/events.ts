@@ -35,7 +35,7 @@ export type Happening =
       readonly kind: 'loss';
       readonly loss: Loss;
       readonly device: Device;
-      /** Strikes the surviving node while it waits for the device. */
+      /** A fault on the surviving node while it waits for the device. */
       readonly onSurvivor?: ProcessFault;
     }
   | { readonly kind: 'accident'; readonly accident: Accident; readonly lastsMs: number }
@@ -53,7 +53,7 @@ export type Happening =
       readonly endsEarly?: true;
     };
 
-/** An operator's command that is under way when an accident strikes. */
+/** An operator's command that is running when an accident happens. */
 export interface Overlap {
   readonly action: Commit | 'move' | 'cleanup';
   readonly typedOn: Role;

@@ -1,3 +1,4 @@
+/** Tests which ledgers and logs the judge of `npm run test:week` accepts. */
 import { describe, expect, it } from 'vitest';
 import { Judge } from './judge.ts';
 
@@ -15,7 +16,7 @@ describe('nothing runs twice', () => {
     ['a second promotion', 'node1 promote db; node1 demote db; node2 promote db'],
     ['a start after the wrong node went down', 'node1 start app; node2 down; node2 start app'],
     ['the address on both nodes', 'both address-twice'],
-  ])('objects to %s', (_, ledger) => {
+  ])('reports %s', (_, ledger) => {
     expect(checksOf(ledger)).toEqual(['twice']);
   });
 
@@ -51,7 +52,7 @@ describe('maintenance', () => {
     ['node', 'node2 fence node1'],
     ['unmanaged', 'node2 stop db'],
     ['unmanaged', 'node1 down; node2 promote db'],
-  ])('of the scope %s objects to: %s', (scope, ledger) => {
+  ])('of the scope %s reports: %s', (scope, ledger) => {
     expect(checksOf(`${running}; node1 protect ${scope}; ${ledger}`)).toEqual(['maintenance']);
   });
 

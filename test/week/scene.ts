@@ -10,7 +10,7 @@ import type { Command, Missing, Pair } from './pair.ts';
 import { serverOf } from './service.ts';
 import { reactionTime, timing } from './timing.ts';
 
-/** A node that the event did not strike has stalled or was fenced, as on an overloaded machine. */
+/** A node that the event did not hit has stalled or was fenced, as happens on an overloaded machine. */
 export class Disturbed extends Error {}
 
 type Repair = () => unknown;
@@ -19,7 +19,7 @@ export class Scene {
   readonly pair: Pair;
   readonly target: Host;
   readonly other: Host;
-  /** The nodes that the event strikes on purpose. */
+  /** The nodes that the event hits on purpose. */
   readonly struck = new Set<Host>();
   /** The nodes whose cluster service the repair starts: it was stopped, or systemd may have given up on it. */
   readonly stopped = new Set<Host>();

@@ -1,3 +1,4 @@
+/** Tests the checks of `npm run test:week` for a healthy service, an idle node and lost writes. */
 import { describe, expect, it } from 'vitest';
 import { type Counters, missingIdleness } from './idle.ts';
 import { missingHealth, missingService, type NodeView } from './service.ts';
@@ -69,7 +70,7 @@ describe('idleness', () => {
     [{ packets: 500 }, /^50.0 packets/],
     [{ logLines: 32 }, /^1.0 log lines/],
     [{ processes: '1 2 4' }, /processes/],
-  ])('objects to %o', (change, complaint) => {
+  ])('reports %o', (change, complaint) => {
     expect(missingIdleness(before, { ...idle, ...change })).toMatch(complaint);
   });
 });

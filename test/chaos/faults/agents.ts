@@ -1,4 +1,7 @@
-/** Agents that fail, hang, are slow, leave children that hold their output, print megabytes, or say what is not true. */
+/**
+ * Chaos faults of agents: they fail, hang, are slow, leave children that hold their output, print megabytes, or report
+ * a wrong status.
+ */
 import type { AgentAction, AgentMood } from '../configuration.ts';
 import { moodFile } from '../configuration.ts';
 import type { FaultKind } from './fault-kind.ts';
@@ -17,7 +20,7 @@ export const agentFaults: readonly FaultKind[] = [
   mood('status lies', 1, 'status', 'lies'),
 ];
 
-/** The files of a host can be written while it is off, too. */
+/** Defines a fault that changes the script's behaviour. It also works while the host is off. */
 function mood(name: string, weight: number, action: AgentAction, word: AgentMood): FaultKind {
   return {
     name,

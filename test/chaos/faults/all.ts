@@ -1,4 +1,4 @@
-/** Every kind of fault that a round can have. */
+/** Lists all kinds of fault of the chaos test. */
 import { agentFaults } from './agents.ts';
 import { clockFaults } from './clock.ts';
 import type { FaultKind } from './fault-kind.ts';

@@ -1,4 +1,4 @@
-/** What a kind of fault is: data for the plan, and two hands, one that does it and one that undoes it. */
+/** Defines a kind of chaos fault: its data for the plan, and a function that injects it and returns its undo. */
 import type { Host } from '../../lab/host.ts';
 import type { PlannedFault, PlannedKind } from '../plan.ts';
 import type { World } from '../world.ts';
@@ -8,18 +8,18 @@ export type Undo = () => Promise<void> | void;
 export interface FaultKind extends PlannedKind {
   readonly class: 'link' | 'process' | 'power' | 'disk' | 'limits' | 'agent' | 'operator' | 'fence';
   /**
-   * An unprotected pair may run a group twice because of it: it cuts the nodes off from each other, or keeps a node or
-   * its guardian from letting go in time. `services`: the guardian promises that addresses are gone in time, and no more
-   * (`check` warns of it). A double owner without any of these is a mistake of the product.
+   * Set if the fault may make an unprotected pair run a group twice, because it partitions the nodes or delays a stop.
+   * `services` excuses only services, because the guardian still releases addresses in time. A double owner without
+   * such a fault is a bug.
    */
   readonly mayDouble?: true | 'services';
-  /** Why this machine cannot show it; absent where it can. */
+  /** Returns the reason why this machine cannot inject the fault, if any. */
   readonly unavailable?: (world: World) => string | undefined;
-  /** Does it and answers how to undo it. Throws `NotApplicable` where there is nothing to do it to. */
+  /** Injects the fault and returns its undo. Throws `NotApplicable` if it has no target. */
   readonly begin: (world: World, fault: PlannedFault) => Promise<Undo>;
 }
 
-/** The node is off, or has no daemon: the fault cannot happen now. */
+/** The fault has no target now, because the node is off or has no daemon. */
 export class NotApplicable extends Error {}
 
 export function runningHost(world: World, name: string): Host {
@@ -28,7 +28,7 @@ export function runningHost(world: World, name: string): Host {
   return host;
 }
 
-/** Processes of the node's daemon and of its agent host, as the lab sees them. */
+/** Returns the process ID of the node's daemon, in the lab's namespace. */
 export function daemonOf(world: World, fault: PlannedFault): number {
   const host = runningHost(world, fault.node);
   const daemon = world.supervisors.get(fault.node)?.daemonPid;

@@ -1,4 +1,6 @@
-/** A fence device that fails, is slow, or hangs, and is mended again. What it says it has done, it has done. */
+/**
+ * Chaos faults of the fence device: it fails, is slow or hangs, and is then repaired. It never reports a false success.
+ */
 import { type BoardMood, soundBoard } from '../board.ts';
 import type { FaultKind } from './fault-kind.ts';
 
@@ -24,7 +26,7 @@ function board(name: string, weight: number, mood: (amount: number) => BoardMood
     unavailable: (world) => (world.board === undefined ? 'no fence device in this round' : undefined),
     begin: async (world, fault) => {
       world.board!.mood = mood(fault.amount);
-      // A device that nobody needs may be as broken as it likes: so somebody falls silent.
+      // A broken device matters only when it is needed, so silence a node too.
       const host = world.lab.host(fault.node);
       if (host.running) host.isolate(false);
       return () => {

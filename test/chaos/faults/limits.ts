@@ -1,4 +1,4 @@
-/** Things run out: space on the disk, file descriptors, processes; and the disk is slow, or says that it has failed. */
+/** Chaos faults of exhausted resources (disk space, file descriptors, processes), and of slow or failing disks. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import {
   accessSync,
@@ -26,7 +26,7 @@ export const limitFaults: readonly FaultKind[] = [
     durationMs: [500, 5000],
     begin: async (world, fault) => {
       const filler = join(world.lab.host(fault.node).stateDirectory, 'filler');
-      // fallocate answers with an error and takes nothing when there is not so much; dd takes what there is.
+      // Use dd, which fills the remaining space. fallocate would fail and allocate nothing.
       await exec('dd', ['if=/dev/zero', `of=${filler}`, 'bs=1M', 'status=none']);
       return () => rmSync(filler, { force: true });
     },
@@ -40,7 +40,7 @@ export const limitFaults: readonly FaultKind[] = [
     begin: async (world, fault) => {
       const host = world.lab.host(fault.node);
       const pids = host.running ? host.processes().map(({ pid }) => pid) : [];
-      // Nobody can take the right to write from who has a file open: so they die first, and start on the changed disk.
+      // A file system with open files cannot be remounted read-only, so kill the processes first.
       for (const pid of pids) process.kill(pid, 'SIGKILL');
       const remount = (word: string) => exec('mount', ['-o', `remount,${word}`, host.stateDirectory]);
       for (let tries = 0; tries < 20; tries += 1) if ((await remount('ro')).code === 0) break;
@@ -114,7 +114,7 @@ async function limitDescriptors(pid: number, amount: number): Promise<Undo> {
 
 let groupNumber = 0;
 
-/** A control group of its own that may have as many processes as it has: fork answers EAGAIN. */
+/** Moves the processes into a cgroup whose limit is their present number, so that fork fails with EAGAIN. */
 function noNewProcesses(pids: readonly number[]): Undo {
   groupNumber += 1;
   const directory = join(controlGroups, `pairbeat-chaos-${process.ppid}-${groupNumber}`);
@@ -123,19 +123,19 @@ function noNewProcesses(pids: readonly number[]): Undo {
     try {
       writeFileSync(join(to, 'cgroup.procs'), String(pid));
     } catch {
-      // It has ended.
+      // The process has exited.
     }
   };
   for (const pid of pids) move(pid, directory);
   writeFileSync(join(directory, 'pids.max'), '1');
   return () => {
-    // Children belong to the group of their parents: whoever is in it goes back.
+    // Children inherit the cgroup, so move back every process that is in it.
     for (let tries = 0; tries < 50 && existsSync(directory); tries += 1) {
       for (const pid of membersOf(directory)) move(pid, controlGroups);
       try {
         rmdirSync(directory);
       } catch {
-        // Somebody has just been born or is just dying.
+        // A process has just been created or is exiting.
       }
     }
   };
@@ -145,7 +145,7 @@ function membersOf(directory: string): number[] {
   return readFileSync(join(directory, 'cgroup.procs'), 'latin1').split('\n').filter(Boolean).map(Number);
 }
 
-/** strace changes what the process gets for an answer; it is stopped at each of these calls and at no others. */
+/** Injects system call results with strace, which stops the process only at those calls. */
 async function injected(pid: number, what: string): Promise<Undo> {
   const calls = 'fsync,fdatasync';
   const argv = [
@@ -163,7 +163,7 @@ async function injected(pid: number, what: string): Promise<Undo> {
   const tracer: ChildProcess = spawn('strace', argv, { stdio: 'ignore' });
   const ended = new Promise<void>((resolve) => tracer.once('exit', () => resolve()));
   return async () => {
-    // It lets go of the process before it ends.
+    // On SIGINT, strace detaches before it exits.
     tracer.kill('SIGINT');
     await ended;
   };

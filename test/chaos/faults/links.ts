@@ -1,4 +1,4 @@
-/** Faults of the network, made at the switch: nothing on the node knows. */
+/** Chaos faults of the network. They are made at the switch, so the node is not notified. */
 import type { Host } from '../../lab/host.ts';
 import { sleep } from '../../lab/machine.ts';
 import { exec, execOrThrow } from '../../lab/processes.ts';
@@ -40,7 +40,7 @@ export const linkFaults: readonly FaultKind[] = [
       for (const device of devices) await host.cut({ device, direction: fault.direction });
       return async () => {
         await healed(host, devices);
-        // The rules of a port outlive it, when the machine has lost its power meanwhile.
+        // The rules of a port remain even if the machine has lost power in the meantime.
         for (const port of ports) await exec('nft', ['delete', 'table', 'netdev', `cut_${port}_${fault.direction}`]);
       };
     },
@@ -96,7 +96,7 @@ export const linkFaults: readonly FaultKind[] = [
   ruled('random loss', 2, ({ amount }) => [`numgen random mod 100 < ${percent(amount, 10, 80)} drop`]),
   ruled('every nth packet lost', 1, ({ amount }) => [`numgen inc mod ${2 + Math.floor(amount * 3)} 0 drop`]),
   ruled('flipped bytes', 2, ({ amount }) => [
-    // The payload of a UDP packet begins 64 bits behind its header; a packet too short for the place is left alone.
+    // The UDP payload begins 64 bits after the header. A packet that is too short for the offset is not changed.
     ...[0, 5, 40, 111, 222].map(
       (place) =>
         `meta protocol ip udp dport 694 numgen random mod 100 < ${percent(amount, 2, 30)} @th,${64 + 8 * place},8 set 0x58`,
@@ -145,12 +145,12 @@ async function cutAll(host: Host, devices: readonly string[]): Promise<void> {
       throw new NotApplicable(`${host.name} has just lost its power`);
 }
 
-/** A host that has lost its power meanwhile has new cables. */
+/** Restores the cables. A host that has rebooted in the meantime already has new ones. */
 async function healed(host: Host, devices: readonly string[]): Promise<void> {
   for (const device of devices) if (host.running) await done(host, device, () => host.heal({ device }));
 }
 
-/** False: the cable went with the power of the host while this was going on. */
+/** Returns false if the host lost power, and with it the cable, during the call. */
 async function done(host: Host, device: string, work: () => Promise<unknown>): Promise<boolean> {
   const port = host.port(device);
   try {
@@ -164,7 +164,7 @@ async function done(host: Host, device: string, work: () => Promise<unknown>): P
 
 let ruleNumber = 0;
 
-/** Rules of nftables on frames that come from the node, where they enter the switch. */
+/** Defines a fault as nftables rules on the frames that enter the switch from the node. */
 function ruled(
   name: string,
   weight: number,
@@ -202,7 +202,7 @@ function relayed(
     begin: async (world, fault) => {
       const host = runningHost(world, fault.node);
       await world.relay.be(mood(fault));
-      // The relay matters most where it is the only way.
+      // The relay matters most when it is the only path.
       const alone = fault.device === 'eth0';
       if (alone) await cutAll(host, ['eth0']);
       return async () => {

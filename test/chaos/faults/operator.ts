@@ -1,4 +1,7 @@
-/** What administrators do, at bad times. None of it is wrong: the pair has to bear it whenever it comes. */
+/**
+ * Chaos faults that are operator commands at bad moments. They are all valid, so the pair must tolerate them at any
+ * time.
+ */
 import { program } from '../../lab/pair.ts';
 import { groups, keysOf } from '../configuration.ts';
 import { impatiently } from '../impatiently.ts';
@@ -6,7 +9,7 @@ import type { PlannedFault } from '../plan.ts';
 import type { World } from '../world.ts';
 import { type FaultKind, runningHost, type Undo } from './fault-kind.ts';
 
-/** A command that waits for something is given up after this long, as by Ctrl-C. */
+/** A command that waits is interrupted after this many seconds, as by Ctrl-C. */
 const patienceS = 8;
 
 export const operatorFaults: readonly FaultKind[] = [
@@ -57,7 +60,7 @@ function commanded(name: string, weight: number, argv: readonly string[]): Fault
   };
 }
 
-/** The command runs while other faults go on; it has ended when the fault has. */
+/** Runs a command during the other faults. It has exited when the fault ends. */
 function withCommand(world: World, fault: PlannedFault, argv: readonly string[], undo: Undo): Undo {
   const running = runAt(world, fault, argv);
   return async () => {
@@ -71,6 +74,6 @@ async function runAt(world: World, fault: PlannedFault, [name, ...args]: readonl
   try {
     if (host.running) await host.exec(impatiently(program(name!, ...args), patienceS));
   } catch {
-    // The machine lost its power under the operator's hands.
+    // The machine lost power during the command.
   }
 }

@@ -1,4 +1,4 @@
-/** Faults of processes and of whole machines: killed, stopped, starved, without power. */
+/** Chaos faults of processes and machines: killed, suspended, starved of CPU time, or without power. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Host } from '../../lab/host.ts';
 import { sendSignal, sleep } from '../../lab/machine.ts';
@@ -124,12 +124,12 @@ function pidsOf(host: Host): number[] {
 }
 
 function stopped(pids: readonly number[]): Undo {
-  // nsenter, by which the lab put a process into the machine, stops itself with it, and then does not see it end.
+  // The nsenter that started a process is suspended with it, and would then not reap it.
   const entrances = pids.flatMap((pid) => parentOf(pid)).filter((pid) => nameOf(pid) === 'nsenter');
   const lives = [...pids, ...entrances].map((pid) => ({ pid, began: beginningOf(pid) }));
   for (const pid of pids) sendSignal(pid, 'SIGSTOP');
   return () => {
-    // A pid may belong to somebody else by now.
+    // The process ID may have been reused.
     for (const { pid, began } of lives) if (beginningOf(pid) === began) sendSignal(pid, 'SIGCONT');
   };
 }
@@ -144,7 +144,7 @@ function killed(pids: () => readonly number[], undo: Undo): Undo {
   }
 }
 
-/** As a quota of the processor does it: stopped most of the time, running a little in between. */
+/** Starves a machine as a CPU quota does: it is suspended most of the time and runs briefly in between. */
 function starve(host: Host, runMs: number): Undo {
   let going = true;
   const starving = (async () => {
@@ -161,7 +161,7 @@ function starve(host: Host, runMs: number): Undo {
   };
 }
 
-/** Twice as many busy loops as there are processors, inside the machine. */
+/** Starts twice as many busy loops inside the machine as there are CPUs. */
 function busy(host: Host): Undo {
   const loops: ChildProcess[] = Array.from({ length: 4 }, () => {
     const enter = ['--target', String(host.pid), '--pid', '--'];
@@ -169,7 +169,7 @@ function busy(host: Host): Undo {
   });
   const ended = loops.map((loop) => new Promise<void>((resolve) => loop.once('exit', () => resolve())));
   return async () => {
-    // The child of nsenter is the loop. nsenter itself must live to collect it, or the machine could never end.
+    // Kill the loop and not its nsenter, which must reap it so that the machine can shut down.
     for (const loop of loops) for (const child of childrenOf(loop.pid!)) sendSignal(child, 'SIGKILL');
     await Promise.all(ended);
   };
@@ -183,7 +183,7 @@ function serviceOf(world: World, service: string): number {
   throw new NotApplicable(`service ${service} runs nowhere`);
 }
 
-/** With the pid it names one process for as long as the kernel is up. */
+/** Returns the start time of a process, which together with its ID identifies it. */
 function beginningOf(pid: number): string | undefined {
   return statOf(pid)?.[19];
 }

@@ -1,4 +1,4 @@
-/** What happens to a resource with a promoted side: others get a better score in the middle of it, and instances lose their role or their state. */
+/** Chaos faults of a promotable clone: promotion scores change, and instances lose their role or their state. */
 import { rmSync, writeFileSync } from 'node:fs';
 import { program } from '../../lab/pair.ts';
 import { roleFile, roleScore } from '../cib.ts';
@@ -8,7 +8,7 @@ import type { World } from '../world.ts';
 import { type FaultKind, NotApplicable, runningHost } from './fault-kind.ts';
 
 const patienceS = 5;
-/** Above what a home is worth (cib.ts), and what the agent itself gives. */
+/** The best score outweighs the location preference (`cib.ts`). The other is the agent's own score. */
 const [bestScore, usualScore] = ['1000', '5'];
 
 export const roleFaults: readonly FaultKind[] = [
@@ -48,7 +48,7 @@ async function setScore(world: World, { node }: PlannedFault, score: string): Pr
   try {
     await runningHost(world, node).exec(impatiently(set, patienceS));
   } catch (error) {
-    // The machine may lose its power meanwhile.
+    // The machine may have lost power in the meantime.
     if (world.lab.host(node).running) throw error;
   }
 }

@@ -1,4 +1,4 @@
-/** Weight and site, questions about helpers and messages of scripts, between Pairbeat and a real node in both directions. */
+/** Mixed-pair scenarios for weight and site, client status queries and script messages, in both directions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from '../../lab/expect.ts';

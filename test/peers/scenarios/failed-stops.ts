@@ -1,6 +1,7 @@
 /**
- * A service does not stop on the Pairbeat node. It may still run, so nobody else may start it: Pairbeat keeps beating,
- * says neither `done` of what it still has nor `shutdone`, and does not exit. (A real node reboots its machine in that case.)
+ * Mixed-pair scenarios in which a stop fails on the Pairbeat node. The service may still run, so the peer must not
+ * start it. Pairbeat keeps sending keepalives, sends neither `done` for that class nor `shutdone`, and does not exit.
+ * Heartbeat 3 would reboot its machine instead.
  */
 import { eventually, expectEqual } from '../../lab/expect.ts';
 import { sleep } from '../../lab/machine.ts';
@@ -50,7 +51,10 @@ export const failedStopScenarios: readonly Scenario[] = [
   },
 ];
 
-/** `done` of the class `foreign`, which the real node runs itself, ends its waiting and gives nothing away. */
+/**
+ * Checks that nothing was handed over. A `done` for the class `foreign`, which the peer runs anyway, only ends the
+ * peer's wait.
+ */
 function expectNothingGiven(stage: Stage, pairbeat: PeerNode): void {
   const done = stage.wire.said(pairbeat.name).filter((text) => text.includes('info=done'));
   expectEqual(
@@ -69,7 +73,7 @@ async function serving(stage: Stage): Promise<{ pairbeat: PeerNode; real: PeerNo
   return { pairbeat, real: stage.other(pairbeat) };
 }
 
-/** For a while that is long beside the deadtime: the real node has heard us all the time and started nothing. */
+/** Checks for several deadtimes that the peer keeps receiving keepalives and starts nothing. */
 async function expectStillHeld(pairbeat: PeerNode, real: PeerNode): Promise<void> {
   const { service, address } = groupOf[pairbeat.name as NodeName];
   const attempts = () => serviceActions(pairbeat.host).filter(({ action }) => action === 'stop-failed').length;

@@ -1,4 +1,4 @@
-/** Two nodes become a cluster: together, one after the other, and again after a quick reboot. */
+/** Mixed-pair scenarios in which two nodes form a cluster: together, one after the other, and after a quick reboot. */
 import { expectTrue } from '../../lab/expect.ts';
 import type { Scenario } from '../scenario.ts';
 import { patientDeadtimeMs, shortInitdeadMs } from '../setup.ts';

@@ -1,4 +1,4 @@
-/** A node goes, politely or by a power cut, and comes back. */
+/** Mixed-pair scenarios in which a node shuts down or loses power, and returns. */
 import { expectEqual, expectTrue } from '../../lab/expect.ts';
 import type { Scenario } from '../scenario.ts';
 

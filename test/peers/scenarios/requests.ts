@@ -1,4 +1,4 @@
-/** `hb_standby` and `hb_takeover` with every scope, asked for on one node while both serve. */
+/** Mixed-pair scenarios for `hb_standby` and `hb_takeover` with every scope, while both nodes run resources. */
 
 import type { Scope } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
@@ -7,12 +7,12 @@ import type { Holding, NodeName, Stage } from '../stage.ts';
 interface Step {
   readonly request: 'standby' | 'takeover';
   readonly scope: Scope;
-  /** Holdings afterwards of the node that was asked and of the other. */
+  /** The classes that the requesting node runs afterwards. The next field is the same for its peer. */
   readonly asked: Holding;
   readonly other: Holding;
 }
 
-/** Begins and ends with each node holding its own group. */
+/** The steps begin and end with each node running its own group. */
 const everyRequest: readonly Step[] = [
   { request: 'standby', scope: 'local', asked: 'none', other: 'all' },
   { request: 'takeover', scope: 'local', asked: 'local', other: 'local' },
@@ -35,7 +35,7 @@ export const requestScenarios: readonly Scenario[] = [
   ...(['node1', 'node2'] as const).map(
     (name): Scenario => ({
       name: `standby and takeover of every scope, asked for on ${name}`,
-      // Failback by itself would undo the requests.
+      // An automatic failback would undo the requests.
       setup: { autoFailback: 'off' },
       play: async (stage) => {
         await stage.startBoth();

@@ -1,6 +1,6 @@
 /**
- * The nodes stop hearing each other and hear each other again. While they do not, resources run twice: nobody here can
- * prove the other's end. What counts is who gives way, and that it ends.
+ * Mixed-pair scenarios of partitions. Without fencing, resources run twice during a partition, so the tests check which
+ * node yields and that the split brain ends.
  */
 import { eventually, expectEqual, expectTrue } from '../../lab/expect.ts';
 import type { PeerNode } from '../node.ts';
@@ -62,8 +62,8 @@ export const splitScenarios: readonly Scenario[] = [
         );
         await stage.rest();
         const healedUs = await stage.heal(deaf);
-        // Pairbeat hears that it was taken for dead, stops before the other starts, and returns as a new incarnation: the
-        // real node has no partition to complain about. Beside another real node it restarts.
+        // Pairbeat learns that it was declared dead, stops before the peer starts, and rejoins as a new incarnation, so
+        // Heartbeat logs no partition. Two Heartbeat nodes would restart.
         if (deaf.kind === 'real' && hearing.kind === 'pairbeat') await stage.expectNothingTwice();
         else if (deaf.kind === 'real') {
           await eventually(
@@ -73,14 +73,14 @@ export const splitScenarios: readonly Scenario[] = [
             30_000,
           );
         }
-        // Two real nodes may end with everything on one of them: failback is forgotten when the other restarts meanwhile.
+        // Two Heartbeat nodes may end with everything on one node, because a restart of the peer cancels the failback.
         if (deaf.kind === 'real' && hearing.kind === 'real') await stage.eachOnce();
         else await stage.holding('local', 'local');
         await stage.rest();
         if (deaf.kind === 'pairbeat') {
           expectEqual(await deaf.exitCode(), undefined, `${name}, Pairbeat, is still the same process`);
         }
-        // A real node that hears goes on with what it holds: the deaf one was wrong, and it is the one that must yield.
+        // A Heartbeat node that still receives keepalives keeps its resources, so the other node must yield.
         if (hearing.kind === 'real' && deaf.kind === 'pairbeat') await expectUninterrupted(stage, hearing);
         await expectOneOwnerIn(stage, healedUs);
       },
@@ -88,7 +88,7 @@ export const splitScenarios: readonly Scenario[] = [
   ),
 ];
 
-/** The node's own service has run since it was started for the first time, in the same process. */
+/** Checks that the node's own service has run in the same process since its first start. */
 async function expectUninterrupted(stage: Stage, node: PeerNode): Promise<void> {
   expectEqual(await node.exitCode(), undefined, `${node.name} (${node.kind}) is still the same process`);
   const { service } = groupOf[node.name as NodeName];
@@ -96,7 +96,7 @@ async function expectUninterrupted(stage: Stage, node: PeerNode): Promise<void> 
   expectEqual(spells.length, 1, `times that ${service} was started on ${node.name} (${node.kind})`);
 }
 
-/** After the healing two owners end soon: a real node polls every 250 ms and waits two seconds before it restarts. */
+/** Checks that the split brain ends soon. Heartbeat polls every 250 ms, and waits two seconds before it restarts. */
 async function expectOneOwnerIn(stage: Stage, healedUs: number): Promise<void> {
   const endUs = stage.lab.nowUs();
   const { doubleOwnerMs } = await stage.verdict(healedUs + 8_000_000, endUs);
