@@ -78,10 +78,10 @@ export class Bench {
   async stand(durationMs: number): Promise<Standing> {
     const fromUs = this.lab.nowUs();
     await sleep(durationMs);
-    const spells = await this.probe.owners(fromUs);
+    const periods = await this.probe.owners(fromUs);
     const outage = await this.probe.outage(fromUs);
     const stallMs = round(await this.probe.longestStallMs(fromUs));
-    return { moves: spells.length - 1, longestMs: round(outage.ms), stallMs };
+    return { moves: periods.length - 1, longestMs: round(outage.ms), stallMs };
   }
 
   close(): Promise<void> {
@@ -140,7 +140,7 @@ export class Bench {
     const outage = await this.probe.outage(fromUs);
     const before = (await this.probe.owners(fromUs - 50_000, fromUs)).at(-1)?.owner;
     const doubles = (await this.observer?.doubleOwners(fromUs)) ?? [];
-    const doubleOwnerMs = doubles.reduce((sum, spell) => sum + (spell.toUs - spell.fromUs) / 1000 + 2, 0);
+    const doubleOwnerMs = doubles.reduce((sum, period) => sum + (period.toUs - period.fromUs) / 1000 + 2, 0);
     return {
       event,
       outageMs: outage.ms,

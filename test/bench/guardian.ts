@@ -85,12 +85,12 @@ async function openPair(timers: Timers) {
 async function killOnce(pair: Pair, observer: Awaited<ReturnType<typeof openPair>>['observer']): Promise<Run> {
   const { lab } = pair;
   const [node1, node2] = [lab.host('node1'), lab.host('node2')];
-  const patienceMs = 60_000 + 4 * pair.options.deadtimeMs;
+  const waitTimeoutMs = 60_000 + 4 * pair.options.deadtimeMs;
   await eventually(
     'node1 owns the address',
     () => ownerNow(pair, observer),
     (owner) => owner === 'node1',
-    patienceMs,
+    waitTimeoutMs,
   );
   // Avoid the rhythm of the keepalives.
   await sleep(Math.random() * pair.options.keepaliveMs);
@@ -100,26 +100,26 @@ async function killOnce(pair: Pair, observer: Awaited<ReturnType<typeof openPair
     'node2 owns the address',
     () => ownerNow(pair, observer),
     (owner) => owner === 'node2',
-    patienceMs,
+    waitTimeoutMs,
   );
-  const released = (await observer.owners(atUs)).findLast((spell) => spell.owner === 'node1')!.toUs;
+  const released = (await observer.owners(atUs)).findLast((period) => period.owner === 'node1')!.toUs;
   const started = await startOf(node2, atUs);
   const doubles = await observer.doubleOwners(atUs);
   // Restore the start state: the guardian has exited, and the address fails back to node1.
   await sleep(500);
   await pair.start(node1);
-  await pair.settled(patienceMs);
+  await pair.settled(waitTimeoutMs);
   return {
     releasedMs: (released - atUs) / 1000,
     startedMs: (started - atUs) / 1000,
-    doubleOwnerQuestions: doubles.reduce((sum, spell) => sum + spell.questions, 0),
+    doubleOwnerQuestions: doubles.reduce((sum, period) => sum + period.questions, 0),
   };
 }
 
 async function ownerNow(pair: Pair, observer: Awaited<ReturnType<typeof openPair>>['observer']): Promise<string> {
   const now = pair.lab.nowUs();
-  const owners = (await observer.owners(now - 50_000, now)).filter((spell) => spell.toUs > now - 20_000);
-  return owners.map((spell) => spell.owner).join(' and ');
+  const owners = (await observer.owners(now - 50_000, now)).filter((period) => period.toUs > now - 20_000);
+  return owners.map((period) => period.owner).join(' and ');
 }
 
 async function startOf(host: Host, sinceUs: number): Promise<number> {

@@ -35,7 +35,7 @@ await enterLab(import.meta.url, async () => {
   const bench = await Bench.open(pairbeat, timers);
   const loops = busyLoops(Number(options.loops));
   const quiet = await bench.stand(Number(options.seconds) * 1000);
-  if (quiet.moves > 0 || quiet.longestMs > timers.deadtimeMs) process.stderr.write(`${whatNodesSaid(bench)}\n`);
+  if (quiet.moves > 0 || quiet.longestMs > timers.deadtimeMs) process.stderr.write(`${logTails(bench)}\n`);
   const outagesMs: number[] = [];
   let strayed = 0;
   for (let run = 0; run < Number(options.runs); run += 1) {
@@ -71,7 +71,7 @@ await enterLab(import.meta.url, async () => {
 });
 
 /** Returns the end of both logs, which shows why the address moved or stopped answering. */
-function whatNodesSaid(bench: Bench): string {
+function logTails(bench: Bench): string {
   const warnings = bench.lab.hosts.flatMap((host) => {
     const lines = readFileSync(join(host.logDirectory, 'ha-log'), 'utf8').split('\n');
     return lines.filter((line) => /WARN|ERROR|CRIT|notice/.test(line)).slice(-20);

@@ -159,7 +159,7 @@ function running({ hosts }: Lab): number {
 }
 
 async function listen({ client }: Lab): Promise<LabProcess> {
-  const listener = join(import.meta.dirname, 'heard-main.js');
+  const listener = join(import.meta.dirname, 'arrivals-main.js');
   const started = await client.spawn(['chrt', '-r', '5', process.execPath, ...punctualNodeFlags, listener]);
   await eventually(
     'the client listens',

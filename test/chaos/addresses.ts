@@ -21,7 +21,7 @@ export interface AddressNews {
 const buffer = Buffer.alloc(65_536);
 
 /** Reads all notifications that are queued in the socket. */
-export function readAddressNews(fd: number): AddressNews[] {
+export function readAddressEvents(fd: number): AddressNews[] {
   const news: AddressNews[] = [];
   for (let size = receive(fd); size > 0; size = receive(fd)) {
     for (const { type, address } of messages(size)) {

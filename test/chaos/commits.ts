@@ -10,7 +10,7 @@ import { sleep } from '../lab/machine.ts';
 
 const everyMs = 200;
 /** Each change sets its own marker, which is reused after this many changes. */
-const marksKept = 50;
+const markersKept = 50;
 const lookEveryMs = 50;
 
 export interface CommitCount {
@@ -96,7 +96,7 @@ export class Committer {
   async #commit(host: Host): Promise<void> {
     this.#count += 1;
     const value = this.#count;
-    const name = `mark${value % marksKept}`;
+    const name = `mark${value % markersKept}`;
     const answer = (await quietly(change(host, withOption(name, value)))) ?? 'no answer';
     if (answer === 'committed') {
       this.#both += 1;

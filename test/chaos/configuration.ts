@@ -93,10 +93,10 @@ export function configurationOf(
 
 export type AgentAction = 'start' | 'stop' | 'status';
 /** How the service's script behaves. */
-export type AgentMood = 'works' | 'fails' | 'hangs' | 'slow' | 'leaves children' | 'noisy' | 'lies';
+export type AgentBehaviour = 'works' | 'fails' | 'hangs' | 'slow' | 'leaves children' | 'noisy' | 'lies';
 
 /** Returns the file below `/etc/ha.d` that sets this behaviour. */
-export function moodFile(service: string, action: AgentAction): string {
+export function behaviourFile(service: string, action: AgentAction): string {
   return `chaos/${service}-${action}`;
 }
 

@@ -55,13 +55,13 @@ function overlapTrouble({ overlaps, lockConflicts, doubleAnswers, lockLogs }: Ro
  * Returns the overlaps that no fault excuses. Without fencing, an overlap is tolerated only if a live node seemed dead.
  */
 function unexplained({ overlaps, episodes }: RoundObservations): string[] {
-  const strange = overlaps.filter((spell) => {
-    const excuses = causesOf(spell, episodes).map(({ planned }) => kindsByName.get(planned.kind)?.mayDouble);
+  const strange = overlaps.filter((period) => {
+    const excuses = causesOf(period, episodes).map(({ planned }) => kindsByName.get(planned.kind)?.mayDouble);
     return !excuses.some(
-      (excuse) => excuse === true || (excuse === 'services' && !spell.resource.startsWith('address ')),
+      (excuse) => excuse === true || (excuse === 'services' && !period.resource.startsWith('address ')),
     );
   });
-  return strange.map((spell) => `nothing that could excuse two holders: ${explain(spell, episodes)}`);
+  return strange.map((period) => `nothing that could excuse two holders: ${explain(period, episodes)}`);
 }
 
 function growthTrouble({ daemon, agentHost }: RoundObservations): string[] {

@@ -57,14 +57,14 @@ function measure(pid: number): { readonly descriptors: number; readonly rssKb: n
 
 /** Computes the growth within each run of a program. */
 export function growthOf(samples: readonly Sample[], program: Sample['program']): Growth {
-  const lives = new Map<string, Sample[]>();
+  const runs = new Map<string, Sample[]>();
   for (const one of samples) {
     if (one.program !== program) continue;
     const key = `${one.node} ${one.pid}`;
-    lives.set(key, [...(lives.get(key) ?? []), one]);
+    runs.set(key, [...(runs.get(key) ?? []), one]);
   }
   const growth = { samples: 0, descriptorsMost: 0, descriptorsGrowth: 0, rssMostMb: 0, rssGrowthMb: 0 };
-  for (const life of lives.values()) {
+  for (const life of runs.values()) {
     const last = life.at(-1)!;
     // At the first sample the program may still be starting.
     const begin = (of: (one: Sample) => number): number => Math.max(...life.slice(0, 2).map(of));

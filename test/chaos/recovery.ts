@@ -8,15 +8,15 @@ import { sleep } from '../lab/machine.ts';
 import { program } from '../lab/pair.ts';
 import { groupWithRole, roleFile, roleName } from './cib.ts';
 import { groups, keysOf, nodeNames, times } from './configuration.ts';
-import { impatiently } from './impatiently.ts';
 import { supervisorDelays } from './supervisor.ts';
+import { withTimeout } from './with-timeout.ts';
 import type { World } from './world.ts';
 
 /** The healthy state must last this long. The recovery time ends at its beginning. */
 const steadyMs = 250;
 const lookEveryMs = 50;
 const operatorEveryMs = 1000;
-const patienceS = 5;
+const commandTimeoutS = 5;
 
 export interface Recovery {
   /** The time since the end of the last fault. */
@@ -124,8 +124,9 @@ async function operatorRound(world: World, sinceMs: number): Promise<void> {
       for (const group of failed) if (group.holdings[name] === 'stop-failed') await switchOff(world, name, group.key);
       // In crm mode, a resource with too many failures stays stopped until a cleanup.
       const isIdle = report.groups.some(({ idle }) => idle !== undefined);
-      if (failed.length > 0 || isIdle) await host.exec(impatiently(program('pairbeat', 'cleanup'), patienceS));
-      if (report.split !== undefined) await host.exec(impatiently(program('pairbeat', 'acknowledge-split'), patienceS));
+      if (failed.length > 0 || isIdle) await host.exec(withTimeout(program('pairbeat', 'cleanup'), commandTimeoutS));
+      if (report.split !== undefined)
+        await host.exec(withTimeout(program('pairbeat', 'acknowledge-split'), commandTimeoutS));
     } catch {
       // The machine has lost power. The next pass deals with it.
     }
@@ -136,6 +137,6 @@ async function switchOff(world: World, name: string, key: string): Promise<void>
   const host = world.lab.host(name);
   const group = groups.find((one) => keysOf(one, world.manager).includes(key));
   if (group === undefined) return rmSync(host.path(roleFile), { force: true });
-  await host.exec(impatiently(['/etc/ha.d/resource.d/writer', group.service, 'stop'], patienceS));
+  await host.exec(withTimeout(['/etc/ha.d/resource.d/writer', group.service, 'stop'], commandTimeoutS));
   await host.exec(['ip', 'address', 'del', `${group.address}/24`, 'dev', 'eth0']);
 }

@@ -8,7 +8,7 @@
 import { createSocket } from 'node:dgram';
 import { createInterface } from 'node:readline';
 import { createRandom, nextUint32 } from '../../src/core/base/random.ts';
-import { calmRelay, type RelayCount, type RelayMood, type RelayOrder } from './relay.ts';
+import { calmRelay, type RelayCount, type RelayFaults, type RelayOrder } from './relay.ts';
 
 const [, , address = '', portText = '', one = '', other = '', seed = '0'] = process.argv;
 const port = Number(portText);
@@ -19,7 +19,7 @@ const recordedMax = 500;
 const random = createRandom(Number(seed));
 const recorded: Array<{ readonly bytes: Buffer; readonly to: string }> = [];
 const count: RelayCount = { received: 0, sent: 0, lost: 0, delayed: 0, repeated: 0, damaged: 0, cutShort: 0, old: 0 };
-let mood: RelayMood = calmRelay;
+let behaviour: RelayFaults = calmRelay;
 let waiting = 0;
 
 const socket = createSocket('udp4');
@@ -36,22 +36,22 @@ socket.bind(port, address, () => process.stdout.write(`${JSON.stringify({ event:
 createInterface(process.stdin)
   .on('line', (line) => {
     const order = JSON.parse(line) as RelayOrder;
-    if (order.do === 'mood') mood = order.mood;
+    if (order.do === 'mood') behaviour = order.mood;
     process.stdout.write(`${JSON.stringify({ answer: count })}\n`);
   })
   .on('close', () => process.exit(0));
 
 function pass(bytes: Buffer, to: string): void {
-  if (chance(mood.lossPercent)) {
+  if (chance(behaviour.lossPercent)) {
     count.lost += 1;
     return;
   }
   send(changed(bytes), to);
-  if (chance(mood.repeatPercent)) {
+  if (chance(behaviour.repeatPercent)) {
     count.repeated += 1;
     send(bytes, to);
   }
-  if (chance(mood.oldPercent)) {
+  if (chance(behaviour.oldPercent)) {
     const old = recorded[nextUint32(random) % recorded.length];
     count.old += 1;
     if (old !== undefined) send(old.bytes, old.to);
@@ -59,19 +59,19 @@ function pass(bytes: Buffer, to: string): void {
 }
 
 function changed(bytes: Buffer): Buffer {
-  if (chance(mood.damagePercent) && bytes.length > 0) {
+  if (chance(behaviour.damagePercent) && bytes.length > 0) {
     const position = nextUint32(random) % bytes.length;
     bytes[position] = bytes[position]! ^ (1 << (nextUint32(random) % 8));
     count.damaged += 1;
   }
-  if (!chance(mood.cutShortPercent)) return bytes;
+  if (!chance(behaviour.cutShortPercent)) return bytes;
   count.cutShort += 1;
   return bytes.subarray(0, nextUint32(random) % (bytes.length + 1));
 }
 
 /** Sends a packet after a delay, whose random part reorders packets. */
 function send(bytes: Buffer, to: string): void {
-  const delayMs = mood.delayMs + (mood.jitterMs > 0 ? nextUint32(random) % mood.jitterMs : 0);
+  const delayMs = behaviour.delayMs + (behaviour.jitterMs > 0 ? nextUint32(random) % behaviour.jitterMs : 0);
   if (delayMs === 0) return sendNow(bytes, to);
   if (waiting >= waitingMax) {
     count.lost += 1;

@@ -3,7 +3,7 @@ import type { Machine } from '../lab/machine.ts';
 import { type JsonChild, startJsonChild } from './json-child.ts';
 
 /** The faults that the relay applies to packets. */
-export interface RelayMood {
+export interface RelayFaults {
   readonly delayMs: number;
   /** The largest additional random delay, which reorders packets. */
   readonly jitterMs: number;
@@ -26,9 +26,9 @@ export interface RelayCount {
   old: number;
 }
 
-export type RelayOrder = { readonly do: 'mood'; readonly mood: RelayMood } | { readonly do: 'count' };
+export type RelayOrder = { readonly do: 'mood'; readonly mood: RelayFaults } | { readonly do: 'count' };
 
-export const calmRelay: RelayMood = {
+export const calmRelay: RelayFaults = {
   delayMs: 0,
   jitterMs: 0,
   lossPercent: 0,
@@ -59,8 +59,8 @@ export class Relay {
   }
 
   /** Sets the given faults and clears all others. */
-  be(mood: Partial<RelayMood>): Promise<RelayCount> {
-    return this.child.ask<RelayCount>({ do: 'mood', mood: { ...calmRelay, ...mood } } satisfies RelayOrder);
+  be(behaviour: Partial<RelayFaults>): Promise<RelayCount> {
+    return this.child.ask<RelayCount>({ do: 'mood', mood: { ...calmRelay, ...behaviour } } satisfies RelayOrder);
   }
 
   count(): Promise<RelayCount> {

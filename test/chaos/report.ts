@@ -1,7 +1,7 @@
 /** Formats the final report of a chaos run: the figures, and then each overlap with the faults that were active. */
 import type { CommitCount } from './commits.ts';
 import { type PlayedFault, sentenceOf } from './episode.ts';
-import type { OverlapSpell } from './holdings.ts';
+import type { OverlapPeriod } from './ownerships.ts';
 import type { PlayedEpisode, RoundResult } from './results.ts';
 
 /** A fault that ended this long before an overlap may still be its cause: one deadtime and a takeover. */
@@ -35,27 +35,27 @@ export function faultTable(rounds: readonly RoundResult[]): Record<string, { hap
   return Object.fromEntries(entries.map(([kind, { happened, alone }]) => [kind, { happened, outage: spanOf(alone) }]));
 }
 
-export function overlapMs(overlaps: readonly OverlapSpell[]): Record<string, number> {
+export function overlapMs(overlaps: readonly OverlapPeriod[]): Record<string, number> {
   const sum: Record<string, number> = {};
   for (const { resource, fromUs, toUs } of overlaps) sum[resource] = (sum[resource] ?? 0) + (toUs - fromUs) / 1000;
   return sum;
 }
 
 /** Returns the faults that were active when an overlap began, or had just ended. */
-export function causesOf(spell: OverlapSpell, episodes: readonly PlayedEpisode[]): PlayedFault[] {
+export function causesOf(period: OverlapPeriod, episodes: readonly PlayedEpisode[]): PlayedFault[] {
   return episodes
     .flatMap((episode) => episode.faults)
     .filter(
       ({ notApplied, fromUs, toUs }) =>
-        notApplied === undefined && fromUs <= spell.fromUs && toUs >= spell.fromUs - causeUs,
+        notApplied === undefined && fromUs <= period.fromUs && toUs >= period.fromUs - causeUs,
     );
 }
 
-export function explain(spell: OverlapSpell, episodes: readonly PlayedEpisode[]): string {
-  const causes = causesOf(spell, episodes);
+export function explain(period: OverlapPeriod, episodes: readonly PlayedEpisode[]): string {
+  const causes = causesOf(period, episodes);
   const text = causes.map(sentenceOf).join('; ') || 'no fault was going on';
-  const ms = (spell.toUs - spell.fromUs) / 1000;
-  return `${spell.resource} on ${spell.nodes.join(' and ')} for ${ms.toFixed(1)} ms (${spell.awakeMs.toFixed(0)} ms with both awake): ${text}`;
+  const ms = (period.toUs - period.fromUs) / 1000;
+  return `${period.resource} on ${period.nodes.join(' and ')} for ${ms.toFixed(1)} ms (${period.awakeMs.toFixed(0)} ms with both awake): ${text}`;
 }
 
 /** Returns the summary of all rounds. */
@@ -114,7 +114,7 @@ export function linesOfRound(round: RoundResult): string[] {
     `  what the writers wrote: ${written(round)}`,
     ...(round.commits === undefined ? [] : [`  configuration: ${commitSentence(round.commits)}`]),
     ...(round.promotions === undefined ? [] : [`  promotions: ${round.promotions}`]),
-    ...overlaps.slice(0, explainedMax).map((spell) => `    ${explain(spell, episodes)}`),
+    ...overlaps.slice(0, explainedMax).map((period) => `    ${explain(period, episodes)}`),
     ...(overlaps.length > explainedMax ? [`    and ${overlaps.length - explainedMax} more`] : []),
     `  recovery: bound ${boundMs} ms, median ${recovered.medianMs} ms, longest ${recovered.maxMs} ms`,
     `  daemon: at most ${round.daemon.descriptorsMost} descriptors (${signed(round.daemon.descriptorsGrowth)} within a life), ` +

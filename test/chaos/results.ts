@@ -1,12 +1,12 @@
 /** The types of a chaos round's results. Fields that end in Us are microseconds of the boot-time clock. */
-import type { BoardRequest } from './board.ts';
+import type { BmcRequest } from './bmc.ts';
 import type { CommitCount } from './commits.ts';
 import type { ProtectionKind } from './configuration.ts';
 import type { PlayedFault } from './episode.ts';
-import type { OverlapSpell } from './holdings.ts';
 import type { ChangedCore, ReplayedJournal } from './journals.ts';
 import type { Growth } from './leaks.ts';
 import type { LockLog } from './lock-log.ts';
+import type { OverlapPeriod } from './ownerships.ts';
 import type { Recovery } from './recovery.ts';
 import type { RelayCount } from './relay.ts';
 import type { LockConflict } from './watcher.ts';
@@ -41,7 +41,7 @@ export interface RoundObservations {
   readonly protectedMs: number;
   /** The protection states that the nodes reported, and how often. */
   readonly protectionWords: Readonly<Record<string, number>>;
-  readonly overlaps: readonly OverlapSpell[];
+  readonly overlaps: readonly OverlapPeriod[];
   /** The number of promotions. It is absent without a promotable clone. */
   readonly promotions?: number;
   readonly doubleAnswers: readonly DoubleAnswer[];
@@ -52,7 +52,7 @@ export interface RoundObservations {
   readonly lockLogs: Readonly<Record<string, LockLog>>;
   readonly relay: RelayCount;
   /** Requests to the fence device. */
-  readonly fencing: readonly BoardRequest[];
+  readonly fencing: readonly BmcRequest[];
   readonly journals: readonly ReplayedJournal[];
   readonly changedCores: readonly ChangedCore[];
   readonly boots: number;

@@ -8,7 +8,7 @@ const machines: readonly WatchedMachine[] = [
 ];
 
 /** Returns a reader that gives these results for each machine, one after the other. */
-function looks(found: Readonly<Record<string, readonly boolean[]>>): (machine: WatchedMachine) => boolean {
+function readsOf(found: Readonly<Record<string, readonly boolean[]>>): (machine: WatchedMachine) => boolean {
   const counts = new Map<string, number>();
   return ({ name }) => {
     const count = counts.get(name) ?? 0;
@@ -19,11 +19,11 @@ function looks(found: Readonly<Record<string, readonly boolean[]>>): (machine: W
 
 describe('the promoted nodes', () => {
   it('are both if both report it at the same time', () => {
-    expect(promotedOn(machines, '', looks({ node1: [true], node2: [true] }))).toEqual(['node1', 'node2']);
+    expect(promotedOn(machines, '', readsOf({ node1: [true], node2: [true] }))).toEqual(['node1', 'node2']);
   });
 
   it('are one if the role moved between two reads', () => {
-    expect(promotedOn(machines, '', looks({ node1: [true, false], node2: [true] }))).toEqual(['node2']);
+    expect(promotedOn(machines, '', readsOf({ node1: [true, false], node2: [true] }))).toEqual(['node2']);
   });
 
   it('exclude a node without power', () => {

@@ -7,16 +7,16 @@ import { join } from 'node:path';
 import { bootTimeUs } from '../lab/libc.ts';
 import { sleep } from '../lab/machine.ts';
 import { loadAverage } from '../lab/probe.ts';
-import { boardBoundMs } from './board.ts';
+import { bmcBoundMs } from './bmc.ts';
 import { groups, type ManagerKind, nodeNames, type ProtectionKind } from './configuration.ts';
 import { playEpisode, sentenceOf } from './episode.ts';
 import { faultKinds, kindsByName } from './faults/all.ts';
 import type { FaultKind } from './faults/fault-kind.ts';
-import type { HoldingSpell } from './holdings.ts';
 import { replayJournals, tryChangedCores } from './journals.ts';
 import { judge } from './judgement.ts';
 import { growthOf, leftovers, type Sample, sample, sharedMemory } from './leaks.ts';
 import { type LockLog, readLockLog } from './lock-log.ts';
+import type { OwnershipPeriod } from './ownerships.ts';
 import { createPlan, type Episode } from './plan.ts';
 import { awaitRecovery, recoveryBoundMs } from './recovery.ts';
 import type { DoubleAnswer, PlayedEpisode, RoundObservations, RoundResult } from './results.ts';
@@ -39,7 +39,7 @@ export interface RoundOptions {
 }
 
 /** The time after the bound at which the wait for a recovery is given up. */
-const patienceMs = 15_000;
+const waitTimeoutMs = 15_000;
 
 export async function playRound(options: RoundOptions): Promise<RoundResult> {
   const { protection, seed, tell } = options;
@@ -48,11 +48,11 @@ export async function playRound(options: RoundOptions): Promise<RoundResult> {
   const beganUs = bootTimeUs();
   const samples: Sample[] = [];
   const episodes: PlayedEpisode[] = [];
-  const boundMs = recoveryBoundMs(protection === 'fence' ? boardBoundMs : 0);
+  const boundMs = recoveryBoundMs(protection === 'fence' ? bmcBoundMs : 0);
   const { available, skipped } = sortKinds(world);
   const plan = createPlan(seed, available);
   try {
-    const start = await awaitRecovery(world, boundMs, boundMs + patienceMs);
+    const start = await awaitRecovery(world, boundMs, boundMs + waitTimeoutMs);
     if (!start.recovered) throw new Error(`the pair did not come up: ${start.missing}`);
     const endsMs = performance.now() + options.forMs;
     for (let index = 0; performance.now() < endsMs; index += 1) {
@@ -61,7 +61,7 @@ export async function playRound(options: RoundOptions): Promise<RoundResult> {
       const fromUs = bootTimeUs();
       const faults = await playEpisode(world, planned, kindsByName);
       const healedUs = bootTimeUs();
-      const recovery = await awaitRecovery(world, boundMs, boundMs + patienceMs);
+      const recovery = await awaitRecovery(world, boundMs, boundMs + waitTimeoutMs);
       const toUs = bootTimeUs();
       if (recovery.recovered) await world.committer?.compare(`after episode ${index}`);
       const outageMs = await outages(world, fromUs, toUs);
@@ -125,7 +125,7 @@ export async function playRound(options: RoundOptions): Promise<RoundResult> {
   }
 }
 
-const isPromotion = ({ resource }: HoldingSpell): boolean => resource.startsWith('role ');
+const isPromotion = ({ resource }: OwnershipPeriod): boolean => resource.startsWith('role ');
 
 function keepLogs({ lab }: World, directory: string): void {
   for (const host of lab.hosts) {
@@ -156,13 +156,13 @@ function sortKinds(world: World): { available: FaultKind[]; skipped: Record<stri
 async function outages(world: World, fromUs: number, toUs: number): Promise<Record<string, number>> {
   const found: Record<string, number> = {};
   for (const { address } of groups) {
-    const spells = await world.observers.get(address)!.owners(fromUs, toUs);
-    const ordered = [...spells].sort((left, right) => left.fromUs - right.fromUs);
+    const periods = await world.observers.get(address)!.owners(fromUs, toUs);
+    const ordered = [...periods].sort((left, right) => left.fromUs - right.fromUs);
     let answeredUntil = fromUs;
     let longest = 0;
-    for (const spell of ordered) {
-      longest = Math.max(longest, spell.fromUs - answeredUntil);
-      answeredUntil = Math.max(answeredUntil, spell.toUs);
+    for (const period of ordered) {
+      longest = Math.max(longest, period.fromUs - answeredUntil);
+      answeredUntil = Math.max(answeredUntil, period.toUs);
     }
     found[address] = Math.max(0, Math.max(longest, toUs - answeredUntil)) / 1000;
   }
@@ -176,9 +176,9 @@ async function outages(world: World, fromUs: number, toUs: number): Promise<Reco
 async function doubles(world: World): Promise<DoubleAnswer[]> {
   const found: DoubleAnswer[] = [];
   for (const { address } of groups) {
-    for (const spell of await world.observers.get(address)!.doubleOwners()) {
-      const ours = spell.owners.filter((owner) => nodeNames.some((name) => name === owner));
-      if (ours.length > 1) found.push({ address, fromUs: spell.fromUs, toUs: spell.toUs });
+    for (const period of await world.observers.get(address)!.doubleOwners()) {
+      const ours = period.owners.filter((owner) => nodeNames.some((name) => name === owner));
+      if (ours.length > 1) found.push({ address, fromUs: period.fromUs, toUs: period.toUs });
     }
   }
   return found;

@@ -91,7 +91,7 @@ export class Supervisor {
       while (isAlive(pid)) {
         if (performance.now() > giveUpMs)
           throw new Error(`${this.host.name} does not end, ${powerOffMs} ms after its power was cut`);
-        wakeEntrances();
+        resumeNsenters();
         await sleep(1);
       }
     } finally {
@@ -170,7 +170,7 @@ function isAlive(pid: number): boolean {
 }
 
 /** Resumes each nsenter that was suspended with its child, so that it can reap it. */
-function wakeEntrances(): void {
+function resumeNsenters(): void {
   for (const pid of childrenOf(process.pid)) {
     if (statOf(pid)?.[0] === 'T' && nameOf(pid) === 'nsenter') sendSignal(pid, 'SIGCONT');
   }

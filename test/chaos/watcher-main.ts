@@ -14,9 +14,9 @@ import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, readSync 
 import { join } from 'node:path';
 import { createWaiter, fastBootClock, runAtRealTimePriority } from '../lab/libc.ts';
 import { say } from '../lab/request-reader.ts';
-import { addressGroup, listAddresses, readAddressNews } from './addresses.ts';
-import { Holdings } from './holdings.ts';
+import { addressGroup, listAddresses, readAddressEvents } from './addresses.ts';
 import { openPidfd, routeSocketOf } from './namespaces.ts';
+import { Ownerships } from './ownerships.ts';
 import { promotedOn } from './roles.ts';
 import type { LockConflict, WatcherOrder, WatcherReport } from './watcher.ts';
 
@@ -50,7 +50,7 @@ interface Writer {
 
 const nowUs = fastBootClock();
 const realTime = runAtRealTimePriority(50);
-const holdings = new Holdings();
+const holdings = new Ownerships();
 const machines = new Map<string, Machine>();
 const writers = new Set<Writer>();
 const conflicts: LockConflict[] = [];
@@ -82,7 +82,7 @@ function watch(): void {
     // Handle endings first, because the order of two events within one iteration is unknown.
     for (const machine of [...machines.values()]) if (ready.has(machine.pidfd)) powerOff(machine);
     for (const writer of [...writers]) if (ready.has(writer.pidfd)) writerEnded(writer);
-    takeNews();
+    handleEvents();
     readAnnouncements();
     if (nowUs() >= dueUs) poll();
     if (ready.has(0)) readOrders();
@@ -111,10 +111,10 @@ function writerEnded(writer: Writer): void {
 }
 
 /** Handles the removals of all machines before any addition, for the same reason. */
-function takeNews(): void {
+function handleEvents(): void {
   const added: Array<() => void> = [];
   for (const machine of machines.values()) {
-    for (const { kind, address } of readAddressNews(machine.newsFd)) {
+    for (const { kind, address } of readAddressEvents(machine.newsFd)) {
       if (kind === 'removed') setAddress(machine, address, false);
       else added.push(() => setAddress(machine, address, true));
     }

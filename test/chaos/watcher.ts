@@ -2,8 +2,9 @@
  * Starts and queries the independent observer (`watcher-main.ts`) of a chaos round. Times are microseconds of the
  * boot-time clock.
  */
-import type { HoldingSpell, OverlapSpell } from './holdings.ts';
+
 import { type JsonChild, startJsonChild } from './json-child.ts';
+import type { OverlapPeriod, OwnershipPeriod } from './ownerships.ts';
 
 export type WatcherOrder =
   /** Reports that a machine has power. `pid` is its PID 1 in the lab's namespace. */
@@ -25,8 +26,8 @@ export interface LockConflict {
 
 export interface WatcherReport {
   readonly atUs: number;
-  readonly overlaps: readonly OverlapSpell[];
-  readonly holdings: readonly HoldingSpell[];
+  readonly overlaps: readonly OverlapPeriod[];
+  readonly holdings: readonly OwnershipPeriod[];
   readonly conflicts: readonly LockConflict[];
   /** The longest stall of the watcher itself, in which a shorter overlap could go unnoticed. */
   readonly longestStallMs: number;

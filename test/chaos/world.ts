@@ -9,7 +9,7 @@ import type { Host } from '../lab/host.ts';
 import { createLab, type Lab } from '../lab/lab.ts';
 import type { Observer } from '../lab/probe.ts';
 import { storageDirectory } from '../lab/storage.ts';
-import { Board, boardConfiguration, installBoard } from './board.ts';
+import { Bmc, bmcConfiguration, installBoard } from './bmc.ts';
 import { cibOf, roleFile, roleName } from './cib.ts';
 import { setClock } from './clock.ts';
 import { Committer } from './commits.ts';
@@ -45,7 +45,7 @@ export interface World {
   /** The source of commits, in crm mode only. */
   readonly committer: Committer | undefined;
   /** The fence device. It is absent in an unprotected round. */
-  readonly board: Board | undefined;
+  readonly board: Bmc | undefined;
   readonly close: () => Promise<void>;
 }
 
@@ -83,7 +83,7 @@ export async function openWorld(options: WorldOptions): Promise<World> {
   for (const address of addresses) observers.set(address, await lab.observe(address, askEveryMs));
   const supervisors = new Map(nodeNames.map((name) => [name, new Supervisor(lab.host(name), watcher)]));
   const status = new StatusPoller(lab);
-  const board = protection === 'fence' ? Board.open(sharedDirectory, supervisors) : undefined;
+  const bmc = protection === 'fence' ? Bmc.open(sharedDirectory, supervisors) : undefined;
   for (const supervisor of supervisors.values()) supervisor.begin();
   status.begin();
   const committer = manager === 'crm' ? new Committer(lab) : undefined;
@@ -92,14 +92,14 @@ export async function openWorld(options: WorldOptions): Promise<World> {
     status.end();
     await committer?.end();
     for (const supervisor of supervisors.values()) await supervisor.end();
-    await board?.close();
+    await bmc?.close();
     await relay.stop();
     await watcher.stop();
     for (const observer of observers.values()) await observer.stop();
     await lab.close();
     for (const host of lab.hosts) execFileSync('umount', [host.stateDirectory]);
   };
-  const seen = { relay, watcher, observers, supervisors, status, committer, board };
+  const seen = { relay, watcher, observers, supervisors, status, committer, board: bmc };
   return { lab, protection, manager, roles, sharedDirectory, ...seen, close };
 }
 
@@ -115,7 +115,7 @@ async function prepare(
   mkdirSync(host.stateDirectory, { recursive: true });
   execFileSync('mount', ['-t', 'tmpfs', '-o', `mode=0755,size=${stateBytes}`, 'pairbeat-lab', host.stateDirectory]);
   const isProtected = protection === 'fence';
-  const [haCf, pairbeat] = isProtected ? [boardConfiguration.haCf, boardConfiguration.pairbeat] : [[], []];
+  const [haCf, pairbeat] = isProtected ? [bmcConfiguration.haCf, bmcConfiguration.pairbeat] : [[], []];
   host.writeConfiguration(configurationOf(haCf, pairbeat, manager));
   if (manager === 'crm') {
     mkdirSync(join(host.stateDirectory, 'crm'), { mode: 0o700 });

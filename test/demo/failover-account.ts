@@ -45,7 +45,11 @@ function accountFrom(records: readonly JournalRecord[], sinceUs: number): Failov
 }
 
 /** Formats the phases as bars on one scale, with the client's outage on the same time axis. */
-export function tellAccount({ report, zeroUs, announcedUs }: FailoverAccount, outage: Outage, paint: Paint): string[] {
+export function formatAccount(
+  { report, zeroUs, announcedUs }: FailoverAccount,
+  outage: Outage,
+  paint: Paint,
+): string[] {
   const since = (us: number) => (us - zeroUs) / 1000;
   const scaleMs = Math.max(report.totalMs, since(outage.toUs));
   const bar = (startMs: number, endMs: number) => {

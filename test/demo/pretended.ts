@@ -23,7 +23,7 @@ interface PretendedNode {
 }
 
 const port = 16_940;
-const patienceMs = 60_000;
+const waitTimeoutMs = 60_000;
 
 export async function playPretended(
   timers: SeedOptions,
@@ -57,21 +57,21 @@ async function play([node1, node2]: [PretendedNode, PretendedNode], client: Pret
   };
   say('heartbeat starts on node1 and node2, over the loopback device');
   for (const node of [node1, node2]) start(node);
-  await client.steady('node1', patienceMs);
+  await client.steady('node1', waitTimeoutMs);
   say(`PRETENDED address ${seedAddress} is on node1`);
   await sleep(2000);
 
   let atMs = performance.now();
   say('node1 loses its power, PRETENDED: its processes are killed, its address is removed');
   powerOff(node1);
-  await client.steady('node2', patienceMs);
+  await client.steady('node2', waitTimeoutMs);
   note('crash of the owner, PRETENDED', atMs);
   await sleep(1500);
 
   atMs = performance.now();
   say('node1 has power again, heartbeat starts');
   start(node1);
-  await client.steady('node1', patienceMs);
+  await client.steady('node1', waitTimeoutMs);
   note('failback, PRETENDED', atMs);
   const table = formatTable(['what happened', 'address', 'nobody had it, ms'], rows, 2);
   process.stdout.write(

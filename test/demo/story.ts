@@ -10,7 +10,7 @@ import type { ProbeEvent } from '../lab/measuring.ts';
 import { Pair } from '../lab/pair.ts';
 import type { Outage, Probe } from '../lab/probe.ts';
 import { type SeedOptions, seedAddress, seedConfiguration } from '../lab/seed.ts';
-import { accountOf, tellAccount } from './failover-account.ts';
+import { accountOf, formatAccount } from './failover-account.ts';
 import type { Screen } from './screen.ts';
 import { Watcher } from './watcher.ts';
 
@@ -38,8 +38,8 @@ export async function openStage(timers: SeedOptions, screen: Screen): Promise<St
 export async function playStory(stage: Stage): Promise<Scene[]> {
   const { lab, pair, probe, screen, watcher } = stage;
   const [node1, node2] = [lab.host('node1'), lab.host('node2')];
-  const patienceMs = 30_000 + 10 * pair.options.deadtimeMs + (pair.options.initdeadMs ?? 0);
-  const wait = (owner: string) => probe.steady({ owner, steadyMs: 60, timeoutMs: patienceMs });
+  const waitTimeoutMs = 30_000 + 10 * pair.options.deadtimeMs + (pair.options.initdeadMs ?? 0);
+  const wait = (owner: string) => probe.steady({ owner, steadyMs: 60, timeoutMs: waitTimeoutMs });
   const scenes: Scene[] = [];
 
   const startedUs = lab.nowUs();
@@ -49,17 +49,17 @@ export async function playStory(stage: Stage): Promise<Scene[]> {
   await wait('node1');
   const [first] = await probe.owners(startedUs);
   screen.event(`${seedAddress} is up on node1, ${seconds(first!.fromUs - startedUs)} after the start of both nodes`);
-  await rest(stage, patienceMs);
+  await rest(stage, waitTimeoutMs);
 
   scenes.push(await powerCut(stage, node1, node2, wait));
   scenes.push(await comesBack(stage, node1, wait));
-  await rest(stage, patienceMs);
+  await rest(stage, waitTimeoutMs);
   scenes.push(await planned(stage, 'hb_standby on node1', 'node2', () => pair.run(node1, 'hb_standby'), wait));
-  await rest(stage, patienceMs);
+  await rest(stage, waitTimeoutMs);
   scenes.push(
     await planned(stage, 'hb_takeover local on node1', 'node1', () => pair.run(node1, 'hb_takeover', 'local'), wait),
   );
-  await rest(stage, patienceMs);
+  await rest(stage, waitTimeoutMs);
   return scenes;
 }
 
@@ -96,7 +96,7 @@ async function powerCut(
   screen.event(screen.paint('dead', 'node1 loses its power: every process and every cable at the same instant'), atUs);
   await wait('node2');
   const outage = await probe.move(atUs);
-  screen.block(tellAccount(await accountOf(node2, atUs), outage, screen.paint));
+  screen.block(formatAccount(await accountOf(node2, atUs), outage, screen.paint));
   watcher.turn();
   await sleep(1500);
   return { title: 'crash of the owner', outage };
@@ -132,8 +132,8 @@ async function planned(
 }
 
 /** Waits until the pair is idle, and gives the viewer time to read. */
-async function rest({ pair, watcher }: Stage, patienceMs: number): Promise<void> {
-  await pair.settled(patienceMs);
+async function rest({ pair, watcher }: Stage, waitTimeoutMs: number): Promise<void> {
+  await pair.settled(waitTimeoutMs);
   watcher.turn();
   await sleep(1200);
 }

@@ -5,9 +5,9 @@ import { installPowerSwitch, type PowerSwitch } from '../lab/power-switch.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import { ms, openScene, type Scene } from '../lab/scene.ts';
 import { seedConfiguration } from '../lab/seed.ts';
-import { type Board, boardAddresses, boardPassword, boardUser, clientWithBoards, startBoards } from './boards.ts';
+import { type Bmc, bmcAddresses, boardPassword, boardUser, clientWithBoards, startBmcs } from './bmcs.ts';
 
-type IpmiScene = Scene & { readonly power: PowerSwitch; readonly boards: Readonly<Record<string, Board>> };
+type IpmiScene = Scene & { readonly power: PowerSwitch; readonly boards: Readonly<Record<string, Bmc>> };
 
 /** Each node with the peer whose BMC it uses. */
 const others = [
@@ -18,12 +18,12 @@ const others = [
 const agentLines = (password: string): string[] =>
   others.map(
     ([user, target]) =>
-      `stonith_host ${user} fence_ipmilan ip=${boardAddresses[target]} username=${boardUser} password=${password} lanplus=1 cipher=3 power_timeout=4 login_timeout=2`,
+      `stonith_host ${user} fence_ipmilan ip=${bmcAddresses[target]} username=${boardUser} password=${password} lanplus=1 cipher=3 power_timeout=4 login_timeout=2`,
   );
 
 const scriptLines = others.map(
   ([user, target]) =>
-    `stonith_host ${user} external/ipmi ${target} ${boardAddresses[target]} ${boardUser} ${boardPassword} lan`,
+    `stonith_host ${user} external/ipmi ${target} ${bmcAddresses[target]} ${boardUser} ${boardPassword} lan`,
 );
 
 const pairbeatConf = 'fence_timeout 12\nfence_delay 1\n';
@@ -35,7 +35,7 @@ async function openIpmi(context: LabTestContext, extra: readonly string[], ready
   const scene = await openScene(context, { ...seedOf(extra), lab, start: false });
   for (const host of scene.lab.hosts) host.writeFile('ha.cf', seedConfiguration(seedOf(extra)).haCf, 0o600);
   const power = installPowerSwitch(scene.lab);
-  const boards = await startBoards(scene.lab, power);
+  const bmcs = await startBmcs(scene.lab, power);
   await scene.pair.startBoth();
   await scene.probe.steady({ owner: 'node1' });
   await eventually(
@@ -47,7 +47,7 @@ async function openIpmi(context: LabTestContext, extra: readonly string[], ready
           report?.protection.state === ready && report.fencing?.devices.every(({ state }) => state !== 'unknown'),
       ),
   );
-  return { ...scene, power, boards };
+  return { ...scene, power, boards: bmcs };
 }
 
 /** Freezes node1, so that it neither answers nor is off and only its BMC can end it. */

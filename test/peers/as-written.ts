@@ -8,18 +8,18 @@ import { eventually, expectEqual, expectTrue } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
 import { sleep } from '../lab/machine.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
+import { installFakeCommands } from './fake-commands.ts';
 import { type Instruction, instructionsOf } from './guide.ts';
 import { installNode } from './node.ts';
-import { setupOf } from './performance.ts';
-import { overlaps, serviceSpells } from './services.ts';
+import { setupOf } from './scenario-run.ts';
+import { overlaps, servicePeriods } from './services.ts';
 import { configurationOf, groupOf } from './setup.ts';
-import { installStandIns } from './stand-ins.ts';
 
 /** The compiled program is one folder deeper than its source. */
 const page = join(import.meta.dirname, '../../..', 'docs/start/from-heartbeat.md');
 
 /** A Heartbeat 3 node may need 10 s and some retries before it carries out a request. */
-const patienceMs = 240_000;
+const waitTimeoutMs = 240_000;
 
 export const asWrittenTests: readonly LabTest[] = [
   labTest('docs/start/from-heartbeat.md, as written', (context) => followThePage(context), 600_000),
@@ -33,15 +33,15 @@ async function followThePage(context: LabTestContext): Promise<void> {
   const environment = new Map<string, Record<string, string>>();
   for (const host of lab.hosts) {
     installNode(host, configuration);
-    environment.set(host.name, await installStandIns(host));
+    environment.set(host.name, await installFakeCommands(host));
   }
   const type = (host: Host, command: string) =>
-    host.exec(['sh', '-c', command], { env: environment.get(host.name)!, timeoutMs: patienceMs });
+    host.exec(['sh', '-c', command], { env: environment.get(host.name)!, timeoutMs: waitTimeoutMs });
   const { address } = groupOf.node1;
   const observer = await lab.observe(address);
   const probe = await lab.probe(address, { everyMs: 2 });
   for (const host of lab.hosts) await type(host, 'systemctl start heartbeat');
-  await probe.steady({ owner: 'node1', timeoutMs: patienceMs });
+  await probe.steady({ owner: 'node1', timeoutMs: waitTimeoutMs });
   await sleep(2000);
 
   let section = '';
@@ -59,8 +59,8 @@ async function followThePage(context: LabTestContext): Promise<void> {
   }
   await sectionEnds('');
   expectEqual(await observer.doubleOwners(), [], 'times with two owners of the address');
-  const spells = lab.hosts.map((host) => serviceSpells(host, [], lab.nowUs()));
-  expectEqual(overlaps(spells[0]!, spells[1]!), [], 'services that ran on both nodes');
+  const periods = lab.hosts.map((host) => servicePeriods(host, [], lab.nowUs()));
+  expectEqual(overlaps(periods[0]!, periods[1]!), [], 'services that ran on both nodes');
 }
 
 type Type = (host: Host, command: string) => Promise<{ code: number; stdout: string; stderr: string }>;
@@ -69,7 +69,7 @@ async function follow(type: Type, host: Host, { command, prints, line }: Instruc
   const where = `${host.name}# ${command} (line ${line} of the page)`;
   const satisfied = ({ code, stdout }: { code: number; stdout: string }) =>
     code === 0 && prints.every((wanted) => stdout.split('\n').some((printed) => printed.trim() === wanted));
-  if (prints.length > 0) await eventually(where, () => type(host, command), satisfied, patienceMs);
+  if (prints.length > 0) await eventually(where, () => type(host, command), satisfied, waitTimeoutMs);
   else {
     const answer = await type(host, command);
     expectTrue(satisfied(answer), `${where} succeeds`, answer);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { isAboutItself, merged, ofEitherSide, unknownComplaints } from './log-judge.ts';
 import { complaints, parseLog, templateOf } from './log-lines.ts';
-import { overlaps, type ServiceSpell, spellsOf } from './services.ts';
+import { overlaps, type ServicePeriod, spellsOf } from './services.ts';
 
 const log = `Nov 25 13:24:12 node1 heartbeat: [16]: WARN: Initial dead time [6000 ms] may be too small!
 Nov 25 13:24:12 node1 heartbeat: [16]: info: Link node2:eth1 up.
@@ -62,7 +62,7 @@ describe('the comparison with the warnings between two Heartbeat 3 nodes', () =>
 });
 
 describe('services that ran on both hosts', () => {
-  const spell = (host: string, fromUs: number, toUs: number, service = 'httpd'): ServiceSpell => ({
+  const period = (host: string, fromUs: number, toUs: number, service = 'httpd'): ServicePeriod => ({
     host,
     service,
     fromUs,
@@ -70,7 +70,7 @@ describe('services that ran on both hosts', () => {
   });
 
   it('are found', () => {
-    expect(overlaps([spell('node1', 0, 500_000)], [spell('node2', 400_000, 900_000)])).toEqual([
+    expect(overlaps([period('node1', 0, 500_000)], [period('node2', 400_000, 900_000)])).toEqual([
       'httpd ran on node1 and node2 for 100 ms',
     ]);
   });
@@ -86,7 +86,7 @@ describe('services that ran on both hosts', () => {
   });
 
   it("exclude different services, and overlaps within the clock's resolution", () => {
-    expect(overlaps([spell('node1', 0, 500_000)], [spell('node2', 0, 900_000, 'ftpd')])).toEqual([]);
-    expect(overlaps([spell('node1', 0, 500_000)], [spell('node2', 490_000, 900_000)])).toEqual([]);
+    expect(overlaps([period('node1', 0, 500_000)], [period('node2', 0, 900_000, 'ftpd')])).toEqual([]);
+    expect(overlaps([period('node1', 0, 500_000)], [period('node2', 490_000, 900_000)])).toEqual([]);
   });
 });

@@ -10,7 +10,7 @@ import { program } from '../lab/pair.ts';
 import type { ExecResult } from '../lab/processes.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import type { PeerNode } from './node.ts';
-import { setupOf } from './performance.ts';
+import { setupOf } from './scenario-run.ts';
 import { Stage } from './stage.ts';
 
 const bothKeys = '1 sha1 the-first-key-of-the-lab\n2 md5 the-second-key-of-the-lab\n';

@@ -5,8 +5,8 @@
 import { expectEqual } from '../lab/expect.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import type { PeerNode } from './node.ts';
-import { setupOf } from './performance.ts';
 import { realPair } from './scenario.ts';
+import { setupOf } from './scenario-run.ts';
 import type { Kind } from './software.ts';
 import { Stage } from './stage.ts';
 

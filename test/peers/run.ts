@@ -19,9 +19,9 @@ import {
   writeBaselines,
 } from './log-judge.ts';
 import { migrationTests } from './migration.ts';
-import { matrixOf, type Performance, testOf } from './performance.ts';
 import { pingPeerTests } from './ping.ts';
 import { realPair, type Scenario } from './scenario.ts';
+import { matrixOf, type ScenarioRun, testOf } from './scenario-run.ts';
 import { administrationScenarios } from './scenarios/administration.ts';
 import { failedStopScenarios } from './scenarios/failed-stops.ts';
 import { joiningScenarios } from './scenarios/joining.ts';
@@ -66,12 +66,12 @@ const availability = currentLabMode() === undefined ? labAvailability() : undefi
 if (availability?.available === false) finish(skipLabTests(tests, availability.reason, running));
 await enterLab(import.meta.url, async () => finish(await runLabTests(tests, running)));
 
-function record({ scenario }: Performance, complaints: Complaints): void {
+function record({ scenario }: ScenarioRun, complaints: Complaints): void {
   baselines[scenario.name] = merged(baselines[scenario.name], complaints);
   writeBaselines(baselines);
 }
 
-function judge({ scenario }: Performance, complaints: Complaints): void {
+function judge({ scenario }: ScenarioRun, complaints: Complaints): void {
   const recorded = scenario.mixedOnly === true ? baselineOfAnyStart() : baselines[scenario.name];
   const baseline = scenario.eitherSide === true ? ofEitherSide(recorded) : recorded;
   expectEqual(unknownComplaints(complaints, baseline), [], 'complaints that a real peer does not cause');

@@ -10,7 +10,7 @@ export const serviceNames = ['httpd', 'ftpd'] as const;
 export type ServiceName = (typeof serviceNames)[number];
 
 /** A period in which a host ran a service, in microseconds of the boot-time clock. */
-export interface ServiceSpell {
+export interface ServicePeriod {
   readonly host: string;
   readonly service: string;
   readonly fromUs: number;
@@ -51,7 +51,7 @@ export function serviceActions(host: Host): ServiceAction[] {
 }
 
 /** Returns the periods in which services ran. `powerCutsUs` lists the host's power cuts, which end all of them. */
-export function serviceSpells(host: Host, powerCutsUs: readonly number[], nowUs: number): ServiceSpell[] {
+export function servicePeriods(host: Host, powerCutsUs: readonly number[], nowUs: number): ServicePeriod[] {
   return spellsOf(host.name, serviceActions(host), powerCutsUs, nowUs);
 }
 
@@ -60,12 +60,12 @@ export function spellsOf(
   actions: readonly ServiceAction[],
   powerCutsUs: readonly number[],
   nowUs: number,
-): ServiceSpell[] {
-  const spells: ServiceSpell[] = [];
+): ServicePeriod[] {
+  const periods: ServicePeriod[] = [];
   const open = new Map<string, number>();
   const close = (service: string, toUs: number) => {
     const fromUs = open.get(service);
-    if (fromUs !== undefined) spells.push({ host, service, fromUs, toUs });
+    if (fromUs !== undefined) periods.push({ host, service, fromUs, toUs });
     open.delete(service);
   };
   const cuts = powerCutsUs.map((atUs) => ({ atUs, service: '', action: 'power cut' }));
@@ -76,11 +76,11 @@ export function spellsOf(
     else if (action === 'power cut') for (const name of [...open.keys()]) close(name, atUs);
   }
   for (const name of [...open.keys()]) close(name, nowUs);
-  return spells;
+  return periods;
 }
 
 /** Returns the periods of one service on two hosts that overlap by more than the clock's resolution. */
-export function overlaps(left: readonly ServiceSpell[], right: readonly ServiceSpell[]): string[] {
+export function overlaps(left: readonly ServicePeriod[], right: readonly ServicePeriod[]): string[] {
   return left.flatMap((one) =>
     right.flatMap((other) => {
       const overlapUs = Math.min(one.toUs, other.toUs) - Math.max(one.fromUs, other.fromUs);

@@ -21,9 +21,9 @@ export interface Setup {
 export const keepaliveMs = 250;
 export const shortDeadtimeMs = 3000;
 /** A deadtime within which a machine can reboot, even on a busy computer. */
-export const patientDeadtimeMs = 240_000;
+export const longDeadtimeMs = 240_000;
 /** An initdead within which two machines can boot on a busy computer. */
-export const patientInitdeadMs = 240_000;
+export const longInitdeadMs = 240_000;
 /** The shortest initdead that Heartbeat accepts without a warning, for a node that should start alone. */
 export const shortInitdeadMs = 10_000;
 

@@ -10,7 +10,7 @@ import type { Observer, Probe } from '../lab/probe.ts';
 import { execOrThrow } from '../lab/processes.ts';
 import type { LabTestContext } from '../lab/runner.ts';
 import { PeerNode } from './node.ts';
-import { overlaps, serviceRuns, serviceSpells } from './services.ts';
+import { overlaps, servicePeriods, serviceRuns } from './services.ts';
 import { configurationOf, groupOf, type Setup } from './setup.ts';
 import type { Kind } from './software.ts';
 import { Wire } from './wire.ts';
@@ -19,13 +19,13 @@ export type NodeName = 'node1' | 'node2';
 export type Cast = Readonly<Record<NodeName, Kind>>;
 
 /** The result of `cl_status rscstatus` on an idle node. */
-export type Holding = 'none' | 'local' | 'foreign' | 'all';
+export type ResourceClasses = 'none' | 'local' | 'foreign' | 'all';
 
 const heartbeatDevice = 'eth1';
 const heartbeatAddress: Record<NodeName, string> = { node1: '10.0.9.103', node2: '10.0.9.121' };
 
 /** The timeout for waits. Heartbeat 3 waits 10 s before it starts anything after a joint start. */
-const patienceMs = 240_000;
+const waitTimeoutMs = 240_000;
 
 export interface Verdict {
   /** The milliseconds in which two hosts answered, by address. */
@@ -96,17 +96,17 @@ export class Stage {
    * Waits until both nodes are idle and report these classes, and the addresses and services are where that implies. A
    * node given as `down` is not checked.
    */
-  async holding(one: Holding | 'down', two: Holding | 'down'): Promise<void> {
+  async holding(one: ResourceClasses | 'down', two: ResourceClasses | 'down'): Promise<void> {
     const wanted = { node1: one, node2: two };
     if (this.setup.autoFailback !== 'legacy') {
       const views = async () => `node1 ${await this.node1.view()}, node2 ${await this.node2.view()}`;
-      await eventually('both views', views, (found) => found === `node1 ${one}, node2 ${two}`, patienceMs);
+      await eventually('both views', views, (found) => found === `node1 ${one}, node2 ${two}`, waitTimeoutMs);
     }
     await eventually(
       'addresses and services where the views say',
       () => this.placement(),
       (found) => found === placementOf(wanted, this.setup),
-      patienceMs,
+      waitTimeoutMs,
     );
   }
 
@@ -115,9 +115,9 @@ export class Stage {
     const expected = 2 * groupsOf(this.setup).length;
     const places = async () => (await this.placement()).split(', ').map((place) => place.split(' on ')[0]!);
     const once = (found: readonly string[]) => found.length === expected && new Set(found).size === expected;
-    await eventually('each address and service once', places, once, patienceMs);
+    await eventually('each address and service once', places, once, waitTimeoutMs);
     await this.rest();
-    await eventually('each address and service still once', places, once, patienceMs);
+    await eventually('each address and service still once', places, once, waitTimeoutMs);
   }
 
   /** Waits until a Heartbeat 3 node considers itself stable and accepts the next request. */
@@ -158,11 +158,11 @@ export class Stage {
   async verdict(fromUs = 0, toUs = this.lab.nowUs()): Promise<Verdict> {
     const doubleOwnerMs: Record<string, number> = {};
     for (const [address, observer] of this.observers) {
-      const spells = await observer.doubleOwners(fromUs, toUs);
-      doubleOwnerMs[address] = spells.reduce((sum, spell) => sum + (spell.toUs - spell.fromUs) / 1000 + 2, 0);
+      const periods = await observer.doubleOwners(fromUs, toUs);
+      doubleOwnerMs[address] = periods.reduce((sum, period) => sum + (period.toUs - period.fromUs) / 1000 + 2, 0);
     }
-    const spells = this.nodes.map((node) => serviceSpells(node.host, node.powerCutsUs, toUs));
-    return { doubleOwnerMs, doubleServices: overlaps(spells[0]!, spells[1]!) };
+    const periods = this.nodes.map((node) => servicePeriods(node.host, node.powerCutsUs, toUs));
+    return { doubleOwnerMs, doubleServices: overlaps(periods[0]!, periods[1]!) };
   }
 
   /** Checks that nothing ever ran twice. */
@@ -189,7 +189,7 @@ function groupsOf(setup: Setup): ReadonlyArray<{ readonly address: string; reado
 }
 
 /** Returns the expected result of `placement` for the given classes. */
-function placementOf(wanted: Readonly<Record<NodeName, Holding | 'down'>>, setup: Setup): string {
+function placementOf(wanted: Readonly<Record<NodeName, ResourceClasses | 'down'>>, setup: Setup): string {
   const owners = ['node1', 'node2'] as const;
   const places = groupsOf(setup).flatMap(({ address, service }, index) => {
     const owner = owners[index]!;

@@ -6,8 +6,8 @@
 import { existsSync } from 'node:fs';
 import { currentLabMode, enterLab, labAvailability } from '../lab/enter.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from '../lab/runner.ts';
-import { stockAgentTests } from './lives.ts';
-import { ownAgentTests } from './own.ts';
+import { ownAgentTests } from './built-in.ts';
+import { stockAgentTests } from './conformance.ts';
 
 const wanted = process.argv.slice(2);
 const options = { requiredBy: 'AGENTS' };

@@ -191,7 +191,7 @@ function ruled(
 function relayed(
   name: string,
   weight: number,
-  mood: (fault: PlannedFault) => Parameters<World['relay']['be']>[0],
+  behaviour: (fault: PlannedFault) => Parameters<World['relay']['be']>[0],
 ): FaultKind {
   return {
     name,
@@ -201,7 +201,7 @@ function relayed(
     durationMs: [500, 6000],
     begin: async (world, fault) => {
       const host = runningHost(world, fault.node);
-      await world.relay.be(mood(fault));
+      await world.relay.be(behaviour(fault));
       // The relay matters most when it is the only path.
       const alone = fault.device === 'eth0';
       if (alone) await cutAll(host, ['eth0']);

@@ -4,13 +4,13 @@
  */
 import { program } from '../../lab/pair.ts';
 import { groups, keysOf } from '../configuration.ts';
-import { impatiently } from '../impatiently.ts';
 import type { PlannedFault } from '../plan.ts';
+import { withTimeout } from '../with-timeout.ts';
 import type { World } from '../world.ts';
 import { type FaultKind, runningHost, type Undo } from './fault-kind.ts';
 
 /** A command that waits is interrupted after this many seconds, as by Ctrl-C. */
-const patienceS = 8;
+const commandTimeoutS = 8;
 
 export const operatorFaults: readonly FaultKind[] = [
   commanded('standby', 4, ['hb_standby']),
@@ -72,7 +72,7 @@ function withCommand(world: World, fault: PlannedFault, argv: readonly string[],
 async function runAt(world: World, fault: PlannedFault, [name, ...args]: readonly string[]): Promise<void> {
   const host = world.lab.host(fault.node);
   try {
-    if (host.running) await host.exec(impatiently(program(name!, ...args), patienceS));
+    if (host.running) await host.exec(withTimeout(program(name!, ...args), commandTimeoutS));
   } catch {
     // The machine lost power during the command.
   }

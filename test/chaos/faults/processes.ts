@@ -125,12 +125,12 @@ function pidsOf(host: Host): number[] {
 
 function stopped(pids: readonly number[]): Undo {
   // The nsenter that started a process is suspended with it, and would then not reap it.
-  const entrances = pids.flatMap((pid) => parentOf(pid)).filter((pid) => nameOf(pid) === 'nsenter');
-  const lives = [...pids, ...entrances].map((pid) => ({ pid, began: beginningOf(pid) }));
+  const nsenters = pids.flatMap((pid) => parentOf(pid)).filter((pid) => nameOf(pid) === 'nsenter');
+  const runs = [...pids, ...nsenters].map((pid) => ({ pid, began: beginningOf(pid) }));
   for (const pid of pids) sendSignal(pid, 'SIGSTOP');
   return () => {
     // The process ID may have been reused.
-    for (const { pid, began } of lives) if (beginningOf(pid) === began) sendSignal(pid, 'SIGCONT');
+    for (const { pid, began } of runs) if (beginningOf(pid) === began) sendSignal(pid, 'SIGCONT');
   };
 }
 

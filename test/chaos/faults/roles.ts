@@ -2,12 +2,12 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { program } from '../../lab/pair.ts';
 import { roleFile, roleScore } from '../cib.ts';
-import { impatiently } from '../impatiently.ts';
 import type { PlannedFault } from '../plan.ts';
+import { withTimeout } from '../with-timeout.ts';
 import type { World } from '../world.ts';
 import { type FaultKind, NotApplicable, runningHost } from './fault-kind.ts';
 
-const patienceS = 5;
+const commandTimeoutS = 5;
 /** The best score outweighs the location preference (`cib.ts`). The other is the agent's own score. */
 const [bestScore, usualScore] = ['1000', '5'];
 
@@ -46,7 +46,7 @@ const stateOn = (world: World, node: string): string => runningHost(world, node)
 async function setScore(world: World, { node }: PlannedFault, score: string): Promise<void> {
   const set = program('crm_attribute', '-N', node, '-l', 'reboot', '-n', roleScore, '-v', score);
   try {
-    await runningHost(world, node).exec(impatiently(set, patienceS));
+    await runningHost(world, node).exec(withTimeout(set, commandTimeoutS));
   } catch (error) {
     // The machine may have lost power in the meantime.
     if (world.lab.host(node).running) throw error;

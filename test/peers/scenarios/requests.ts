@@ -2,14 +2,14 @@
 
 import type { Scope } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
-import type { Holding, NodeName, Stage } from '../stage.ts';
+import type { NodeName, ResourceClasses, Stage } from '../stage.ts';
 
 interface Step {
   readonly request: 'standby' | 'takeover';
   readonly scope: Scope;
   /** The classes that the requesting node runs afterwards. The next field is the same for its peer. */
-  readonly asked: Holding;
-  readonly other: Holding;
+  readonly asked: ResourceClasses;
+  readonly other: ResourceClasses;
 }
 
 /** The steps begin and end with each node running its own group. */

@@ -5,7 +5,7 @@
 import { eventually, expectEqual, expectTrue } from '../../lab/expect.ts';
 import type { PeerNode } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
-import { serviceSpells } from '../services.ts';
+import { servicePeriods } from '../services.ts';
 import { groupOf } from '../setup.ts';
 import type { NodeName, Stage } from '../stage.ts';
 
@@ -47,41 +47,41 @@ export const splitScenarios: readonly Scenario[] = [
       name: `${name} alone goes deaf and declares death, then hears again`,
       splits: true,
       play: async (stage) => {
-        const deaf = stage[name];
-        const hearing = stage.other(deaf);
+        const notReceiving = stage[name];
+        const receiving = stage.other(notReceiving);
         await stage.startBoth();
         await stage.holding('local', 'local');
         await stage.rest();
-        const before = deaf.generation();
-        await stage.cut(deaf, 'in');
+        const before = notReceiving.generation();
+        await stage.cut(notReceiving, 'in');
         await eventually(
           `${name} has taken everything`,
-          () => deaf.view(),
+          () => notReceiving.view(),
           (view) => view === 'all',
           30_000,
         );
         await stage.rest();
-        const healedUs = await stage.heal(deaf);
+        const healedUs = await stage.heal(notReceiving);
         // Pairbeat learns that it was declared dead, stops before the peer starts, and rejoins as a new incarnation, so
         // Heartbeat logs no partition. Two Heartbeat nodes would restart.
-        if (deaf.kind === 'real' && hearing.kind === 'pairbeat') await stage.expectNothingTwice();
-        else if (deaf.kind === 'real') {
+        if (notReceiving.kind === 'real' && receiving.kind === 'pairbeat') await stage.expectNothingTwice();
+        else if (notReceiving.kind === 'real') {
           await eventually(
             `${name} restarts itself`,
-            () => deaf.generation(),
+            () => notReceiving.generation(),
             (now) => now > before,
             30_000,
           );
         }
         // Two Heartbeat nodes may end with everything on one node, because a restart of the peer cancels the failback.
-        if (deaf.kind === 'real' && hearing.kind === 'real') await stage.eachOnce();
+        if (notReceiving.kind === 'real' && receiving.kind === 'real') await stage.eachOnce();
         else await stage.holding('local', 'local');
         await stage.rest();
-        if (deaf.kind === 'pairbeat') {
-          expectEqual(await deaf.exitCode(), undefined, `${name}, Pairbeat, is still the same process`);
+        if (notReceiving.kind === 'pairbeat') {
+          expectEqual(await notReceiving.exitCode(), undefined, `${name}, Pairbeat, is still the same process`);
         }
         // A Heartbeat node that still receives keepalives keeps its resources, so the other node must yield.
-        if (hearing.kind === 'real' && deaf.kind === 'pairbeat') await expectUninterrupted(stage, hearing);
+        if (receiving.kind === 'real' && notReceiving.kind === 'pairbeat') await expectUninterrupted(stage, receiving);
         await expectOneOwnerIn(stage, healedUs);
       },
     }),
@@ -92,8 +92,10 @@ export const splitScenarios: readonly Scenario[] = [
 async function expectUninterrupted(stage: Stage, node: PeerNode): Promise<void> {
   expectEqual(await node.exitCode(), undefined, `${node.name} (${node.kind}) is still the same process`);
   const { service } = groupOf[node.name as NodeName];
-  const spells = serviceSpells(node.host, node.powerCutsUs, stage.lab.nowUs()).filter((one) => one.service === service);
-  expectEqual(spells.length, 1, `times that ${service} was started on ${node.name} (${node.kind})`);
+  const periods = servicePeriods(node.host, node.powerCutsUs, stage.lab.nowUs()).filter(
+    (one) => one.service === service,
+  );
+  expectEqual(periods.length, 1, `times that ${service} was started on ${node.name} (${node.kind})`);
 }
 
 /** Checks that the split brain ends soon. Heartbeat polls every 250 ms, and waits two seconds before it restarts. */

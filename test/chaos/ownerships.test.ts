@@ -1,10 +1,10 @@
 /** Tests how the chaos observer tracks owners and their overlaps. */
 import { describe, expect, it } from 'vitest';
-import { Holdings } from './holdings.ts';
+import { Ownerships } from './ownerships.ts';
 
 describe('holdings', () => {
   it('show no overlap when one owner ends before the other begins', () => {
-    const holdings = new Holdings();
+    const holdings = new Ownerships();
     holdings.begin('vip', 'node1', 0);
     holdings.end('vip', 'node1', 1000);
     holdings.begin('vip', 'node2', 1000);
@@ -13,7 +13,7 @@ describe('holdings', () => {
   });
 
   it("count an overlap from the second owner's start until either ends", () => {
-    const holdings = new Holdings();
+    const holdings = new Ownerships();
     holdings.begin('vip', 'node1', 0);
     holdings.begin('vip', 'node2', 2000);
     holdings.addAwake('vip', 1000);
@@ -24,7 +24,7 @@ describe('holdings', () => {
   });
 
   it('show an overlap that is still going on', () => {
-    const holdings = new Holdings();
+    const holdings = new Ownerships();
     holdings.begin('vip', 'node1', 0);
     holdings.begin('vip', 'node2', 2000);
     expect(holdings.overlapSpells(4000)).toMatchObject([{ fromUs: 2000, toUs: 4000 }]);
@@ -32,7 +32,7 @@ describe('holdings', () => {
   });
 
   it('count two processes of one node as one owner, until the last one ends', () => {
-    const holdings = new Holdings();
+    const holdings = new Ownerships();
     holdings.begin('service', 'node1', 0);
     holdings.begin('service', 'node1', 10);
     holdings.end('service', 'node1', 20);
@@ -43,7 +43,7 @@ describe('holdings', () => {
   });
 
   it('end everything on a node when it loses power', () => {
-    const holdings = new Holdings();
+    const holdings = new Ownerships();
     holdings.begin('vip', 'node1', 0);
     holdings.begin('service', 'node1', 0);
     holdings.begin('service', 'node1', 5);

@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import { type Complaints, complaintsAtWork } from './log-judge.ts';
 import type { Scenario } from './scenario.ts';
-import { describeSetup, type Medium, type Method, patientInitdeadMs, type Setup, shortDeadtimeMs } from './setup.ts';
+import { describeSetup, longInitdeadMs, type Medium, type Method, type Setup, shortDeadtimeMs } from './setup.ts';
 import { type Cast, Stage } from './stage.ts';
 
-export interface Performance {
+export interface ScenarioRun {
   readonly scenario: Scenario;
   readonly cast: Cast;
   readonly setup: Setup;
@@ -30,7 +30,7 @@ const timeoutMs = 1_200_000;
  * Returns the runs. Every scenario gets each link type, each authentication method and both assignments, and all
  * scenarios together cover every pair of these.
  */
-export function matrixOf(scenarios: readonly Scenario[]): Performance[] {
+export function matrixOf(scenarios: readonly Scenario[]): ScenarioRun[] {
   return scenarios.flatMap((scenario, row) =>
     media.map((medium, column) => ({
       scenario,
@@ -41,22 +41,22 @@ export function matrixOf(scenarios: readonly Scenario[]): Performance[] {
 }
 
 export function setupOf(own: Scenario['setup'], medium: Medium, method: Method): Setup {
-  const timers = { deadtimeMs: shortDeadtimeMs, initdeadMs: patientInitdeadMs };
+  const timers = { deadtimeMs: shortDeadtimeMs, initdeadMs: longInitdeadMs };
   return { medium, method, autoFailback: 'on', groups: 'two', ...timers, ...own };
 }
 
-export function nameOf({ scenario, cast, setup }: Performance): string {
+export function nameOf({ scenario, cast, setup }: ScenarioRun): string {
   return `${scenario.name} (${describeSetup(setup)}, node1 ${cast.node1}, node2 ${cast.node2})`;
 }
 
 /** Returns the lab test of a run. `judge` gets the warnings of the Heartbeat 3 nodes, by node. */
-export function testOf(performance: Performance, judge: (complaints: Complaints) => void): LabTest {
+export function testOf(performance: ScenarioRun, judge: (complaints: Complaints) => void): LabTest {
   return labTest(nameOf(performance), (context) => perform(context, performance, judge), timeoutMs);
 }
 
 async function perform(
   context: LabTestContext,
-  { scenario, cast, setup }: Performance,
+  { scenario, cast, setup }: ScenarioRun,
   judge: (complaints: Complaints) => void,
 ): Promise<void> {
   const stage = await Stage.open(context, cast, setup);

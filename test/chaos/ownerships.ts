@@ -5,7 +5,7 @@
  * A node has a resource for as long as its kernel has the address or the process. A suspended process or machine still
  * counts. Only a power loss ends everything on a node.
  */
-export interface HoldingSpell {
+export interface OwnershipPeriod {
   readonly resource: string;
   readonly node: string;
   readonly fromUs: number;
@@ -13,7 +13,7 @@ export interface HoldingSpell {
   readonly toUs?: number;
 }
 
-export interface OverlapSpell {
+export interface OverlapPeriod {
   readonly resource: string;
   readonly nodes: readonly string[];
   readonly fromUs: number;
@@ -27,11 +27,11 @@ type Open = { fromUs: number; nodes: string[]; awakeUs: number };
 /** The limit on stored periods. It exceeds what a round can have, and the oldest are dropped. */
 const spellsMax = 50_000;
 
-export class Holdings {
+export class Ownerships {
   private readonly held = new Map<string, Map<string, { fromUs: number; count: number }>>();
   private readonly open = new Map<string, Open>();
-  private readonly spells: HoldingSpell[] = [];
-  private readonly overlaps: OverlapSpell[] = [];
+  private readonly spells: OwnershipPeriod[] = [];
+  private readonly overlaps: OverlapPeriod[] = [];
 
   /** Adds one instance (an address on a device, or a process) on a node. */
   begin(resource: string, node: string, atUs: number): void {
@@ -85,14 +85,14 @@ export class Holdings {
   }
 
   /** Returns the ended periods, and then the current ones. */
-  holdingSpells(): HoldingSpell[] {
+  holdingSpells(): OwnershipPeriod[] {
     const lasting = [...this.held].flatMap(([resource, holders]) =>
       [...holders].map(([node, { fromUs }]) => ({ resource, node, fromUs })),
     );
     return [...this.spells, ...lasting];
   }
 
-  overlapSpells(nowUs: number): OverlapSpell[] {
+  overlapSpells(nowUs: number): OverlapPeriod[] {
     const lasting = [...this.open].map(([resource, open]) => overlapOf(resource, open, nowUs));
     return [...this.overlaps, ...lasting];
   }
@@ -115,7 +115,7 @@ export class Holdings {
   }
 }
 
-function overlapOf(resource: string, open: Open, toUs: number): OverlapSpell {
+function overlapOf(resource: string, open: Open, toUs: number): OverlapPeriod {
   const awakeMs = Math.min(open.awakeUs, toUs - open.fromUs) / 1000;
   return { resource, nodes: open.nodes, fromUs: open.fromUs, toUs, awakeMs };
 }

@@ -31,7 +31,7 @@ interface Life {
 }
 
 const address = '192.168.1.150';
-const lives: readonly Life[] = [
+const runs: readonly Life[] = [
   { agent: 'heartbeat:Dummy' },
   { agent: 'pacemaker:Dummy' },
   { agent: 'heartbeat:Stateful', life: promoted },
@@ -92,7 +92,7 @@ export const stockAgentTests: readonly LabTest[] = [
     const disk = openDisk();
     const odd: string[] = [];
     try {
-      for (const one of lives) {
+      for (const one of runs) {
         const told = await walk(node1, one, disk);
         context.note(`${one.agent}${told === '' ? '' : `: ${told}`}`);
         if (told !== '' && !told.startsWith('skipped')) odd.push(`${one.agent}: ${told}`);

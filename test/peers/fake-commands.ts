@@ -16,7 +16,7 @@ const programs = ['heartbeat', 'pairbeat', 'cl_status', 'hb_standby', 'hb_takeov
 const unitDirectory = '/etc/systemd/system';
 
 /** Installs the fakes on a running host, and returns the administrator's environment. */
-export async function installStandIns(host: Host): Promise<Record<string, string>> {
+export async function installFakeCommands(host: Host): Promise<Record<string, string>> {
   const bin = join(host.storage, 'bin');
   const modules = join(host.storage, 'node_modules');
   for (const directory of [bin, modules]) mkdirSync(directory, { recursive: true });

@@ -10,7 +10,7 @@ import type { Lab } from '../lab/lab.ts';
 import type { PowerSwitch } from '../lab/power-switch.ts';
 import type { LabProcess } from '../lab/processes.ts';
 
-export interface Board {
+export interface Bmc {
   readonly host: string;
   readonly address: string;
   readonly process: LabProcess;
@@ -20,9 +20,9 @@ export const boardUser = 'admin';
 export const boardPassword = 'Kx9-board-secret';
 
 /** The address of each BMC. They are extra addresses of the client, each with the IPMI port. */
-export const boardAddresses: Readonly<Record<string, string>> = { node1: '192.168.1.211', node2: '192.168.1.212' };
+export const bmcAddresses: Readonly<Record<string, string>> = { node1: '192.168.1.211', node2: '192.168.1.212' };
 export const clientWithBoards = {
-  eth0: ['192.168.1.200/24', ...Object.values(boardAddresses).map((address) => `${address}/24`)],
+  eth0: ['192.168.1.200/24', ...Object.values(bmcAddresses).map((address) => `${address}/24`)],
 };
 
 /** The script that ipmi_sim calls as `CHASSIS HOST get power`, `set power 0|1` or `set reset 1`. */
@@ -63,20 +63,20 @@ user 2 true "${boardUser}" "${boardPassword}" admin 10 none md2 md5 straight
 `;
 
 /** Starts the BMCs and resolves when they answer. */
-export async function startBoards(lab: Lab, power: PowerSwitch): Promise<Readonly<Record<string, Board>>> {
+export async function startBmcs(lab: Lab, power: PowerSwitch): Promise<Readonly<Record<string, Bmc>>> {
   const { client } = lab;
   power.attach(client);
   const disk = join(client.storage, 'ha.d');
   writeFileSync(join(disk, 'chassis'), chassisScript, { mode: 0o755 });
   writeFileSync(join(disk, 'board.emu'), emulator);
-  const boards: Record<string, Board> = {};
-  for (const [host, address] of Object.entries(boardAddresses)) {
+  const bmcs: Record<string, Bmc> = {};
+  for (const [host, address] of Object.entries(bmcAddresses)) {
     writeFileSync(join(disk, `${host}.conf`), lanConfiguration(host, address));
     mkdirSync(join(disk, `${host}.state`), { recursive: true });
     const files = ['-c', `/etc/ha.d/${host}.conf`, '-f', '/etc/ha.d/board.emu', '-s', `/etc/ha.d/${host}.state`];
-    boards[host] = { host, address, process: await client.spawn(['ipmi_sim', ...files, '-n']) };
+    bmcs[host] = { host, address, process: await client.spawn(['ipmi_sim', ...files, '-n']) };
   }
-  for (const { address, host } of Object.values(boards)) {
+  for (const { address, host } of Object.values(bmcs)) {
     const status = ['-I', 'lanplus', '-C', '3', '-H', address, '-U', boardUser, '-P', boardPassword, 'power', 'status'];
     await eventually(
       `the board of ${host} answers`,
@@ -84,5 +84,5 @@ export async function startBoards(lab: Lab, power: PowerSwitch): Promise<Readonl
       ({ stdout }) => stdout.includes('is on'),
     );
   }
-  return boards;
+  return bmcs;
 }

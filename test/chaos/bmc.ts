@@ -23,7 +23,7 @@ export interface BoardMood {
 
 export const soundBoard: BoardMood = { delayMs: 0, acts: true, answers: 'success' };
 
-export interface BoardRequest {
+export interface BmcRequest {
   readonly atUs: number;
   readonly target: ChaosNode;
   readonly action: string;
@@ -33,8 +33,8 @@ export interface BoardRequest {
 
 const lookEveryMs = 5;
 
-export class Board {
-  readonly requests: BoardRequest[] = [];
+export class Bmc {
+  readonly requests: BmcRequest[] = [];
   /** The errors of the lab itself. */
   readonly troubles: string[] = [];
   mood: BoardMood = soundBoard;
@@ -52,10 +52,10 @@ export class Board {
     this.loop = this.serve();
   }
 
-  static open(sharedDirectory: string, supervisors: ReadonlyMap<ChaosNode, Supervisor>): Board {
+  static open(sharedDirectory: string, supervisors: ReadonlyMap<ChaosNode, Supervisor>): Bmc {
     const directory = join(sharedDirectory, 'board');
     mkdirSync(directory, { recursive: true });
-    return new Board(directory, supervisors);
+    return new Bmc(directory, supervisors);
   }
 
   async close(): Promise<void> {
@@ -81,20 +81,20 @@ export class Board {
   }
 
   private async obey(id: string, action: string, target: ChaosNode): Promise<void> {
-    const { mood } = this;
+    const { mood: behaviour } = this;
     const atUs = bootTimeUs();
     const isPower = action === 'reset' || action === 'off';
-    await sleep(mood.delayMs);
-    const acted = isPower && mood.acts;
+    await sleep(behaviour.delayMs);
+    const acted = isPower && behaviour.acts;
     if (acted) await this.supervisors.get(target)?.cutPower();
-    if (isPower) this.requests.push({ atUs, target, action, acted, answered: mood.answers });
-    if (mood.answers !== 'nothing')
-      writeFileSync(join(this.directory, `answer-${id}`), mood.answers === 'success' ? '0\n' : '1\n');
+    if (isPower) this.requests.push({ atUs, target, action, acted, answered: behaviour.answers });
+    if (behaviour.answers !== 'nothing')
+      writeFileSync(join(this.directory, `answer-${id}`), behaviour.answers === 'success' ? '0\n' : '1\n');
   }
 }
 
 /** The lines of `ha.cf` and `pairbeat.conf` for a pair with this device. */
-export const boardConfiguration = {
+export const bmcConfiguration = {
   haCf: [`stonith_host * external/board hostlist=${nodeNames.join()}`],
   pairbeat: ['fence_timeout 3', 'fence_delay 1', 'fence_probe_interval 5'],
 } as const;
@@ -103,7 +103,7 @@ export const boardConfiguration = {
  * The longest time to a confirmed success after a repair: one running request, the core's back-off, and one more
  * request.
  */
-export const boardBoundMs = 3000 + 1000 + 8000 + 3000;
+export const bmcBoundMs = 3000 + 1000 + 8000 + 3000;
 
 export function installBoard(host: Host, sharedDirectory: string): void {
   host.writeFile('stonith/external/board', boardScript(join(sharedDirectory, 'board')), 0o755);
