@@ -60,8 +60,12 @@ export function publishAttributes(state: NodeState): void {
     emitAttribute(state, state.options.self, quorumAttribute, isQuorate ? '1' : undefined);
   outgoing.isQuorate = isQuorate;
   const isThere = isMember && !isHeartbeat3Peer(state);
-  if (!isThere || outgoing.generation !== peer.generation)
-    Object.assign(outgoing, { generation: peer.generation, confirmed: 0, said: 0, attempts: 0 });
+  if (!isThere || outgoing.generation !== peer.generation) {
+    outgoing.generation = peer.generation;
+    outgoing.confirmed = 0;
+    outgoing.sent = 0;
+    outgoing.attempts = 0;
+  }
   if (!isThere || incoming.generation !== peer.generation) forgetPeer(state, peer.generation);
   // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
   if (isThere && hasReturned) acknowledge(state);
