@@ -36,10 +36,10 @@ export function findResource(
   for (const top of resources) {
     if (top.id === id) return { found: top, top };
     if (top.kind === 'primitive') continue;
-    const inside = top.kind === 'group' ? top.members : top.instances;
+    const children = top.kind === 'group' ? top.members : top.instances;
     // The ID of a cloned resource stands for all of its instances, so the clone is returned.
     if (top.kind === 'clone' && top.child === id) return { found: top, top };
-    const deeper = findResource(inside, id);
+    const deeper = findResource(children, id);
     if (deeper !== undefined) return { found: deeper.found, top };
   }
   return undefined;

@@ -137,15 +137,15 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
   ): AsyncGenerator<Result<VerbResults[V]>, void, void> {
     lastId += 1;
     const id = lastId;
-    const waiting: Result<Answer>[] = [];
+    const queuedAnswers: Result<Answer>[] = [];
     let wake: () => void = () => {};
     channel.listen(id, (answer) => {
-      waiting.push(answer);
+      queuedAnswers.push(answer);
       wake();
     });
     const timer = timeoutMs > 0 ? setTimeout(() => expire(), timeoutMs) : undefined;
     const expire = () => {
-      waiting.push(failure('answer-timeout', { verb, timeoutMs }));
+      queuedAnswers.push(failure('answer-timeout', { verb, timeoutMs }));
       wake();
     };
     try {
@@ -153,7 +153,7 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
       const sent = channel.send({ v: version, id, verb, args, ...(name === undefined ? {} : { client: name }) });
       if (!sent.ok) return yield sent;
       while (true) {
-        const next = waiting.shift();
+        const next = queuedAnswers.shift();
         if (next === undefined) {
           await new Promise<void>((resolve) => {
             wake = resolve;

@@ -17,25 +17,25 @@ export interface PublishedAttribute {
  * @param of - a node name, `all`, or `undefined` for the local node.
  */
 export function readPublishedAttributes(runDir: string, name: string, of?: string): readonly PublishedAttribute[] {
-  const known = join(runDir, 'known');
+  const directory = join(runDir, 'known');
   const read = (...path: string[]): string | undefined => {
     try {
-      return readFileSync(join(known, ...path), 'utf8').replace(/\n$/, '');
+      return readFileSync(join(directory, ...path), 'utf8').replace(/\n$/, '');
     } catch {
       return undefined;
     }
   };
   const file = name.replace(/[%/]/g, encodeURIComponent).replace(/^\./, '%2E');
-  const nodes = of === 'all' ? nodesIn(known) : [of ?? read('self') ?? ''];
+  const nodes = of === 'all' ? nodesIn(directory) : [of ?? read('self') ?? ''];
   return nodes.flatMap((node) => {
     const value = read('reboot', node, file);
     return value === undefined ? [] : [{ node, value }];
   });
 }
 
-function nodesIn(known: string): string[] {
+function nodesIn(directory: string): string[] {
   try {
-    return readdirSync(join(known, 'reboot'))
+    return readdirSync(join(directory, 'reboot'))
       .filter((name) => !name.startsWith('.'))
       .sort();
   } catch {

@@ -7,7 +7,7 @@ import { liveCib } from '../../src/client/cluster-cib.ts';
 import { cibSocket } from '../../src/protocol/cib-messages.ts';
 
 /** Counts the open connections that keep this process from exiting. */
-const openLines = (): number => process.getActiveResourcesInfo().filter((name) => name === 'PipeWrap').length;
+const openConnections = (): number => process.getActiveResourcesInfo().filter((name) => name === 'PipeWrap').length;
 
 it('lets a command exit that has opened the live CIB without sending a request', async () => {
   const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-cib-'));
@@ -18,10 +18,10 @@ it('lets a command exit that has opened the live CIB without sending a request',
   });
   await new Promise<void>((resolve) => server.listen(join(runDir, cibSocket.name), resolve));
   try {
-    const before = openLines();
+    const before = openConnections();
     const source = await liveCib(runDir);
     expect(source.ok && source.value?.isLive).toBe(true);
-    expect(openLines()).toBe(before);
+    expect(openConnections()).toBe(before);
   } finally {
     hangUp();
     server.close();

@@ -11,15 +11,18 @@ export interface OrderCycle {
   readonly dropConstraint?: string;
 }
 
-export function orderCyclesIn({ cycles, dependencies: needs }: Decision): OrderCycle[] {
-  return cycles.map((steps) => {
-    const members = new Set(steps);
-    const closing = needs.filter(
-      ({ action: step, others, why }) =>
-        why.rule === 'order' && why.by !== undefined && members.has(step) && others.some((other) => members.has(other)),
+export function orderCyclesIn({ cycles, dependencies }: Decision): OrderCycle[] {
+  return cycles.map((actions) => {
+    const members = new Set(actions);
+    const closing = dependencies.filter(
+      ({ action, others, why }) =>
+        why.rule === 'order' &&
+        why.by !== undefined &&
+        members.has(action) &&
+        others.some((other) => members.has(other)),
     );
     const last = closing.at(-1)?.why.by;
-    return { actions: steps.map(nameOf), ...(last === undefined ? {} : { dropConstraint: last }) };
+    return { actions: actions.map(nameOf), ...(last === undefined ? {} : { dropConstraint: last }) };
   });
 }
 
@@ -28,8 +31,8 @@ export function operationKeyOf({ key, task, resource, intervalMs }: Action): str
   return task === 'pseudo' || resource === undefined ? key : `${resource.id}_${task}_${intervalMs}`;
 }
 
-function nameOf(step: Action): string {
-  return step.task === 'pseudo' || step.node === undefined
-    ? operationKeyOf(step)
-    : `${operationKeyOf(step)} on ${step.node.name}`;
+function nameOf(action: Action): string {
+  return action.task === 'pseudo' || action.node === undefined
+    ? operationKeyOf(action)
+    : `${operationKeyOf(action)} on ${action.node.name}`;
 }

@@ -27,17 +27,17 @@ const nowS = (): number => Math.floor(Date.now() / 1000);
 /** Fails if an event cannot be injected, or with `simulate-too-entangled` if the scheduler overflows the stack. */
 export function previewCluster(cib: Cib, { injections = [], failures = [] }: PreviewEvents = {}): Result<Preview> {
   const assumesNodesUp = cib.status.nodes.length === 0;
-  const ups = assumesNodesUp
+  const nodesUp = assumesNodesUp
     ? cib.configuration.nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const)
     : [];
   const quorum = assumesNodesUp ? [{ kind: 'quorum', have: true } as const] : [];
   const recordedS = Number(cib.attributes['execution-date'] ?? '');
   const atS = recordedS > 0 ? recordedS : nowS();
-  const happened = inject(cib, [...ups, ...quorum, ...withCibNodeNames(cib, injections)], atS);
-  if (!happened.ok) return happened;
+  const injected = inject(cib, [...nodesUp, ...quorum, ...withCibNodeNames(cib, injections)], atS);
+  if (!injected.ok) return injected;
   try {
     return success({
-      simulation: simulate(happened.value, { nowS: atS, md5 }, failures),
+      simulation: simulate(injected.value, { nowS: atS, md5 }, failures),
       assumesNodesUp,
     });
   } catch (error) {
@@ -71,8 +71,8 @@ export function actionText(entry: ActionEntry): string {
   const name = nameOf(entry);
   // The scheduler gives "node availability" as the reason for every resource that has no node left, so it explains
   // nothing.
-  const why = reason === undefined || reason === 'node availability' ? '' : ` (${reason})`;
-  const plain: Readonly<Record<string, string>> = {
+  const reasonText = reason === undefined || reason === 'node availability' ? '' : ` (${reason})`;
+  const sentences: Readonly<Record<string, string>> = {
     start: `${name} starts on ${to}`,
     stop: `${name} stops on ${from}`,
     move: `${name} moves from ${from} to ${to}`,
@@ -86,7 +86,7 @@ export function actionText(entry: ActionEntry): string {
     fence: `${node} is fenced (${op ?? 'off'})`,
   };
   const roles = action === 'move' && toRole !== undefined && fromRole !== toRole ? `, then ${toRole}` : '';
-  return `${plain[action] ?? `${name}: ${action}`}${roles}${blocked ? ': BLOCKED' : ''}${why}`;
+  return `${sentences[action] ?? `${name}: ${action}`}${roles}${blocked ? ': BLOCKED' : ''}${reasonText}`;
 }
 
 const keyOf = (entry: ActionEntry): string => JSON.stringify({ ...entry, reason: '' });

@@ -42,7 +42,7 @@ async function candidatesAfter(
   if (other !== undefined) return candidatesAfter(context, other, preceding.replace(/^\s*\S+\s*/, ''), partial);
   if (first === 'help') return [...firstWords(level), ...levels.map(({ name }) => name)];
   if (first === 'cd') return levels.map(({ name }) => name);
-  const workingCopy = await context.workbench();
+  const workingCopy = await context.workingCopy();
   if (!workingCopy.ok) return [];
   const expected =
     command === undefined

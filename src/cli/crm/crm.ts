@@ -51,11 +51,13 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     // A single command is a whole session, so its changes are committed. A command that only names a level goes on to
     // read lines.
     if (!readsLines)
-      return code === exitCodes.ok && context.editing?.bench.session.isChanged ? shell.run('configure commit') : code;
+      return code === exitCodes.ok && context.editing?.workingCopy.session.isChanged
+        ? shell.run('configure commit')
+        : code;
   }
   if (input.isTTY === true && read.script !== '-') return runInteractive(shell);
   // Read the CIB before waiting for input, so that the commit detects changes that others make in the meantime.
-  if (shell.level === configure) await context.workbench();
+  if (shell.level === configure) await context.workingCopy();
   const text = await textFrom(input);
   // A level without a command and without input, such as "crm history" in a script, prints the level's help.
   if (text.trim() === '' && read.words.length > 0) return shell.run('help');
@@ -95,7 +97,7 @@ async function runScript(shell: Shell, script: string): Promise<number> {
  */
 async function runText(shell: Shell, text: string): Promise<number> {
   const { context } = shell;
-  const hasChanges = (): boolean => context.editing?.bench.session.isChanged === true;
+  const hasChanges = (): boolean => context.editing?.workingCopy.session.isChanged === true;
   let code: number = exitCodes.ok;
   let isDraftIncomplete = false;
   for (const { text: line } of logicalLines(text)) {

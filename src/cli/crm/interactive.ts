@@ -87,7 +87,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
   }
   if (!shell.hasQuit) system.output.write('\n');
   lines.close();
-  if (context.editing?.bench.session.isChanged)
+  if (context.editing?.workingCopy.session.isChanged)
     system.terminal.error('The changes since the last "commit" were discarded.\n');
   return exitCodes.ok;
 }
@@ -98,7 +98,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
  */
 async function mayLeave(shell: Shell): Promise<boolean> {
   const { context } = shell;
-  if (context.editing?.bench.session.isChanged !== true) return true;
+  if (context.editing?.workingCopy.session.isChanged !== true) return true;
   const answer =
     (await context.prompt?.('There are changes that are not committed. Commit them? [y]es, [n]o, [c]ancel: ')) ?? 'n';
   if (/^n/i.test(answer)) {

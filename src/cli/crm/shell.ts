@@ -18,7 +18,7 @@ import { isSessionCommand } from './configure/session.ts';
 import { splitWords } from './configure/tokenize.ts';
 import { checkCall } from './context/check-call.ts';
 import type { Call, Command, Level } from './context/command.ts';
-import { printError, printPaged, reportFault, sourceOfLine } from './context/output.ts';
+import { printError, printPaged, reportLineError, sourceOfLine } from './context/output.ts';
 import type { ShellContext } from './context/shell-context.ts';
 import { runInHaresourcesMode } from './haresources-mode.ts';
 import { helpText, levelText } from './help.ts';
@@ -54,7 +54,7 @@ export class Shell {
     // Remove a leading prompt such as `crm(live)configure#`, which is often pasted along with a line from a manual.
     const line = typed.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
     const unexpected = findUnexpectedCharacter(line);
-    if (unexpected !== undefined) return reportFault(this.context, unexpected, sourceOfLine(line));
+    if (unexpected !== undefined) return reportLineError(this.context, unexpected, sourceOfLine(line));
     const words = splitWords(line);
     if (words === undefined && this.level !== configure)
       return this.#refuse('', { code: 'crm-quotation-open', fields: {} });

@@ -52,7 +52,7 @@ it.each([
 });
 
 it('does not change the draft', async () => {
-  const bench = await context.workbench();
+  const bench = await context.workingCopy();
   const before = bench.ok && bench.value.session.draft.root;
   await completionsFor(context, levelNamed('configure')!, 'delete web ');
   expect(bench.ok && bench.value.session.draft.root).toBe(before);

@@ -110,8 +110,8 @@ it('undoes changes, the newest first, and refuses after a change by another clie
 });
 
 it('starts a detached process that rolls back an unconfirmed commit', async () => {
-  const said = await crm('configure', 'primitive x Dummy\ncommit --confirm 60s\n');
-  expect(said).toMatchObject({ code: 0, out: expect.stringContaining('crm confirm') });
+  const result = await crm('configure', 'primitive x Dummy\ncommit --confirm 60s\n');
+  expect(result).toMatchObject({ code: 0, out: expect.stringContaining('crm confirm') });
   const [guard = ''] = shell.started;
   expect(guard).toMatch(/ undo --unconfirmed [0-9a-f]{16} 60000$/);
   const token = guard.split(' ').at(-2)!;
@@ -154,14 +154,14 @@ it('works on shadows, and makes one the configuration', async () => {
     'resource param web show fake',
     'cib commit test',
   ];
-  const said = await shell.crm([], lines.join('\n'));
-  expect(said.out).toContain('target-role');
+  const result = await shell.crm([], lines.join('\n'));
+  expect(result.out).toContain('target-role');
   expect(await shown('web')).toContain('Stopped');
 });
 
 it('simulates a scenario with cibstatus', async () => {
-  const said = await shell.crm([], 'cibstatus\nnode alpha unclean\nrun\n');
-  expect(said.out).toMatch(/vip starts on beta/);
+  const result = await shell.crm([], 'cibstatus\nnode alpha unclean\nrun\n');
+  expect(result.out).toMatch(/vip starts on beta/);
 });
 
 it('previews events with what-if', async () => {
@@ -179,10 +179,10 @@ describe('a file', () => {
       file,
       'primitive a Dummy\ngroup h b c\norder o1 \\\n  Sometimes: a vip\nprimitive b 1 2 3\nprimitive c Dummy\n',
     );
-    const said = await shell.crm(['configure', 'load', 'update', file]);
-    expect(said.code).toBe(1);
-    expect(said.error.match(/^ERROR/gm)).toHaveLength(2);
-    expect(said.error).toContain(`${file}:4:3\n  4 |   Sometimes: a vip\n    |   ^~~~~~~~~~\n`);
+    const result = await shell.crm(['configure', 'load', 'update', file]);
+    expect(result.code).toBe(1);
+    expect(result.error.match(/^ERROR/gm)).toHaveLength(2);
+    expect(result.error).toContain(`${file}:4:3\n  4 |   Sometimes: a vip\n    |   ^~~~~~~~~~\n`);
     expect((await crm('configure show a')).code).toBe(1);
   });
 });
@@ -194,15 +194,15 @@ it.each([
   ['resource clear nosuch', 105, 'There is no resource nosuch'],
   ['resource move', 64, 'resource is missing'],
 ])('refuses "%s"', async (line, code, words) => {
-  const said = await crm(line);
-  expect(said.error).toContain(words);
-  expect(said.code).toBeGreaterThan(0);
+  const result = await crm(line);
+  expect(result.error).toContain(words);
+  expect(result.code).toBeGreaterThan(0);
   expect(code).toBeGreaterThan(0);
 });
 
 it('sets up the first node of a pair', async () => {
-  const said = await crm('cluster init -N beta -i eth0 -i eth1');
-  expect(said).toMatchObject({ code: 0, out: expect.stringContaining('crm cluster join -c alpha') });
+  const result = await crm('cluster init -N beta -i eth0 -i eth1');
+  expect(result).toMatchObject({ code: 0, out: expect.stringContaining('crm cluster join -c alpha') });
   const files = join(shell.folder, 'home', 'ha.d');
   expect(readFileSync(join(files, 'ha.cf'), 'utf8')).toMatch(
     /^node alpha beta\nbcast eth0\nbcast eth1\n[\s\S]*^crm respawn$/m,

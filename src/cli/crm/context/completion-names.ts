@@ -51,8 +51,8 @@ function readIfPresent(path: string): string | undefined {
 }
 
 function namesIn(resource: ResourceDefinition): (readonly [string, string])[] {
-  const own = [['resource', resource.id] as const, ['id', resource.id] as const];
-  if (resource.kind === 'primitive') return [...own, ['primitive', resource.id]];
-  if (resource.kind === 'group') return [...own, ['group', resource.id], ...resource.members.flatMap(namesIn)];
-  return resource.kind === 'clone' ? [...own, ...namesIn(resource.child)] : own;
+  const ownNames = [['resource', resource.id] as const, ['id', resource.id] as const];
+  if (resource.kind === 'primitive') return [...ownNames, ['primitive', resource.id]];
+  if (resource.kind === 'group') return [...ownNames, ['group', resource.id], ...resource.members.flatMap(namesIn)];
+  return resource.kind === 'clone' ? [...ownNames, ...namesIn(resource.child)] : ownNames;
 }

@@ -8,16 +8,16 @@ import { paint, type Tone, wrap } from '../../common/text.ts';
 import type { Remark } from '../configure/cursor.ts';
 import type { LineError } from '../configure/session.ts';
 import { logicalLines, splitCommand } from '../configure/tokenize.ts';
-import { faultData, faultText, type LineSource } from './fault-text.ts';
+import { type LineSource, lineErrorData, lineErrorText } from './line-error-text.ts';
 import type { ShellContext } from './shell-context.ts';
 
 export const sourceOfLine = (line: string): LineSource => ({
   line: logicalLines(line)[0] ?? { text: line, parts: [] },
 });
 
-export function reportFault(context: ShellContext, fault: LineError, source: LineSource): number {
-  if (context.options.json) context.system.terminal.out(`${JSON.stringify(envelopeOf(fault, source))}\n`);
-  else printError(context, faultText(fault, source));
+export function reportLineError(context: ShellContext, error: LineError, source: LineSource): number {
+  if (context.options.json) context.system.terminal.out(`${JSON.stringify(envelopeOf(error, source))}\n`);
+  else printError(context, lineErrorText(error, source));
   return exitCodes.error;
 }
 
@@ -45,18 +45,18 @@ export function printWarning(context: ShellContext, notice: string | undefined):
  * Prints a text. In an interactive shell, a text that is longer than the terminal goes through the user's pager, if one
  * is set.
  */
-export async function printPaged({ system, options, prompt: question }: ShellContext, text: string): Promise<void> {
+export async function printPaged({ system, options, prompt }: ShellContext, text: string): Promise<void> {
   const [program, ...argv] = splitCommand(options.preferences.pager);
   const { rows = Number.POSITIVE_INFINITY } = system.output as { readonly rows?: number };
-  if (question === undefined || program === undefined || text.split('\n').length <= rows) system.terminal.out(text);
+  if (prompt === undefined || program === undefined || text.split('\n').length <= rows) system.terminal.out(text);
   else await system.runProgram(program, argv, text);
 }
 
-const envelopeOf = (fault: LineError, source: LineSource): object => ({
+const envelopeOf = (error: LineError, source: LineSource): object => ({
   apiVersion: '1',
   request: 'crm configure',
-  error: faultData(fault, source),
-  status: { code: exitCodes.error, message: fault.message },
+  error: lineErrorData(error, source),
+  status: { code: exitCodes.error, message: error.message },
 });
 
 /**

@@ -54,7 +54,7 @@ export interface ShellOptions {
   readonly preferences: Preferences;
 }
 
-const startingMs = 10_000;
+const startupTimeoutMs = 10_000;
 const pollMs = 250;
 
 export class ShellContext {
@@ -65,7 +65,7 @@ export class ShellContext {
   /**
    * The draft of the `configure` level and the version that it is based on. It lasts until the next commit or refresh.
    */
-  editing: { readonly reading: CibSnapshot; readonly bench: WorkingCopy } | undefined;
+  editing: { readonly reading: CibSnapshot; readonly workingCopy: WorkingCopy } | undefined;
   /** Asks the user a question. It is `undefined` unless the shell is interactive. */
   prompt: ((text: string) => Promise<string>) | undefined;
   /**
@@ -77,7 +77,7 @@ export class ShellContext {
   scenario: Cib | undefined;
   readonly #undo: UndoStack;
   #source: CibSource | undefined;
-  #sourceOf: string | undefined;
+  #sourceFile: string | undefined;
   #lastRead: Cib | undefined;
 
   constructor(system: SystemAccess, options: ShellOptions) {
@@ -105,17 +105,17 @@ export class ShellContext {
     const wanted = kind === 'object' ? 'id' : kind;
     return nearestWord(
       written,
-      names.flatMap(([each, name]) => (each === wanted ? name : [])),
+      names.flatMap(([nameKind, name]) => (nameKind === wanted ? name : [])),
     );
   }
 
   async source(): Promise<Result<CibSource>> {
     const { file } = this;
-    if (this.#source !== undefined && this.#sourceOf === file) return success(this.#source);
+    if (this.#source !== undefined && this.#sourceFile === file) return success(this.#source);
     const opened = await this.system.openCib(file);
     if (opened.ok) {
       this.#source = opened.value;
-      this.#sourceOf = file;
+      this.#sourceFile = file;
     }
     return opened;
   }
@@ -131,7 +131,7 @@ export class ShellContext {
 
   /** Retries while the cluster is starting, because it then holds the lock on its CIB but does not serve it yet. */
   async #readText(): Promise<Result<CibReading>> {
-    const endMs = Date.now() + startingMs;
+    const endMs = Date.now() + startupTimeoutMs;
     for (;;) {
       const source = await this.source();
       const snapshot = source.ok ? await source.value.read() : source;
@@ -147,15 +147,15 @@ export class ShellContext {
     return parseSnapshot({ text, base });
   }
 
-  async workbench(): Promise<Result<WorkingCopy>> {
+  async workingCopy(): Promise<Result<WorkingCopy>> {
     // An interactive user may have entered `configure` long ago. Until they change something, the draft follows the
     // current CIB.
-    const isIdle = this.prompt !== undefined && this.editing?.bench.session.isChanged === false;
-    if (this.editing !== undefined && !isIdle) return success(this.editing.bench);
+    const isIdle = this.prompt !== undefined && this.editing?.workingCopy.session.isChanged === false;
+    if (this.editing !== undefined && !isIdle) return success(this.editing.workingCopy);
     const snapshot = await this.read();
     if (!snapshot.ok) return snapshot;
-    this.editing = { reading: snapshot.value, bench: new WorkingCopy(snapshot.value.root) };
-    return success(this.editing.bench);
+    this.editing = { reading: snapshot.value, workingCopy: new WorkingCopy(snapshot.value.root) };
+    return success(this.editing.workingCopy);
   }
 
   /** Commits `after` atomically, and records it for `crm undo`. With `--dry-run` it only computes the difference. */

@@ -34,11 +34,13 @@ export function manualOf(metadata: string, agent: string): Manual {
   );
   const short = root === undefined ? '' : textIn(childNamed(root, 'shortdesc'));
   const long = root === undefined ? '' : textIn(childNamed(root, 'longdesc'));
-  const listed = parameters.map(({ name, required, type, default: standard, short: title, long: more }) => {
-    const details = [type, ...(standard === undefined ? [] : [`[${standard}]`])].join(', ');
-    return `${name}${required ? '*' : ''} (${details}): ${title}\n${wrap(more, 80, '    ')}`;
-  });
-  const times = actions.map(({ name = '', timeout = '', interval }) => {
+  const parameterTexts = parameters.map(
+    ({ name, required, type, default: defaultValue, short: title, long: description }) => {
+      const details = [type, ...(defaultValue === undefined ? [] : [`[${defaultValue}]`])].join(', ');
+      return `${name}${required ? '*' : ''} (${details}): ${title}\n${wrap(description, 80, '    ')}`;
+    },
+  );
+  const operationLines = actions.map(({ name = '', timeout = '', interval }) => {
     const every = interval === undefined || interval === '0' ? '' : ` interval=${interval}`;
     return `    ${name.padEnd(14)} timeout=${timeout}${every}\n`;
   });
@@ -47,9 +49,9 @@ export function manualOf(metadata: string, agent: string): Manual {
 ${wrap(long, 80, '')}
 Parameters (*: required, []: default):
 
-${listed.join('\n')}
+${parameterTexts.join('\n')}
 Operations' defaults (advisory minimum):
 
-${times.join('')}`;
+${operationLines.join('')}`;
   return { data: { agent, short, long, parameters, actions }, text };
 }

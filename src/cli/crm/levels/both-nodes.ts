@@ -47,38 +47,38 @@ async function runOnNodes(call: Call): Promise<number> {
   const [program, ...argv] = words;
   if (program === undefined) return call.misuse('A command is missing');
   const pair = await nodesOfPair(call);
-  const stranger = named.find((name) => !pair.includes(name));
-  if (stranger !== undefined)
-    return call.misuse(`${stranger} is not a node of this pair. Put a command with arguments in quotation marks`);
-  const ownNode = localNodeOf(call);
+  const unknownNode = named.find((name) => !pair.includes(name));
+  if (unknownNode !== undefined)
+    return call.misuse(`${unknownNode} is not a node of this pair. Put a command with arguments in quotation marks`);
+  const localNode = localNodeOf(call);
   const nodes = named.length > 0 ? named : pair;
   if (call.context.options.dryRun) return call.answer({ nodes }, `Would run on ${nodes.join(' and ')}: ${command}\n`);
   const answers = await Promise.all(
     nodes.map(async (node) => {
       const { code, output } =
-        node === ownNode
+        node === localNode
           ? await call.context.system.programOutput(program, argv, '')
           : await runOverSsh(call, node, words.map(shellQuote).join(' '));
       return { node, code, output };
     }),
   );
   const text = answers.map(({ node, code, output }) => {
-    const ended = code === exitCodes.ok ? '' : `exited with ${code}`;
-    return `${node}:${ended}\n${output === '' || output.endsWith('\n') ? output : `${output}\n`}`;
+    const exitText = code === exitCodes.ok ? '' : `exited with ${code}`;
+    return `${node}:${exitText}\n${output === '' || output.endsWith('\n') ? output : `${output}\n`}`;
   });
   const isDone = answers.every(({ code }) => code === exitCodes.ok);
   return call.answer({ nodes: answers }, text.join(''), isDone ? exitCodes.ok : exitCodes.error);
 }
 
-async function otherNode(call: Call, named: string | undefined): Promise<string | undefined> {
-  const ownNode = localNodeOf(call);
-  const others = (await nodesOfPair(call)).filter((name) => name !== ownNode);
+async function findPeer(call: Call, named: string | undefined): Promise<string | undefined> {
+  const localNode = localNodeOf(call);
+  const others = (await nodesOfPair(call)).filter((name) => name !== localNode);
   return named === undefined ? others[0] : others.find((name) => name === named.toLowerCase());
 }
 
 async function copyFile(call: Call): Promise<number> {
   const [file = '', named] = call.words;
-  const node = await otherNode(call, named);
+  const node = await findPeer(call, named);
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'to copy to', kind: 'node' } });
   const path = resolve(file);
@@ -106,14 +106,14 @@ async function diffFile(call: Call): Promise<number> {
   const [file, named] = call.words;
   if (file === undefined)
     return system.runProgram('pairbeat', ['check', '--peer', ...(call.context.options.json ? ['--json'] : [])]);
-  const node = await otherNode(call, named);
+  const node = await findPeer(call, named);
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'to compare with', kind: 'node' } });
   const path = resolve(file);
-  const theirs = await runOverSsh(call, node, `cat ${shellQuote(path)}`);
-  if (theirs.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
+  const remoteCopy = await runOverSsh(call, node, `cat ${shellQuote(path)}`);
+  if (remoteCopy.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
   const labels = ['--label', `${node}:${path}`, '--label', `${system.localNode}:${path}`];
-  const { code, output } = await system.programOutput('diff', ['-u', ...labels, '--', '-', path], theirs.output);
+  const { code, output } = await system.programOutput('diff', ['-u', ...labels, '--', '-', path], remoteCopy.output);
   if (code > 1) return code;
   return call.answer({ node, path, isSame: code === 0, difference: output }, output, code);
 }

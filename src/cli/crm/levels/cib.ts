@@ -41,7 +41,7 @@ export const cib: Level = {
       run: (call) => {
         const [name] = call.words;
         const isLive = name === undefined || name === 'live';
-        if (!isLive && !isThere(call, name)) return missing(call, name);
+        if (!isLive && !shadowExists(call, name)) return refuseUnknownShadow(call, name);
         switchTo(call.context, isLive ? undefined : name);
         return call.answer({ shadow: isLive ? null : name }, '');
       },
@@ -91,7 +91,7 @@ export const cib: Level = {
       run: (call) => {
         const name = call.words[0] ?? call.context.shadow;
         if (name === undefined) return call.misuse('Name a shadow, because none is in use');
-        return isThere(call, name) ? copyLive(call, name) : missing(call, name);
+        return shadowExists(call, name) ? copyLive(call, name) : refuseUnknownShadow(call, name);
       },
     },
     {
@@ -102,7 +102,7 @@ export const cib: Level = {
       examples: ['delete test'],
       run: (call) => {
         const [name = ''] = call.words;
-        if (!isThere(call, name)) return missing(call, name);
+        if (!shadowExists(call, name)) return refuseUnknownShadow(call, name);
         rmSync(shadowPath(call.context.system, name));
         if (call.context.shadow === name) switchTo(call.context, undefined);
         return call.answer({ deleted: name }, '');
@@ -112,7 +112,7 @@ export const cib: Level = {
 };
 
 /** `live` is reserved, because `cib use live` selects the cluster. */
-const isName = (text: string): boolean => /^[\w.-]+$/.test(text) && text !== 'live';
+const isShadowName = (text: string): boolean => /^[\w.-]+$/.test(text) && text !== 'live';
 const invalidNameReason =
   'The name of a shadow may contain only letters, digits, "_", "-" and ".", and cannot be "live"';
 
@@ -120,10 +120,10 @@ const invalidNameReason =
  * Returns whether a shadow exists. The name is checked first, so that `../other` cannot reach a file outside the
  * directory.
  */
-const isThere = ({ context }: Call, name: string): boolean =>
-  isName(name) && existsSync(shadowPath(context.system, name));
+const shadowExists = ({ context }: Call, name: string): boolean =>
+  isShadowName(name) && existsSync(shadowPath(context.system, name));
 
-const missing = (call: Call, id: string): number =>
+const refuseUnknownShadow = (call: Call, id: string): number =>
   call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'shadow' } });
 
 function switchTo(context: ShellContext, name: string | undefined): void {
@@ -133,7 +133,7 @@ function switchTo(context: ShellContext, name: string | undefined): void {
 
 async function create(call: Call): Promise<number> {
   const [name = ''] = call.words;
-  if (!isName(name)) return call.misuse(invalidNameReason);
+  if (!isShadowName(name)) return call.misuse(invalidNameReason);
   if (existsSync(shadowPath(call.context.system, name)) && !isForced(call))
     return call.refuse({ code: 'crm-shadow-there', fields: { name } });
   const code = call.options.has('empty') ? writeShadow(call, name, emptyCib) : await copyLive(call, name);
@@ -162,11 +162,11 @@ function writeShadow(call: Call, name: string, text: string): number {
 async function importFile(call: Call): Promise<number> {
   const [file = '', named] = call.words;
   const name = named ?? basename(file).replace(/\.(xml|bz2|gz)\b/g, '');
-  if (!isName(name)) return call.misuse(invalidNameReason);
+  if (!isShadowName(name)) return call.misuse(invalidNameReason);
   if (!existsSync(file))
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: 'there is no such file' } });
-  const isPacked = file.endsWith('.bz2');
-  const source = isPacked ? undefined : await call.context.system.openCib(file);
+  const isCompressed = file.endsWith('.bz2');
+  const source = isCompressed ? undefined : await call.context.system.openCib(file);
   const snapshot = source?.ok === true ? await source.value.read() : source;
   if (snapshot?.ok === false) return call.refuse(snapshot.problem);
   const text = snapshot?.value.text ?? (await call.context.system.programOutput('bzip2', ['-dc', '--', file])).output;
@@ -189,7 +189,7 @@ async function liveText({ context, refuse }: Call): Promise<string | number> {
 }
 
 async function shadowText(call: Call, name: string): Promise<string | number> {
-  if (!isThere(call, name)) return missing(call, name);
+  if (!shadowExists(call, name)) return refuseUnknownShadow(call, name);
   const source = await call.context.system.openCib(shadowPath(call.context.system, name));
   const snapshot = source.ok ? await source.value.read() : source;
   return snapshot.ok ? snapshot.value.text : call.refuse(snapshot.problem);

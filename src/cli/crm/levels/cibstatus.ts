@@ -54,7 +54,7 @@ export const cibstatus: Level = {
       summary: 'write the scenario to a file',
       examples: ['save situation.xml'],
       run: async (call) => {
-        const cib = await situationOf(call);
+        const cib = await scenarioOf(call);
         if (!cib.ok) return call.refuse(cib.problem);
         const [file = ''] = call.words;
         const written = call.context.system.replaceFile(file, printCib(cib.value));
@@ -68,13 +68,13 @@ export const cibstatus: Level = {
       summary: 'show the nodes and resources in the scenario',
       examples: ['show'],
       run: async (call) => {
-        const cib = await situationOf(call);
+        const cib = await scenarioOf(call);
         const preview = cib.ok ? previewCluster(cib.value) : cib;
         if (!preview.ok) return call.refuse(preview.problem);
         const { nodesBefore, current } = preview.value.simulation.report;
         const nodes = Object.entries(nodesBefore).map(([name, state]) => `${name}: ${state.replaceAll('+', ', ')}\n`);
-        const resources = Object.entries(current.resources).map(([id, places]) => {
-          const where = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
+        const resources = Object.entries(current.resources).map(([id, rolesByNode]) => {
+          const where = Object.entries(rolesByNode).map(([node, role]) => `${role} on ${node}`);
           return `${id}: ${where.join(', ') || 'stopped'}\n`;
         });
         return call.answer({ nodes: nodesBefore, resources: current.resources }, [...nodes, ...resources].join(''));
@@ -88,7 +88,7 @@ export const cibstatus: Level = {
       run: (call) => {
         const [node = '', word = ''] = call.words;
         const state = nodeStates[word as keyof typeof nodeStates];
-        return happen(call, { kind: 'node', node, state });
+        return injectEvent(call, { kind: 'node', node, state });
       },
     },
     {
@@ -96,7 +96,7 @@ export const cibstatus: Level = {
       usage: 'true|false',
       summary: 'set whether the cluster has quorum',
       examples: ['quorum false'],
-      run: (call) => happen(call, { kind: 'quorum', have: call.words[0] === 'true' }),
+      run: (call) => injectEvent(call, { kind: 'quorum', have: call.words[0] === 'true' }),
     },
     {
       keyword: 'op',
@@ -119,7 +119,7 @@ export const cibstatus: Level = {
           standby: { standby: 'true' },
           activate: { standby: 'false' },
         };
-        return happen(call, { kind: 'ticket', ticket, attributes: attributes[word]! });
+        return injectEvent(call, { kind: 'ticket', ticket, attributes: attributes[word]! });
       },
     },
     {
@@ -130,7 +130,7 @@ export const cibstatus: Level = {
       summary: 'show what the cluster would do in the scenario',
       examples: ['run'],
       run: async (call) => {
-        const cib = await situationOf(call);
+        const cib = await scenarioOf(call);
         const preview = cib.ok ? previewCluster(cib.value) : cib;
         if (!preview.ok) return call.refuse(preview.problem);
         const { actions } = preview.value.simulation.report;
@@ -155,7 +155,7 @@ async function loadScenario(call: Call): Promise<number> {
   const reading = source.ok ? await source.value.read() : source;
   if (!reading.ok) return call.refuse(reading.problem);
   context.scenario = undefined;
-  const cib = await situationOf(call, reading.value.text);
+  const cib = await scenarioOf(call, reading.value.text);
   return cib.ok ? call.answer({}, '') : call.refuse(cib.problem);
 }
 
@@ -171,37 +171,37 @@ async function injectOperation(call: Call): Promise<number> {
   const hasStatus = /^(done|timeout|error|notsupported|cancelled)$/.test(rest[0] ?? '');
   const [status, namedNode] = hasStatus ? rest : ['done', ...rest];
   if (status !== 'done') printWarning(call.context, `"${status}" has no effect: only the exit code is simulated.`);
-  const cib = await situationOf(call);
+  const cib = await scenarioOf(call);
   if (!cib.ok) return call.refuse(cib.problem);
   const [node, otherNode] = namedNode === undefined ? activeNodesOf(cib.value, resource) : [namedNode];
   if (node === undefined || otherNode !== undefined)
     return call.misuse(`Name a node, because ${resource} is not active on exactly one`);
   // A probe is a monitor without an interval.
   const spec = { resource, task: task === 'probe' ? 'monitor' : task, intervalMs, node, rc };
-  return happen(call, { kind: 'operation', operation: spec });
+  return injectEvent(call, { kind: 'operation', operation: spec });
 }
 
 /**
  * Returns the scenario so far. A new one starts from `text` or the current CIB, with all nodes online if that has no
  * status.
  */
-async function situationOf({ context }: Call, text?: string): Promise<Result<Cib>> {
+async function scenarioOf({ context }: Call, text?: string): Promise<Result<Cib>> {
   if (context.scenario !== undefined) return success(context.scenario);
   const snapshot = text === undefined ? await context.read() : context.parse(text);
   if (!snapshot.ok) return snapshot;
   const { cib } = snapshot.value;
   const nodes = cib.status.nodes.length > 0 ? [] : cib.configuration.nodes;
-  const begun = inject(
+  const initial = inject(
     cib,
     nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const),
     0,
   );
-  if (begun.ok) context.scenario = begun.value;
-  return begun;
+  if (initial.ok) context.scenario = initial.value;
+  return initial;
 }
 
-async function happen(call: Call, injection: Injection): Promise<number> {
-  const cib = await situationOf(call);
+async function injectEvent(call: Call, injection: Injection): Promise<number> {
+  const cib = await scenarioOf(call);
   const changed = cib.ok
     ? inject(cib.value, withCibNodeNames(cib.value, [injection]), Math.floor(Date.now() / 1000))
     : cib;

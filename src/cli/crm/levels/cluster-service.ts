@@ -51,8 +51,8 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
   if (commandLine === undefined) return call.refuse({ code: 'crm-no-systemd', fields: { verb } });
 
   // The connection is tested first, so that `--all` does not change one node and then find the peer unreachable.
-  const ownNode = localNodeOf(call);
-  for (const node of nodes.filter((name) => name !== ownNode)) {
+  const localNode = localNodeOf(call);
+  for (const node of nodes.filter((name) => name !== localNode)) {
     const { code } = await runOverSsh(call, node, 'true');
     if (code !== exitCodes.ok) return call.refuse({ code: 'crm-node-unreachable', fields: { node, verb } });
   }
@@ -67,7 +67,7 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
     // The exit code of a local command is passed on. That of ssh says little about the remote command.
     return call.refuse(
       { code: 'crm-service-failed', fields: { node, verb, code } },
-      node === ownNode ? code : exitCodes.error,
+      node === localNode ? code : exitCodes.error,
     );
   }
   const waits = options.wait && (verb === 'start' || verb === 'restart');

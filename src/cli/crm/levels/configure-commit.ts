@@ -30,8 +30,8 @@ export async function commit(call: Call): Promise<number> {
   const confirmMs = at < 0 ? undefined : (parseDurationMs(words[at + 1] ?? '60s') ?? 0);
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
     return call.misuse('--confirm takes a time from 1s to 24h, such as 60s');
-  if (editing === undefined || !editing.bench.session.isChanged) return exitCodes.ok;
-  const { reading: snapshot, bench: workingCopy } = editing;
+  if (editing === undefined || !editing.workingCopy.session.isChanged) return exitCodes.ok;
+  const { reading: snapshot, workingCopy } = editing;
   const isForced = options.force || words.includes('force') || words.includes('--force');
   const { errors, remarks } = workingCopy.validate(system);
   const after = workingCopy.document();

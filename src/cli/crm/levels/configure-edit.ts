@@ -18,7 +18,7 @@ import { configurationText } from '../configure/show.ts';
 import { splitCommand } from '../configure/tokenize.ts';
 import type { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call } from '../context/command.ts';
-import { printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
+import { printRemarks, reportLineError, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 import { keepRunningResources } from './configure-deletion.ts';
 
@@ -97,10 +97,10 @@ async function applyEditedText(
   const before = session.draft.root;
   const editedIds = selected?.filter(({ name }) => name !== 'node').map(idOf);
   const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text, editedIds);
-  for (const { fault, line } of faults) reportFault(context, fault, { file, line });
+  for (const { fault, line } of faults) reportLineError(context, fault, { file, line });
   if (faults.length > 0) return false;
   const refusal = await keepRunningResources(context, session.draft, before);
   if (refusal === undefined) printRemarks(context, remarks, []);
-  else reportFault(context, refusal, sourceOfLine(''));
+  else reportLineError(context, refusal, sourceOfLine(''));
   return refusal === undefined;
 }

@@ -19,7 +19,7 @@ import { isLoadMethod, load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
 import type { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call, Level } from '../context/command.ts';
-import { printPaged, printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
+import { printPaged, printRemarks, reportLineError, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 import { simulationFlags } from '../context/syntax.ts';
 import { commit, previewOf, previewText } from './configure-commit.ts';
@@ -172,7 +172,7 @@ export const configure: Level = {
         const error = workingCopy.applyAdvisedTimeouts(call.words, call.context.system.askAgent);
         return error === undefined
           ? exitCodes.ok
-          : reportFault(call.context, { message: error }, sourceOfLine(call.line));
+          : reportLineError(call.context, { message: error }, sourceOfLine(call.line));
       }),
     },
   ],
@@ -183,15 +183,16 @@ export const configure: Level = {
  * Returns the exit code.
  */
 export async function runConfigureLine(context: ShellContext, line: string): Promise<number> {
-  const workingCopy = await context.workbench();
-  if (!workingCopy.ok) return reportFault(context, { message: describe(workingCopy.problem).what }, sourceOfLine(line));
+  const workingCopy = await context.workingCopy();
+  if (!workingCopy.ok)
+    return reportLineError(context, { message: describe(workingCopy.problem).what }, sourceOfLine(line));
   const { session } = workingCopy.value;
   session.isSorted = context.options.preferences['sort-elements'] === 'yes';
   const before = session.draft.root;
   const { output, error, remarks } = session.run(line);
-  if (error !== undefined) return reportFault(context, error, sourceOfLine(line));
+  if (error !== undefined) return reportLineError(context, error, sourceOfLine(line));
   const refusal = isUnforcedDeletion(line) ? await keepRunningResources(context, session.draft, before) : undefined;
-  if (refusal !== undefined) return reportFault(context, refusal, sourceOfLine(line));
+  if (refusal !== undefined) return reportLineError(context, refusal, sourceOfLine(line));
   if (context.deferredRemarks !== undefined && session.isChanged) {
     context.deferredRemarks.push(...remarks);
     return exitCodes.ok;
@@ -214,7 +215,7 @@ export async function runConfigureLine(context: ShellContext, line: string): Pro
 
 function withWorkingCopy(run: (call: Call, workingCopy: WorkingCopy) => number | Promise<number>) {
   return async (call: Call): Promise<number> => {
-    const workingCopy = await call.context.workbench();
+    const workingCopy = await call.context.workingCopy();
     return workingCopy.ok ? run(call, workingCopy.value) : call.refuse(workingCopy.problem);
   };
 }
@@ -229,13 +230,13 @@ async function loadFile(call: Call, workingCopy: WorkingCopy): Promise<number> {
     text = readText(readFileSync(file === '-' ? 0 : file));
   } catch (error) {
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');
-    return reportFault(context, { message: `could not open ${file}: ${reason}` }, sourceOfLine(call.line));
+    return reportLineError(context, { message: `could not open ${file}: ${reason}` }, sourceOfLine(call.line));
   }
   const { draft } = workingCopy.session;
   const before = draft.root;
   const { faults, remarks } = load(workingCopy.session, method, text);
   printRemarks(context, [...remarks, ...(await deletionWarnings(context, draft, before))], []);
-  for (const { fault, line } of faults) reportFault(context, fault, { file, line });
+  for (const { fault, line } of faults) reportLineError(context, fault, { file, line });
   return faults.length === 0 ? exitCodes.ok : exitCodes.error;
 }
 

@@ -46,16 +46,16 @@ export function pendingText({ pending }: Pick<CibSnapshot, 'pending'>): string {
 
 export async function confirm(call: Call): Promise<number> {
   const { context } = call;
-  const waiting = context.undo.pending();
+  const pendingTokens = context.undo.pending();
   const source = await context.source();
   if (source.ok && source.value.confirm !== undefined) {
     const done = await source.value.confirm('crm confirm');
     if (done.ok) return call.answer({ version: done.value.version }, 'Confirmed: the change stays.\n');
-    if (done.problem.code !== 'crm-nothing-to-confirm' || waiting.length === 0) return call.refuse(done.problem);
+    if (done.problem.code !== 'crm-nothing-to-confirm' || pendingTokens.length === 0) return call.refuse(done.problem);
   }
-  if (waiting.length === 0) return call.refuse({ code: 'crm-nothing-to-confirm', fields: {} });
-  for (const token of waiting) rmSync(context.undo.pendingPath(token), { force: true });
-  return call.answer({ confirmed: waiting.length }, 'Confirmed: the change stays.\n');
+  if (pendingTokens.length === 0) return call.refuse({ code: 'crm-nothing-to-confirm', fields: {} });
+  for (const token of pendingTokens) rmSync(context.undo.pendingPath(token), { force: true });
+  return call.answer({ confirmed: pendingTokens.length }, 'Confirmed: the change stays.\n');
 }
 
 /** The body of the detached process: it waits, and then undoes the commit if its marker file still exists. */
@@ -64,7 +64,7 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
   await pause(afterMs, system.terminal.interrupted);
   if (!undo.pending().includes(token)) return exitCodes.ok;
   rmSync(undo.pendingPath(token), { force: true });
-  return undoCommits(call, (kept) => kept.token === token);
+  return undoCommits(call, (entry) => entry.token === token);
 }
 
 /**
@@ -73,7 +73,7 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
  */
 export async function undoCommits(
   call: Call,
-  isMeant: (kept: { readonly token?: string }, fromEnd: number) => boolean,
+  isSelected: (entries: { readonly token?: string }, fromEnd: number) => boolean,
 ): Promise<number> {
   const { context } = call;
   const snapshot = await context.read();
@@ -81,26 +81,26 @@ export async function undoCommits(
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
   dropRolledBackEntries(context, source.value.name, snapshot.value.cib);
-  const kept = context.undo.list(source.value.name);
-  const at = kept.findIndex((each, index) => isMeant(each, kept.length - index));
-  const first = kept[at];
+  const entries = context.undo.list(source.value.name);
+  const at = entries.findIndex((entry, index) => isSelected(entry, entries.length - index));
+  const first = entries[at];
   if (first === undefined) return call.refuse({ code: 'crm-nothing-to-undo', fields: { source: source.value.name } });
-  const [before, last] = [parseCib(first.before), parseCib(kept.at(-1)!.after)];
+  const [before, last] = [parseCib(first.before), parseCib(entries.at(-1)!.after)];
   if (!before.ok) return call.refuse(before.problem);
-  const isOurs = last.ok && sameConfiguration(last.value.cib, snapshot.value.cib);
-  if (!isOurs && !context.options.force)
+  const isLastCommitCurrent = last.ok && sameConfiguration(last.value.cib, snapshot.value.cib);
+  if (!isLastCommitCurrent && !context.options.force)
     return call.refuse({ code: 'crm-changed-since', fields: { source: source.value.name } });
   const restored = { ...snapshot.value.cib, configuration: before.value.cib.configuration };
   const done = await context.commit(snapshot.value, restored, 'crm undo');
   if (!done.ok) return call.refuse(done.problem);
   if (!context.options.dryRun) {
     // The undo's own commit is dropped too, so that the next undo goes further back.
-    context.undo.drop(source.value.name, kept.length - at + 1);
-    for (const { token } of kept.slice(at))
+    context.undo.drop(source.value.name, entries.length - at + 1);
+    for (const { token } of entries.slice(at))
       if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
     // This undo has already reverted the unconfirmed commit. Confirming ends its deadline, so that later commits are
     // not rolled back with it. If the confirmation is lost, the cluster only repeats the rollback.
-    if (snapshot.value.pending?.before.startsWith(versionIn(before.value.cib)) === true)
+    if (snapshot.value.pending?.before.startsWith(versionPrefixOf(before.value.cib)) === true)
       await source.value.confirm?.('crm undo');
   }
   const lines = done.value.difference.map((line) => `  ${line}\n`).join('');
@@ -116,18 +116,19 @@ export async function undoCommits(
  * Returns the prefix `admin_epoch.epoch.` of a version. `num_updates` is left out, because it counts status changes and
  * not commits.
  */
-const versionIn = ({ attributes: { admin_epoch: high = '0', epoch = '0' } }: Cib): string => `${high}.${epoch}.`;
+const versionPrefixOf = ({ attributes: { admin_epoch: adminEpoch = '0', epoch = '0' } }: Cib): string =>
+  `${adminEpoch}.${epoch}.`;
 
 /** Removes the newest undo entries if the cluster has already rolled their commits back. */
 function dropRolledBackEntries(context: ShellContext, source: string, now: Cib): void {
   for (let last = context.undo.list(source).at(-1); last !== undefined; last = context.undo.list(source).at(-1)) {
     const [before, after] = [parseCib(last.before), parseCib(last.after)];
-    const isGone =
+    const isRolledBack =
       before.ok && after.ok && sameConfiguration(before.value.cib, now) && !sameConfiguration(after.value.cib, now);
-    if (!isGone) return;
+    if (!isRolledBack) return;
     context.undo.drop(source, 1);
   }
 }
 
-const sameConfiguration = (one: { configuration: unknown }, other: { configuration: unknown }): boolean =>
-  JSON.stringify(one.configuration) === JSON.stringify(other.configuration);
+const sameConfiguration = (left: { configuration: unknown }, right: { configuration: unknown }): boolean =>
+  JSON.stringify(left.configuration) === JSON.stringify(right.configuration);

@@ -31,12 +31,12 @@ export const crashTest: Command = {
   },
   summary: 'test a failover: put the active node in standby and back, or kill the local daemon, and report the result',
   examples: ['crash_test', 'crash_test --kill-heartbeat'],
-  run: rehearse,
+  run: runCrashTest,
 };
 
-const killedMostMs = 60_000;
+const restartTimeoutMs = 60_000;
 
-async function rehearse(call: Call): Promise<number> {
+async function runCrashTest(call: Call): Promise<number> {
   const { context, words } = call;
   const kind = words[0]?.startsWith('--kill-') ? 'kill' : 'switchover';
   const source = await context.source();
@@ -44,42 +44,49 @@ async function rehearse(call: Call): Promise<number> {
   if (!source.value.isLive)
     return call.refuse({ code: 'crm-nothing-runs-here', fields: { source: source.value.name } });
   const { hasSystemd } = context.system;
-  const ownNode = localNodeOf(call);
+  const localNode = localNodeOf(call);
   if (kind === 'kill' && !hasSystemd) return call.refuse({ code: 'crm-no-systemd', fields: { verb: 'restart' } });
   const before = await context.read();
   if (!before.ok) return call.refuse(before.problem);
-  const reason = whyNotNow(before.value.cib);
+  const reason = reasonNotReady(before.value.cib);
   if (reason !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason } });
-  const emptied = busyNode(before.value.cib, ownNode);
-  const what = kind === 'kill' ? `the daemon on ${ownNode} would be killed` : `all resources would leave ${emptied}`;
-  if (context.options.dryRun) return call.answer({ kind }, `Without --dry-run, ${what}.\n`);
+  const standbyNode = busyNode(before.value.cib, localNode);
+  const description =
+    kind === 'kill' ? `the daemon on ${localNode} would be killed` : `all resources would leave ${standbyNode}`;
+  if (context.options.dryRun) return call.answer({ kind }, `Without --dry-run, ${description}.\n`);
   if (!isForced(call)) {
-    if (context.prompt === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what } });
-    if (!/^y/i.test(await context.prompt(`In this test ${what}, which can interrupt services. Continue? [y/n]`)))
+    if (context.prompt === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what: description } });
+    if (!/^y/i.test(await context.prompt(`In this test ${description}, which can interrupt services. Continue? [y/n]`)))
       return exitCodes.error;
   }
-  const begunMs = Date.now();
-  const code = kind === 'kill' ? await killAndWait(call) : await emptyAndReturn(call, emptied);
-  const tookMs = Date.now() - begunMs;
+  const startedMs = Date.now();
+  const code = kind === 'kill' ? await killAndWait(call) : await standbyAndBack(call, standbyNode);
+  const tookMs = Date.now() - startedMs;
   const after = await context.read();
   if (!after.ok) return call.refuse(after.problem);
-  return tell(call, { kind, tookMs, code, before: placesIn(before.value.cib), after: placesIn(after.value.cib) });
+  return reportResult(call, {
+    kind,
+    tookMs,
+    code,
+    before: nodesByResource(before.value.cib),
+    after: nodesByResource(after.value.cib),
+  });
 }
 
 /**
  * Returns why the test must not start. On a pair that already has a problem, it would prove nothing and risk an outage.
  */
-function whyNotNow(cib: Cib): string | undefined {
+function reasonNotReady(cib: Cib): string | undefined {
   const preview = previewCluster(cib);
   if (!preview.ok) return 'the scheduler cannot evaluate the configuration';
   const { nodesBefore, actions } = preview.value.simulation.report;
-  const away = Object.entries(nodesBefore).find(([, state]) => state !== 'online');
-  if (away !== undefined) return `${away[0]} is ${away[1].replaceAll('+', ', ')}`;
-  const [open] = actions;
-  return open === undefined ? undefined : `the cluster has not settled: ${actionText(open)}`;
+  const notOnline = Object.entries(nodesBefore).find(([, state]) => state !== 'online');
+  if (notOnline !== undefined) return `${notOnline[0]} is ${notOnline[1].replaceAll('+', ', ')}`;
+  const [plannedAction] = actions;
+  return plannedAction === undefined ? undefined : `the cluster has not settled: ${actionText(plannedAction)}`;
 }
 
-function placesIn(cib: Cib): ReadonlyMap<string, string> {
+function nodesByResource(cib: Cib): ReadonlyMap<string, string> {
   const preview = previewCluster(cib);
   if (!preview.ok) return new Map();
   const { cluster } = preview.value.simulation.decision;
@@ -92,13 +99,13 @@ function placesIn(cib: Cib): ReadonlyMap<string, string> {
 }
 
 /** Returns a node that runs resources, preferably the local one. Standby on an idle node would test nothing. */
-function busyNode(cib: Cib, ownNode: string): string {
-  const places = [...placesIn(cib).values()].filter((nodes) => nodes !== '');
-  return places.some((nodes) => nodes.includes(ownNode)) ? ownNode : (places[0] ?? ownNode);
+function busyNode(cib: Cib, localNode: string): string {
+  const activeNodes = [...nodesByResource(cib).values()].filter((nodes) => nodes !== '');
+  return activeNodes.some((nodes) => nodes.includes(localNode)) ? localNode : (activeNodes[0] ?? localNode);
 }
 
 /** Puts the node in standby and back. Standby is ended even if the wait fails or is interrupted. */
-async function emptyAndReturn(call: Call, node: string): Promise<number> {
+async function standbyAndBack(call: Call, node: string): Promise<number> {
   const left = await setStandby(call, node, 'on');
   const emptied = left === exitCodes.ok ? await waitUntilSettled(call) : left;
   const back = await setStandby(call, node, undefined);
@@ -131,16 +138,16 @@ async function killAndWait(call: Call): Promise<number> {
   if (!status.ok) return call.refuse(status.problem);
   const killed = await runProgram('kill', ['-KILL', String(status.value.pid)]);
   if (killed !== 0) return killed;
-  const endMs = Date.now() + killedMostMs;
+  const endMs = Date.now() + restartTimeoutMs;
   while (Date.now() < endMs && !terminal.interrupted.aborted) {
     const now = await ask(directories.runDir, 'status', {});
     if (now.ok && now.value.pid !== status.value.pid) return waitUntilSettled(call);
     await pause(200, terminal.interrupted);
   }
-  return call.refuse({ code: 'crm-not-started', fields: { seconds: killedMostMs / 1000 } });
+  return call.refuse({ code: 'crm-not-started', fields: { seconds: restartTimeoutMs / 1000 } });
 }
 
-interface Rehearsal {
+interface CrashTestResult {
   readonly kind: string;
   readonly tookMs: number;
   readonly code: number;
@@ -148,7 +155,7 @@ interface Rehearsal {
   readonly after: ReadonlyMap<string, string>;
 }
 
-function tell(call: Call, { kind, tookMs, code, before, after }: Rehearsal): number {
+function reportResult(call: Call, { kind, tookMs, code, before, after }: CrashTestResult): number {
   const resources = [...before].map(([resource, from]) => ({ resource, from, to: after.get(resource) ?? '' }));
   const lost = resources.filter(({ from, to }) => from !== '' && to === '');
   const lines = resources

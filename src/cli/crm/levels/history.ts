@@ -11,25 +11,30 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Command, Level } from '../context/command.ts';
 import { delegated } from './delegated.ts';
 
-const parseTimelineReport: JsonParser<{ readonly timeline?: { readonly incidents: readonly Told[] } }> = jsonParser({
-  type: 'object',
-  properties: {
-    timeline: {
-      type: 'object',
-      properties: {
-        incidents: {
-          type: 'array',
-          items: {
-            type: 'object',
-            properties: { fromWallSeconds: { type: 'number' }, moments: { type: 'array', items: { type: 'object' } } },
-            required: ['fromWallSeconds', 'moments'],
+const parseTimelineReport: JsonParser<{ readonly timeline?: { readonly incidents: readonly Incident[] } }> = jsonParser(
+  {
+    type: 'object',
+    properties: {
+      timeline: {
+        type: 'object',
+        properties: {
+          incidents: {
+            type: 'array',
+            items: {
+              type: 'object',
+              properties: {
+                fromWallSeconds: { type: 'number' },
+                moments: { type: 'array', items: { type: 'object' } },
+              },
+              required: ['fromWallSeconds', 'moments'],
+            },
           },
         },
+        required: ['incidents'],
       },
-      required: ['incidents'],
     },
   },
-});
+);
 
 export const history: Level = {
   name: 'history',
@@ -51,8 +56,8 @@ export const history: Level = {
       summary: 'show the last failovers, and how long each phase took',
       argv: ['timeline'],
     }),
-    about('resource', 'RESOURCE', 'show the events of a resource in the last day'),
-    about('node', 'NODE', 'show the events on a node in the last day'),
+    eventsCommand('resource', 'RESOURCE', 'show the events of a resource in the last day'),
+    eventsCommand('node', 'NODE', 'show the events on a node in the last day'),
     {
       keyword: 'changes',
       aliases: ['show', 'diff'],
@@ -64,7 +69,7 @@ export const history: Level = {
   ],
 };
 
-interface Moment {
+interface TimelineEvent {
   readonly node?: string;
   readonly at?: string;
   readonly text?: string;
@@ -75,25 +80,25 @@ interface Moment {
  * Returns the text of an event. The timeline names a resource by its address, which is replaced here with the resource
  * ID.
  */
-function textOf({ text = '', fields: { resource, group } = {} }: Moment): string {
+function textOf({ text = '', fields: { resource, group } = {} }: TimelineEvent): string {
   return typeof resource === 'string' && typeof group === 'string' ? text.replaceAll(resource, group) : text;
 }
 
 /**
  * Builds a command that filters the last day's timeline by node, or by a resource ID that occurs as a word in the text.
  */
-function about(keyword: string, owner: string, summary: string): Command {
+function eventsCommand(keyword: string, placeholder: string, summary: string): Command {
   return {
     keyword,
-    usage: `${owner} ...`,
+    usage: `${placeholder} ...`,
     summary,
-    examples: [`${keyword} ${owner === 'NODE' ? 'alpha' : 'web'}`],
+    examples: [`${keyword} ${placeholder === 'NODE' ? 'alpha' : 'web'}`],
     run: async (call) => {
       const names = call.words;
-      const concerns = (moment: Moment, name: string): boolean =>
+      const concerns = (event: TimelineEvent, name: string): boolean =>
         keyword === 'node'
-          ? isSameNodeName(moment.node ?? '', name)
-          : textOf(moment)
+          ? isSameNodeName(event.node ?? '', name)
+          : textOf(event)
               .split(/[\s.,:;]+/)
               .includes(name);
       const { code, output } = await call.context.system.programOutput('pairbeat', [
@@ -104,30 +109,30 @@ function about(keyword: string, owner: string, summary: string): Command {
       ]);
       const incidents = incidentsIn(output);
       if (incidents === undefined) return code === 0 ? exitCodes.error : code;
-      const told = incidents.flatMap(({ fromWallSeconds, moments }) =>
+      const events = incidents.flatMap(({ fromWallSeconds, moments }) =>
         moments
-          .filter((moment) => names.some((name) => concerns(moment, name)))
-          .map((moment) => ({
-            at: timeText(fromWallSeconds + moment.atMs / 1000),
-            node: moment.node,
-            text: textOf(moment),
+          .filter((event) => names.some((name) => concerns(event, name)))
+          .map((event) => ({
+            at: timeText(fromWallSeconds + event.atMs / 1000),
+            node: event.node,
+            text: textOf(event),
           })),
       );
-      const lines = told.map(({ at, node, text }) => `${at}  ${node}  ${text}\n`);
+      const lines = events.map(({ at, node, text }) => `${at}  ${node}  ${text}\n`);
       return call.answer(
-        { events: told },
+        { events },
         lines.join('') || `The journal has no events for ${names.join(', ')} in the last day.\n`,
       );
     },
   };
 }
 
-interface Told {
+interface Incident {
   readonly fromWallSeconds: number;
-  readonly moments: readonly (Moment & { readonly atMs: number })[];
+  readonly moments: readonly (TimelineEvent & { readonly atMs: number })[];
 }
 
-function incidentsIn(output: string): readonly Told[] | undefined {
+function incidentsIn(output: string): readonly Incident[] | undefined {
   const report = parseTimelineReport(output);
   return report.ok ? (report.value.timeline?.incidents ?? []) : undefined;
 }
@@ -139,18 +144,18 @@ async function changes(call: Call): Promise<number> {
   const snapshot = await call.context.read();
   const source = snapshot.ok ? await call.context.source() : snapshot;
   if (!source.ok) return call.refuse(source.problem);
-  const kept = call.context.undo.list(source.value.name).slice(-Number(call.words[0] ?? '10'));
-  const told = kept.flatMap(({ before, after, tool, at }, index) => {
+  const entries = call.context.undo.list(source.value.name).slice(-Number(call.words[0] ?? '10'));
+  const listed = entries.flatMap(({ before, after, tool, at }, index) => {
     const [old, next] = [parseCib(before), parseCib(after)];
     if (!old.ok || !next.ok) return [];
     const difference = differenceLines(configurationDifferences(old.value.cib, next.value.cib), 20);
-    return [{ undo: kept.length - index, at, tool, difference }];
+    return [{ undo: entries.length - index, at, tool, difference }];
   });
-  const text = told
+  const text = listed
     .map(
       ({ undo, at, tool, difference }) =>
         `${undo}. ${at}, ${tool}\n${difference.map((line) => `   ${line}\n`).join('')}`,
     )
     .join('');
-  return call.answer({ changes: told }, text === '' ? 'No changes are recorded for this user on this node.\n' : text);
+  return call.answer({ changes: listed }, text === '' ? 'No changes are recorded for this user on this node.\n' : text);
 }

@@ -14,7 +14,7 @@ const decoded = (text: string): string =>
     return code > 0 && code < 0x110000 ? String.fromCodePoint(code) : '';
   });
 
-interface Open {
+interface OpenElement {
   readonly name: string;
   readonly attributes: Record<string, string>;
   readonly children: RawElement[];
@@ -23,20 +23,20 @@ interface Open {
 
 /** Returns the first element of the document, or `undefined` if there is none. */
 export function readElement(text: string): RawElement | undefined {
-  const root: Open = { name: '', attributes: {}, children: [], text: '' };
-  const open: Open[] = [root];
+  const root: OpenElement = { name: '', attributes: {}, children: [], text: '' };
+  const open: OpenElement[] = [root];
   const tags = /<!--[\s\S]*?-->|<!\[CDATA\[([\s\S]*?)\]\]>|<[?!][^>]*>|<(\/?)([\w:-]+)([^>]*?)(\/?)>|([^<]+)/g;
   const close = (): void => {
     const { name, attributes, children, text: inside } = open.pop()!;
     open.at(-1)!.children.push({ name, attributes, children, text: inside });
   };
-  for (const [, raw, slash, name, inside = '', empty, prose] of text.matchAll(tags)) {
+  for (const [, raw, slash, name, inside = '', empty, characterData] of text.matchAll(tags)) {
     const top = open.at(-1)!;
     if (raw !== undefined) top.text += raw;
-    else if (prose !== undefined) top.text += decoded(prose);
+    else if (characterData !== undefined) top.text += decoded(characterData);
     else if (name === undefined) continue;
     else if (slash === '/') {
-      const at = open.findLastIndex((each) => each.name === name);
+      const at = open.findLastIndex((element) => element.name === name);
       while (at > 0 && open.length > at) close();
     } else {
       const pairs = [...inside.matchAll(/([\w:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g)];

@@ -68,10 +68,10 @@ async function status(call: Call): Promise<number> {
   const answer = await ask(call.context.system.directories.runDir, 'status', {});
   if (!answer.ok) return call.refuse(answer.problem);
   const peers = answer.value.nodes.filter(({ self }) => !self);
-  const links = peers.flatMap((node) => node.links.map((each) => ({ node: node.name, ...each })));
+  const links = peers.flatMap((node) => node.links.map((linkStatus) => ({ node: node.name, ...linkStatus })));
   const lines = links.map(({ node, device, up, lastHeardMs }) => {
-    const heard = lastHeardMs === undefined ? 'nothing received yet' : `last packet ${age(lastHeardMs)} ago`;
-    return `${device} to ${node}: ${up ? 'up' : 'DOWN'}, ${heard}\n`;
+    const lastPacket = lastHeardMs === undefined ? 'nothing received yet' : `last packet ${age(lastHeardMs)} ago`;
+    return `${device} to ${node}: ${up ? 'up' : 'DOWN'}, ${lastPacket}\n`;
   });
   return call.answer({ links }, lines.join(''));
 }

@@ -39,11 +39,11 @@ export const options: Level = {
       run: (call) => {
         const { preferences } = call.context.options;
         const name = call.words[0] === 'all' ? undefined : call.words[0];
-        if (name !== undefined && !isPreference(name)) return unknown(call, name);
-        const entries = Object.entries(preferences).filter(([each]) => name === undefined || each === name);
+        if (name !== undefined && !isPreference(name)) return refuseUnknown(call, name);
+        const entries = Object.entries(preferences).filter(([preference]) => name === undefined || preference === name);
         return call.answer(
           Object.fromEntries(entries),
-          entries.map(([each, value]) => `${each} "${value}"\n`).join(''),
+          entries.map(([preference, value]) => `${preference} "${value}"\n`).join(''),
         );
       },
     },
@@ -97,7 +97,7 @@ export const options: Level = {
   ],
 };
 
-const isWithoutEffect = (name: string): boolean => withoutEffect.some((each) => each === name);
+const isWithoutEffect = (name: string): boolean => withoutEffect.some((preference) => preference === name);
 
 function exampleOf(name: PreferenceName): string {
   const { values, defaultValue } = preferenceTable[name] as {
@@ -109,7 +109,7 @@ function exampleOf(name: PreferenceName): string {
 
 function set(call: Call, name: string, text: string): number {
   if (isWithoutEffect(name)) return call.answer({ [name]: null }, `${name} has no effect in Pairbeat.\n`);
-  if (!isPreference(name)) return unknown(call, name);
+  if (!isPreference(name)) return refuseUnknown(call, name);
   const { values } = preferenceTable[name] as { readonly values?: readonly string[] };
   const boolean = values?.includes('yes') ? parseBoolean(text) : undefined;
   const yesOrNo = boolean ? 'yes' : 'no';
@@ -119,5 +119,5 @@ function set(call: Call, name: string, text: string): number {
   return call.answer({ [name]: value }, '');
 }
 
-const unknown = (call: Call, id: string): number =>
+const refuseUnknown = (call: Call, id: string): number =>
   call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'option' } });

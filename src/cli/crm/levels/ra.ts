@@ -33,13 +33,13 @@ export const ra: Level = {
       summary: 'list the agents of a class',
       examples: ['list ocf heartbeat', 'list systemd'],
       run: (call) => {
-        const [standard = '', provider] = call.words;
+        const [agentClass = '', provider] = call.words;
         const { agents } = call.context.system;
-        const providers = standard !== 'ocf' ? [undefined] : provider === undefined ? agents.list('ocf') : [provider];
-        const names = [...new Set(providers.flatMap((each) => agents.list(standard, each ?? '')))].sort();
+        const providers = agentClass !== 'ocf' ? [undefined] : provider === undefined ? agents.list('ocf') : [provider];
+        const names = [...new Set(providers.flatMap((candidate) => agents.list(agentClass, candidate ?? '')))].sort();
         if (provider !== undefined && names.length === 0)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: provider, kind: 'provider' } });
-        return call.answer({ agents: names }, columns(names));
+        return call.answer({ agents: names }, formatColumns(names));
       },
     },
     {
@@ -80,15 +80,15 @@ export const ra: Level = {
       examples: ['validate IPaddr2 ip=192.0.2.10'],
       run: (call) => {
         const [agent = '', ...pairs] = call.words;
-        const { class: standard = '', provider = '', type = '' } = parseAgentName(agent);
-        const cluster = call.context.system.askAgent(standard, provider, type);
+        const { class: agentClass = '', provider = '', type = '' } = parseAgentName(agent);
+        const cluster = call.context.system.askAgent(agentClass, provider, type);
         if (cluster === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
         const given = new Set(pairs.map((pair) => pair.split('=')[0]!));
         const known = cluster.parameters ?? [];
         const missing = known.filter(({ name, required }) => required && !given.has(name)).map(({ name }) => name);
         const unknown =
-          known.length === 0 ? [] : [...given].filter((name) => !known.some((each) => each.name === name));
+          known.length === 0 ? [] : [...given].filter((name) => !known.some((candidate) => candidate.name === name));
         const lines = [
           ...missing.map((name) => `required parameter "${name}" not defined\n`),
           ...unknown.map((name) => `parameter "${name}" is not known\n`),
@@ -101,19 +101,19 @@ export const ra: Level = {
 
 function metadataOf(call: Call): string | number {
   const [agent = ''] = call.words;
-  const { class: standard = '', provider = '', type = '' } = parseAgentName(agent);
-  const text = call.context.system.agents.metadata(standard, provider, type);
+  const { class: agentClass = '', provider = '', type = '' } = parseAgentName(agent);
+  const text = call.context.system.agents.metadata(agentClass, provider, type);
   return text ?? call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
 }
 
-function columns(names: readonly string[]): string {
+function formatColumns(names: readonly string[]): string {
   const width = Math.max(0, ...names.map((name) => name.length)) + 2;
-  const each = Math.max(1, Math.floor(80 / width));
+  const namesPerLine = Math.max(1, Math.floor(80 / width));
   const lines: string[] = [];
-  for (let at = 0; at < names.length; at += each)
+  for (let at = 0; at < names.length; at += namesPerLine)
     lines.push(
       names
-        .slice(at, at + each)
+        .slice(at, at + namesPerLine)
         .map((name) => name.padEnd(width))
         .join('')
         .trimEnd(),

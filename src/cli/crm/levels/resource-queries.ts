@@ -88,10 +88,10 @@ export async function operations(call: Call): Promise<number> {
     .map((primitive) => primitive.id);
   const rows = cib.status.nodes.flatMap((state) =>
     state.history
-      .filter((each) => id === undefined || primitiveIds.includes(withoutInstanceNumber(each.id)))
-      .flatMap((each) =>
-        each.operations.map(({ attributes }) => ({
-          resource: each.id,
+      .filter((history) => id === undefined || primitiveIds.includes(withoutInstanceNumber(history.id)))
+      .flatMap((history) =>
+        history.operations.map(({ attributes }) => ({
+          resource: history.id,
           node: state.uname ?? state.id,
           operation: attributes['operation'] ?? '',
           intervalMs: Number(attributes['interval'] ?? 0),
@@ -113,12 +113,12 @@ export async function constraints(call: Call): Promise<number> {
   const [id = ''] = call.words;
   const query = await prepareQuery(call, [id]);
   if (typeof query === 'number') return query;
-  const about = query.preview.simulation.decision.cluster.cib.configuration.constraints.filter((each) =>
-    names(each).includes(id),
+  const matching = query.preview.simulation.decision.cluster.cib.configuration.constraints.filter((constraint) =>
+    names(constraint).includes(id),
   );
-  const lines = about.map((each) => `  ${constraintText(each)}\n`);
+  const lines = matching.map((constraint) => `  ${constraintText(constraint)}\n`);
   const text = lines.length === 0 ? `No constraint names ${id}.\n` : `${id}:\n${lines.join('')}`;
-  return call.answer({ resource: id, constraints: about }, text);
+  return call.answer({ resource: id, constraints: matching }, text);
 }
 
 function names(constraint: Constraint): readonly string[] {
@@ -143,11 +143,11 @@ function constraintText(constraint: Constraint): string {
       return `location ${by} (${id})`;
     }
     case 'colocation': {
-      const apart = (constraint.score ?? '').startsWith('-') ? 'never with' : 'together with';
+      const relation = (constraint.score ?? '').startsWith('-') ? 'never with' : 'together with';
       const score = constraint.score === undefined || /INF/i.test(constraint.score) ? '' : `, ${constraint.score}`;
       return members === ''
-        ? `${constraint.dependent} ${apart} ${constraint.primary}${score} (${id})`
-        : `${members} ${apart === 'never with' ? 'never together' : 'together'}${score} (${id})`;
+        ? `${constraint.dependent} ${relation} ${constraint.primary}${score} (${id})`
+        : `${members} ${relation === 'never with' ? 'never together' : 'together'}${score} (${id})`;
     }
     case 'order':
       return members === ''

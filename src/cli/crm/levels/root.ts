@@ -96,12 +96,17 @@ async function explainResource(call: Call): Promise<number> {
   if (!preview.ok) return call.refuse(preview.problem);
   const node = nodeName === undefined ? undefined : requireNode(snapshot.value.cib, nodeName);
   if (node?.ok === false) return call.refuse(node.problem);
-  const why = explainPlacement(preview.value, name, node?.value.uname);
-  if (why === undefined) return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
+  const explanation = explainPlacement(preview.value, name, node?.value.uname);
+  if (explanation === undefined)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
   const absent = await absentPeer(call.context);
-  if (absent === undefined) return call.answer({ ...why }, fitToTerminal(call.context, explanationText(why)));
+  if (absent === undefined)
+    return call.answer({ ...explanation }, fitToTerminal(call.context, explanationText(explanation)));
   const text = `${absent.alarm}\nUntil then, these resources do not move. The scheduler's plan for afterwards:\n`;
-  return call.answer({ ...why, heldBack: absent.alarm }, fitToTerminal(call.context, text + explanationText(why)));
+  return call.answer(
+    { ...explanation, heldBack: absent.alarm },
+    fitToTerminal(call.context, text + explanationText(explanation)),
+  );
 }
 
 const notRunning: Finding = {
@@ -116,20 +121,20 @@ async function doctor(call: Call): Promise<number> {
   const { context } = call;
   const snapshot = await context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
-  let found = runDoctorRules(prepareCheck(snapshot.value.cib, context.system.askAgent));
+  let findings = runDoctorRules(prepareCheck(snapshot.value.cib, context.system.askAgent));
   const source = await context.source();
-  if (source.ok && source.value.isStored) found = [...found, notRunning];
+  if (source.ok && source.value.isStored) findings = [...findings, notRunning];
   if (source.ok && source.value.isLive) {
     const pair = await ask(context.system.directories.runDir, 'status', {});
-    if (pair.ok) found = withClusterFindings(found, pair.value);
+    if (pair.ok) findings = withClusterFindings(findings, pair.value);
   }
-  const code = found.some(({ severity }) => severity === 'error') ? exitCodes.error : exitCodes.ok;
-  const blocks = found.map(
+  const code = findings.some(({ severity }) => severity === 'error') ? exitCodes.error : exitCodes.ok;
+  const blocks = findings.map(
     ({ id, severity, about, reason, fix }) =>
       `${severity}: ${about} [${id}]\n  ${reason}\n${fix === '' ? '' : `  -> ${fix}\n`}`,
   );
-  const text = found.length === 0 ? 'No problems found.\n' : fitToTerminal(call.context, blocks.join(''));
-  return call.answer({ findings: found }, text, code);
+  const text = findings.length === 0 ? 'No problems found.\n' : fitToTerminal(call.context, blocks.join(''));
+  return call.answer({ findings }, text, code);
 }
 
 async function verify(call: Call): Promise<number> {

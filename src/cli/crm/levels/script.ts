@@ -9,7 +9,7 @@ import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type ClusterScript, clusterScripts } from '../configure/cluster-scripts.ts';
 import type { Call, Level } from '../context/command.ts';
-import { reportFault, sourceOfLine } from '../context/output.ts';
+import { reportLineError, sourceOfLine } from '../context/output.ts';
 import { commit } from './configure-commit.ts';
 
 export const script: Level = {
@@ -26,7 +26,7 @@ export const script: Level = {
         const found = clusterScripts.map(({ name, summary }) => ({ name, summary }));
         return call.answer(
           { scripts: found },
-          found.map((each) => `${each.name.padEnd(12)} ${each.summary}\n`).join(''),
+          found.map((candidate) => `${candidate.name.padEnd(12)} ${candidate.summary}\n`).join(''),
         );
       },
     },
@@ -44,70 +44,70 @@ export const script: Level = {
       syntax: { forms: ['SCRIPT [NAME=VALUE ...]'] },
       summary: 'generate the configuration and commit it; with --dry-run only show it',
       examples: clusterScripts.map(({ example }) => `run ${example}`),
-      run,
+      run: runScript,
     },
   ],
 };
 
-function recipeNamed(call: Call): ClusterScript | number {
+function requireScript(call: Call): ClusterScript | number {
   const [name = ''] = call.words;
-  const found = clusterScripts.find((each) => each.name === name);
+  const found = clusterScripts.find((candidate) => candidate.name === name);
   if (found !== undefined) return found;
-  const names = clusterScripts.map((each) => each.name);
+  const names = clusterScripts.map((candidate) => candidate.name);
   const nearest = nearestWord(name, names);
   const fields = { id: name, kind: 'script', ...(nearest === undefined ? {} : { nearest }) };
   return call.refuse({ code: 'crm-no-such-object', fields });
 }
 
 /** Returns the node names, because some scripts have a parameter for each node. */
-async function nodesFor(call: Call): Promise<readonly string[] | number> {
+async function readNodeNames(call: Call): Promise<readonly string[] | number> {
   const snapshot = await call.context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   return pairNodesOf(snapshot.value.cib);
 }
 
 async function show(call: Call): Promise<number> {
-  const recipe = recipeNamed(call);
-  const nodes = await nodesFor(call);
-  if (typeof recipe === 'number') return recipe;
+  const clusterScript = requireScript(call);
+  const nodes = await readNodeNames(call);
+  if (typeof clusterScript === 'number') return clusterScript;
   if (typeof nodes === 'number') return nodes;
-  const ingredients = recipe.ingredients(nodes);
-  const lines = ingredients.map(({ name, meaning, standard }) => {
-    const needed = standard === undefined ? '*' : standard === '' ? '' : ` [${standard}]`;
-    return `  ${`${name}${needed}`.padEnd(24)} ${meaning}\n`;
+  const parameters = clusterScript.ingredients(nodes);
+  const lines = parameters.map(({ name, meaning, standard }) => {
+    const marker = standard === undefined ? '*' : standard === '' ? '' : ` [${standard}]`;
+    return `  ${`${name}${marker}`.padEnd(24)} ${meaning}\n`;
   });
-  const text = `${recipe.name}: ${recipe.summary}\n\n${lines.join('')}\n(*: required)  crm script run ${recipe.example}\n`;
-  return call.answer({ name: recipe.name, ingredients }, text);
+  const text = `${clusterScript.name}: ${clusterScript.summary}\n\n${lines.join('')}\n(*: required)  crm script run ${clusterScript.example}\n`;
+  return call.answer({ name: clusterScript.name, ingredients: parameters }, text);
 }
 
-async function run(call: Call): Promise<number> {
-  const recipe = recipeNamed(call);
-  const nodes = typeof recipe === 'number' ? recipe : await nodesFor(call);
-  if (typeof recipe === 'number') return recipe;
+async function runScript(call: Call): Promise<number> {
+  const clusterScript = requireScript(call);
+  const nodes = typeof clusterScript === 'number' ? clusterScript : await readNodeNames(call);
+  if (typeof clusterScript === 'number') return clusterScript;
   if (typeof nodes === 'number') return nodes;
-  const ingredients = recipe.ingredients(nodes);
+  const parameters = clusterScript.ingredients(nodes);
   const given = Object.fromEntries(
     call.words.slice(1).map((word) => [word.split('=')[0]!, word.replace(/^[^=]*=?/, '')]),
   );
   if (Object.keys(given).length < call.words.length - 1) return call.misuse('A parameter is given more than once');
-  const unknown = Object.keys(given).find((name) => !ingredients.some((each) => each.name === name));
+  const unknown = Object.keys(given).find((name) => !parameters.some((candidate) => candidate.name === name));
   if (unknown !== undefined)
     return call.misuse(
-      `${recipe.name} has no parameter "${unknown}". Its parameters are ${ingredients.map(({ name }) => name).join(', ')}`,
+      `${clusterScript.name} has no parameter "${unknown}". Its parameters are ${parameters.map(({ name }) => name).join(', ')}`,
     );
-  const missing = ingredients.filter(({ name, standard }) => standard === undefined && !given[name]);
+  const missing = parameters.filter(({ name, standard }) => standard === undefined && !given[name]);
   if (missing.length > 0) return call.misuse(`${missing.map(({ name }) => `${name}=`).join(', ')} is missing`);
-  const values = Object.fromEntries(ingredients.map(({ name, standard = '' }) => [name, given[name] ?? standard]));
-  const bench = await call.context.workbench();
-  if (!bench.ok) return call.refuse(bench.problem);
-  const { session } = bench.value;
+  const values = Object.fromEntries(parameters.map(({ name, standard = '' }) => [name, given[name] ?? standard]));
+  const workingCopy = await call.context.workingCopy();
+  if (!workingCopy.ok) return call.refuse(workingCopy.problem);
+  const { session } = workingCopy.value;
   const before = session.draft.root;
   const hasDraft = session.isChanged;
-  for (const line of recipe.lines(values, nodes)) {
+  for (const line of clusterScript.lines(values, nodes)) {
     const { error: fault } = session.run(line);
     if (fault === undefined) continue;
     session.draft.restore(before);
-    return reportFault(call.context, fault, sourceOfLine(line));
+    return reportLineError(call.context, fault, sourceOfLine(line));
   }
   // A commit would also include the user's own uncommitted changes, so it is left to them.
   if (hasDraft)

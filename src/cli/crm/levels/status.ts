@@ -8,7 +8,7 @@ import type { Call } from '../context/command.ts';
 import { flagsWithoutEffect, type Syntax } from '../context/syntax.ts';
 import { pendingText } from './confirm.ts';
 
-const options: Readonly<Record<string, readonly string[]>> = {
+const crmMonOptions: Readonly<Record<string, readonly string[]>> = {
   full: ['-r', '-n', '-f', '-o', '-t', '-A'],
   bynode: ['-n'],
   inactive: ['-r'],
@@ -26,29 +26,29 @@ const options: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const statusSyntax: Syntax = {
-  forms: [`[${Object.keys(options).join('|')} ...]`],
+  forms: [`[${Object.keys(crmMonOptions).join('|')} ...]`],
   options: flagsWithoutEffect('verbose', 'quiet'),
 };
 
 /** Returns whether the keyword selects a machine-readable format, to which no note may be added. */
-const isForPrograms = (word: string): boolean => /^(xml|html|simple)$/.test(word);
+const isMachineFormat = (word: string): boolean => /^(xml|html|simple)$/.test(word);
 
 export async function status(call: Call): Promise<number> {
   const { context, words } = call;
-  const formats = new Set([...words.filter(isForPrograms), ...(context.options.json ? ['--json'] : [])]);
+  const formats = new Set([...words.filter(isMachineFormat), ...(context.options.json ? ['--json'] : [])]);
   if (formats.size > 1) return call.misuse(`${[...formats].join(' and ')} cannot be combined`);
   const { terminal } = context.system;
   const { file } = context;
   const environment = file === undefined ? terminal.environment : { ...terminal.environment, CIB_file: file };
   const argv = [
     '-1',
-    ...words.flatMap((word) => options[word]!),
+    ...words.flatMap((word) => crmMonOptions[word]!),
     ...(context.options.json ? ['--output-as=json'] : []),
   ];
-  const system = Object.create(terminal, { environment: { value: environment } });
-  const code = await runCrmCommand('crm_mon', statusCommand, argv, system);
+  const statusTerminal = Object.create(terminal, { environment: { value: environment } });
+  const code = await runCrmCommand('crm_mon', statusCommand, argv, statusTerminal);
   // Only the running cluster reports an unconfirmed commit, and the note is only for people.
-  if (code !== 0 || file !== undefined || context.options.json || words.some(isForPrograms)) return code;
+  if (code !== 0 || file !== undefined || context.options.json || words.some(isMachineFormat)) return code;
   const snapshot = await context.read();
   if (snapshot.ok) terminal.out(pendingText(snapshot.value));
   return code;

@@ -17,7 +17,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call, Command } from '../context/command.ts';
-import { faultText } from '../context/fault-text.ts';
+import { lineErrorText } from '../context/line-error-text.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
 
@@ -38,34 +38,34 @@ export const whatIf: Command = {
     const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : snapshot.value.cib;
     const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
-    const then = await thenFor(call, event, subject, { cib, root: snapshot.value.root });
-    if (typeof then === 'number') return then;
-    if (!then.ok) return call.refuse(then.problem);
-    const actions = actionsCausedBy(before.value, then.value);
-    const { cluster } = then.value.simulation.decision;
+    const after = await previewEvent(call, event, subject, { cib, root: snapshot.value.root });
+    if (typeof after === 'number') return after;
+    if (!after.ok) return call.refuse(after.problem);
+    const actions = actionsCausedBy(before.value, after.value);
+    const { cluster } = after.value.simulation.decision;
     const outages = outagesOf(cib, actions).map(outageText);
-    const down = then.value.simulation.after.resources
+    const down = after.value.simulation.after.resources
       .map(({ id }) => id)
       .filter(
         (id) =>
           locationsOf(before.value.simulation.after, id).length > 0 &&
-          locationsOf(then.value.simulation.after, id).length === 0,
+          locationsOf(after.value.simulation.after, id).length === 0,
       );
     const lines = [
       actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
       ...actions.map((action) => `  ${actionText(action)}`),
       ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
       ...(down.length === 0 ? [] : [`These resources would not run anywhere: ${down.join(', ')}.`]),
-      ...(cluster.options.fencing || event !== 'node-down' ? [] : [unprotected]),
+      ...(cluster.options.fencing || event !== 'node-down' ? [] : [noFencingWarning]),
     ];
     return call.answer({ event, subject, actions, outages, down }, lines.map((line) => `${line}\n`).join(''));
   },
 };
 
-const unprotected =
+const noFencingWarning =
   'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
 
-async function thenFor(
+async function previewEvent(
   call: Call,
   event: string,
   subject: string,
@@ -77,9 +77,9 @@ async function thenFor(
     case 'ping-lost':
       return previewPingLoss(cib, subject);
     case 'fail':
-      return failing(cib, subject);
+      return previewFailure(cib, subject);
     default:
-      return applied(call, subject, cib, root);
+      return previewFile(call, subject, cib, root);
   }
 }
 
@@ -99,21 +99,21 @@ async function linkDown(call: Call, link: string): Promise<number> {
  * Previews the failure of an operation, given as `web` or `web:start`, on the node where the resource runs. The default
  * is a monitor that reports "not running".
  */
-function failing(cib: Cib, subject: string): Result<Preview> {
+function previewFailure(cib: Cib, subject: string): Result<Preview> {
   const [resource = '', task = 'monitor'] = subject.split(':');
   if (!isOperationName(task)) return noSuchObject(task, 'operation');
   const now = previewCluster(cib);
   if (!now.ok) return now;
   const { decision } = now.value.simulation;
-  const [place] = locationsOf(decision.cluster, resource);
-  if (place === undefined) {
+  const [location] = locationsOf(decision.cluster, resource);
+  if (location === undefined) {
     const isKnown = decision.cluster.resourceById.has(resource);
     return isKnown
       ? failure('crm-runs-nowhere', { resource })
       : failure('crm-no-such-object', { id: resource, kind: 'resource' });
   }
   const intervalMs = task === 'monitor' ? 10_000 : 0;
-  const operation = { resource, task, intervalMs, node: place.node, rc: task === 'monitor' ? 7 : 1 };
+  const operation = { resource, task, intervalMs, node: location.node, rc: task === 'monitor' ? 7 : 1 };
   const injections: Injection[] = [{ kind: 'operation', operation }];
   return previewCluster(cib, { injections });
 }
@@ -124,10 +124,10 @@ function failing(cib: Cib, subject: string): Result<Preview> {
  */
 function previewPingLoss(cib: Cib, target: string): Result<Preview> {
   const multipliers = new Map<string, number>();
-  for (const leaf of cib.configuration.resources.flatMap(primitivesWithin)) {
-    if (!/^(ping|pingd)$/.test(leaf.type ?? '')) continue;
+  for (const primitive of cib.configuration.resources.flatMap(primitivesWithin)) {
+    if (!/^(ping|pingd)$/.test(primitive.type ?? '')) continue;
     const values = Object.fromEntries(
-      leaf.params.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
+      primitive.params.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
     );
     const targets = (values['host_list'] ?? '').split(/\s+/);
     if (targets.includes(target)) multipliers.set(values['name'] ?? 'pingd', Number(values['multiplier'] ?? 1));
@@ -138,24 +138,26 @@ function previewPingLoss(cib: Cib, target: string): Result<Preview> {
     transientAttributes: state.transientAttributes.map((set) => ({
       ...set,
       pairs: set.pairs.map((pair) => {
-        const less = multipliers.get(pair.name ?? '');
-        return less === undefined ? pair : { ...pair, value: String(Math.max(0, Number(pair.value ?? 0) - less)) };
+        const multiplier = multipliers.get(pair.name ?? '');
+        return multiplier === undefined
+          ? pair
+          : { ...pair, value: String(Math.max(0, Number(pair.value ?? 0) - multiplier)) };
       }),
     })),
   }));
   return previewCluster({ ...cib, status: { ...cib.status, nodes } });
 }
 
-function applied(call: Call, file: string, { status }: Cib, root: RawElement): Result<Preview> | number {
+function previewFile(call: Call, file: string, { status }: Cib, root: RawElement): Result<Preview> | number {
   let text: string;
   try {
     text = readText(readFileSync(file));
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: (error as Error).message } });
   }
-  const bench = new WorkingCopy(root);
-  const { faults } = load(bench.session, 'update', text);
-  for (const { fault, line } of faults) call.context.system.terminal.error(faultText(fault, { file, line }));
-  const document = faults.length === 0 ? bench.document() : undefined;
+  const workingCopy = new WorkingCopy(root);
+  const { faults } = load(workingCopy.session, 'update', text);
+  for (const { fault, line } of faults) call.context.system.terminal.error(lineErrorText(fault, { file, line }));
+  const document = faults.length === 0 ? workingCopy.document() : undefined;
   return document === undefined ? exitCodes.error : previewCluster({ ...document.cib, status });
 }

@@ -21,25 +21,28 @@ export interface PlacementExplanation {
 export function explainPlacement(
   { simulation, assumesNodesUp }: Preview,
   name: string,
-  only?: string,
+  onlyNode?: string,
 ): PlacementExplanation | undefined {
   const { decision } = simulation;
-  const own = explain(decision, name, only);
-  if (own === undefined) return undefined;
+  const ownExplanation = explain(decision, name, onlyNode);
+  if (ownExplanation === undefined) return undefined;
   const group = groupOf(decision.cluster.cib, name);
-  const whole = group === undefined ? undefined : explain(decision, group, only);
+  const groupExplanation = group === undefined ? undefined : explain(decision, group, onlyNode);
   // A group is placed as a whole, so its explanation is used, unless that explanation is about one of its members.
-  const isWhole = whole?.sentence.startsWith(`${group} `) === true;
-  const found = isWhole ? whole : own;
-  const said = isWhole ? `${name} is placed with its group: ${whole.sentence}` : own.sentence;
-  const sentence = assumesNodesUp ? `With both nodes up: ${said}` : said;
+  const usesGroup = groupExplanation?.sentence.startsWith(`${group} `) === true;
+  const found = usesGroup ? groupExplanation : ownExplanation;
+  const mainSentence = usesGroup
+    ? `${name} is placed with its group: ${groupExplanation.sentence}`
+    : ownExplanation.sentence;
+  const sentence = assumesNodesUp ? `With both nodes up: ${mainSentence}` : mainSentence;
   return {
     resource: name,
     sentence,
     ...(found.advice === undefined ? {} : { advice: found.advice }),
     // A node without any score is listed only if the user has asked about it.
     nodes: found.nodes.flatMap(({ node }) => {
-      const text = nodeScoreText(decision, found, node) ?? (only === undefined ? undefined : `${node}: ${neutral}.`);
+      const text =
+        nodeScoreText(decision, found, node) ?? (onlyNode === undefined ? undefined : `${node}: ${neutral}.`);
       return text === undefined ? [] : [{ node, text }];
     }),
   };
@@ -54,23 +57,27 @@ const neutral = 'no score applies';
 
 function nodeScoreText(
   { cluster }: Decision,
-  { resource, nodes, scoreEntries: wishes }: Explanation,
+  { resource, nodes, scoreEntries: entries }: Explanation,
   name: string,
 ): string | undefined {
-  const { closed, score } = nodes.find(({ node }) => node === name) ?? {};
-  const node = cluster.nodes.find((each) => each.name === name);
-  if (closed !== undefined) return closed.startsWith(name) ? `${closed}.` : `${name}: ${closed}.`;
+  const { closed: ineligibleReason, score } = nodes.find(({ node }) => node === name) ?? {};
+  const node = cluster.nodes.find((candidate) => candidate.name === name);
+  if (ineligibleReason !== undefined)
+    return ineligibleReason.startsWith(name) ? `${ineligibleReason}.` : `${name}: ${ineligibleReason}.`;
   // The colocations between the resource's own members do not explain its placement.
-  const isOwn = ({ why }: ScoreEntry): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
-  const here = distinctEntries(wishes.filter((wish) => wish.node === node && wish.score !== 0 && !isOwn(wish)));
-  const forbidding = here.filter(({ score: points }) => points <= -infinity);
+  const isBetweenOwnMembers = ({ why }: ScoreEntry): boolean =>
+    /^(colocation|group)$/.test(why.rule) && why.by === resource;
+  const entriesHere = distinctEntries(
+    entries.filter((entry) => entry.node === node && entry.score !== 0 && !isBetweenOwnMembers(entry)),
+  );
+  const forbidding = entriesHere.filter(({ score: entryScore }) => entryScore <= -infinity);
   if (forbidding.length > 0)
     return `Not on ${name}: ${forbidding.map(({ why }) => banText(cluster.cib, why)).join(', and ')}.`;
-  if (here.length === 0) return undefined;
-  const reasons = here.map(
-    ({ score: points, why }) => `${points > 0 ? '+' : ''}${printScore(points)} ${sourceOf(why)}`,
+  if (entriesHere.length === 0) return undefined;
+  const reasons = entriesHere.map(
+    ({ score: entryScore, why }) => `${entryScore > 0 ? '+' : ''}${printScore(entryScore)} ${sourceOf(why)}`,
   );
-  const sum = score === undefined || here.length === 1 ? '' : `, together ${printScore(score)}`;
+  const sum = score === undefined || entriesHere.length === 1 ? '' : `, together ${printScore(score)}`;
   return `${name}: ${reasons.join(', ')}${sum}.`;
 }
 
@@ -89,11 +96,11 @@ function groupOf({ configuration }: Cib, id: string): string | undefined {
 }
 
 /** Keeps one entry per rule and constraint, because each member of a group may contribute the same one. */
-function distinctEntries(wishes: readonly ScoreEntry[]): readonly ScoreEntry[] {
+function distinctEntries(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {
   const seen = new Map<string, ScoreEntry>();
-  for (const wish of wishes) {
-    const key = `${wish.why.rule} ${wish.why.by ?? ''}`;
-    if (!seen.has(key) || wish.score <= -infinity) seen.set(key, wish);
+  for (const entry of entries) {
+    const key = `${entry.why.rule} ${entry.why.by ?? ''}`;
+    if (!seen.has(key) || entry.score <= -infinity) seen.set(key, entry);
   }
   return [...seen.values()];
 }

@@ -43,11 +43,11 @@ export function outageText({ resource, usualMs, longestMs }: Outage): string {
 }
 
 function primitiveNamed({ configuration }: Cib, id: string): Primitive | undefined {
-  const inside = configuration.resources.flatMap((resource) => {
+  const primitives = configuration.resources.flatMap((resource) => {
     const child = resource.kind === 'clone' ? resource.child : resource;
     return child.kind === 'group' ? child.members : child.kind === 'primitive' ? [child] : [];
   });
-  return inside.find((each) => each.id === id);
+  return primitives.find((candidate) => candidate.id === id);
 }
 
 function operationTimeoutMs(cib: Cib, id: string, task: string): number {
@@ -66,9 +66,9 @@ function defaultTimeout({ configuration }: Cib): number | undefined {
 
 /** Returns how long an operation last took, preferably on `node`, or else on any node. */
 function lastDurationMs({ status }: Cib, id: string, task: string, node: string | undefined): number | undefined {
-  const nodes = [...status.nodes].sort((one, other) => Number(other.uname === node) - Number(one.uname === node));
+  const nodes = [...status.nodes].sort((left, right) => Number(right.uname === node) - Number(left.uname === node));
   for (const { history } of nodes) {
-    const operations = history.filter((each) => each.id === id).flatMap((each) => each.operations);
+    const operations = history.filter((candidate) => candidate.id === id).flatMap((candidate) => candidate.operations);
     const durationMs = operations.find(({ attributes }) => attributes['operation'] === task)?.attributes['exec-time'];
     if (durationMs !== undefined && Number(durationMs) > 0) return Number(durationMs);
   }

@@ -20,9 +20,9 @@ const running =
   '<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:0:0:x"/></lrm_resource>';
 const states = `<node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member"/><node_state id="2" uname="beta" in_ccm="false" crmd="offline" join="down" expected="down"><lrm id="2"><lrm_resources>${running}</lrm_resources></lrm></node_state>`;
 
-let room: ShellFixture;
+let fixture: ShellFixture;
 beforeEach(async () => {
-  room = new ShellFixture();
+  fixture = new ShellFixture();
   const lines = [
     'node 1: alpha',
     'node 2: beta',
@@ -30,24 +30,24 @@ beforeEach(async () => {
     'primitive power stonith:fence_dummy',
     'primitive web Dummy',
   ];
-  expect((await room.crm(['-F', 'configure'], `${lines.join('\n')}\ncommit\n`)).code).toBe(0);
+  expect((await fixture.crm(['-F', 'configure'], `${lines.join('\n')}\ncommit\n`)).code).toBe(0);
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 /** Runs a command on a live cluster, and interrupts it as soon as it waits. */
 async function crm(line: string): Promise<CrmResult> {
-  const said = { out: '', error: '' };
+  const result = { out: '', error: '' };
   const interrupt = new AbortController();
-  const system = room.systemAccess(
+  const system = fixture.systemAccess(
     (text) => {
-      said.out += text;
+      result.out += text;
     },
     (text) => {
-      said.error += text;
+      result.error += text;
       if (text.startsWith('waiting:')) interrupt.abort();
     },
   );
-  const file = cibFile(room.cib);
+  const file = cibFile(fixture.cib);
   const read: typeof file.read = async () => {
     const reading = await file.read();
     if (!reading.ok) return reading;
@@ -61,7 +61,7 @@ async function crm(line: string): Promise<CrmResult> {
     terminal: { ...system.terminal, interrupted: interrupt.signal },
     openCib: async () => success({ ...file, isLive: true, read }),
   });
-  return { code, ...said };
+  return { code, ...result };
 }
 
 it('-w does not wait for the fencing of a peer that was stopped cleanly', async () => {

@@ -7,45 +7,45 @@ import { startFakeDaemon } from '../../fake-daemon.ts';
 import { healthy } from '../../fixtures.ts';
 import { ShellFixture } from '../shell-fixture.ts';
 
-let room: ShellFixture;
+let fixture: ShellFixture;
 let overSsh: string[];
 let sshCode: (command: string) => number;
-const haCf = () => join(room.folder, 'home', 'ha.d', 'ha.cf');
-const cluster = (line: string) => room.crm(['cluster', ...line.split(' ')]);
+const haCf = () => join(fixture.folder, 'home', 'ha.d', 'ha.cf');
+const cluster = (line: string) => fixture.crm(['cluster', ...line.split(' ')]);
 
 beforeEach(() => {
-  room = new ShellFixture();
-  room.hasSystemd = true;
+  fixture = new ShellFixture();
+  fixture.hasSystemd = true;
   overSsh = [];
   sshCode = () => 0;
-  room.programOutput = async (_program, words) => {
+  fixture.programOutput = async (_program, words) => {
     const [host, command = ''] = words.slice(-2);
     if (command !== 'true') overSsh.push(`${host}: ${command.replaceAll("'", '')}`);
     return { code: sshCode(command), output: '' };
   };
-  mkdirSync(join(room.folder, 'home', 'ha.d'), { recursive: true });
+  mkdirSync(join(fixture.folder, 'home', 'ha.d'), { recursive: true });
   writeFileSync(haCf(), 'node alpha beta\n');
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 const verbs = ['start', 'stop', 'restart', 'enable', 'disable'];
 
 it.each(verbs)('%s acts on this node without arguments, or when it is named', async (verb) => {
   expect((await cluster(verb)).code).toBe(0);
   expect((await cluster(`${verb} ALPHA alpha`)).code).toBe(0);
-  expect(room.started).toEqual([`systemctl ${verb} heartbeat`, `systemctl ${verb} heartbeat`]);
+  expect(fixture.started).toEqual([`systemctl ${verb} heartbeat`, `systemctl ${verb} heartbeat`]);
   expect(overSsh).toEqual([]);
 });
 
 it.each(verbs)('%s acts only on the peer when the peer is named', async (verb) => {
   expect((await cluster(`${verb} beta`)).code).toBe(0);
-  expect(room.started).toEqual([]);
+  expect(fixture.started).toEqual([]);
   expect(overSsh).toEqual([`beta: systemctl ${verb} heartbeat`]);
 });
 
 it.each(verbs)('%s --all acts on both nodes', async (verb) => {
   expect((await cluster(`${verb} --all`)).code).toBe(0);
-  expect(room.started).toEqual([`systemctl ${verb} heartbeat`]);
+  expect(fixture.started).toEqual([`systemctl ${verb} heartbeat`]);
   expect(overSsh).toEqual([`beta: systemctl ${verb} heartbeat`]);
 });
 
@@ -53,20 +53,20 @@ it.each(['stop gamma', 'stop alpha gamma', 'stop --al', 'start -x', 'restart --a
   '"%s" is refused and changes nothing',
   async (line) => {
     expect((await cluster(line)).code).toBe(64);
-    expect([...room.started, ...overSsh]).toEqual([]);
+    expect([...fixture.started, ...overSsh]).toEqual([]);
   },
 );
 
 it('refuses --all when the peer is not known', async () => {
   rmSync(haCf());
   expect((await cluster('stop --all')).code).toBe(64);
-  expect(room.started).toEqual([]);
+  expect(fixture.started).toEqual([]);
 });
 
 it('changes neither node when ssh cannot reach the peer', async () => {
   sshCode = () => 255;
   expect(await cluster('stop --all')).toMatchObject({ code: 1, error: expect.stringContaining('ssh to beta failed') });
-  expect([...room.started, ...overSsh]).toEqual([]);
+  expect([...fixture.started, ...overSsh]).toEqual([]);
 });
 
 it('fails and names the peer when the command fails there', async () => {
@@ -78,20 +78,20 @@ it('fails and names the peer when the command fails there', async () => {
 });
 
 it('does not restart the second node when the first does not come back', async () => {
-  room.programCode = 1;
+  fixture.programCode = 1;
   expect((await cluster('restart --all')).code).toBe(1);
   expect(overSsh).toEqual([]);
 });
 
 it('uses the heartbeat command where there is no systemd', async () => {
-  room.hasSystemd = false;
+  fixture.hasSystemd = false;
   await cluster('stop --all');
-  expect([...room.started, ...overSsh]).toEqual(['heartbeat -k', 'beta: heartbeat -k']);
+  expect([...fixture.started, ...overSsh]).toEqual(['heartbeat -k', 'beta: heartbeat -k']);
 });
 
 it('names the nodes in a dry run, and changes nothing', async () => {
   expect((await cluster('stop --all --dry-run')).out).toBe('Would stop the cluster service on alpha and beta.\n');
-  expect([...room.started, ...overSsh]).toEqual([]);
+  expect([...fixture.started, ...overSsh]).toEqual([]);
 });
 
 it.each([
@@ -101,10 +101,10 @@ it.each([
   const nodes = healthy.nodes.map((node) => ({ ...node, name: node.self ? 'alpha' : 'beta' }));
   const groups = [{ key: 'web', owner: active, resources: ['web'], holdings: { [active]: 'running' } }];
   const daemon = await startFakeDaemon({ status: success({ ...healthy, nodes, groups }) });
-  room.runDir = daemon.runDir;
+  fixture.runDir = daemon.runDir;
   let order = '';
   sshCode = (command) => {
-    if (command !== 'true') order = room.started.length === 0 ? 'stopped here later' : 'stopped here before';
+    if (command !== 'true') order = fixture.started.length === 0 ? 'stopped here later' : 'stopped here before';
     return 0;
   };
   await cluster('stop --all');
@@ -120,6 +120,6 @@ it('waits for the daemon of the peer with --wait, and fails if it does not answe
 });
 
 it.each([0, 5])('prints one JSON document when the service command exits with %i', async (code) => {
-  room.programCode = code;
+  fixture.programCode = code;
   expect(JSON.parse((await cluster('start --all --json')).out)).toMatchObject({ status: { code } });
 });

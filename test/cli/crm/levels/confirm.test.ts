@@ -5,24 +5,24 @@ import { runCrm } from '../../../../src/cli/crm/crm.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
-let room: ShellFixture;
+let fixture: ShellFixture;
 let within: number | undefined;
 beforeEach(() => {
-  room = new ShellFixture();
+  fixture = new ShellFixture();
   within = undefined;
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 /** Runs a command against a fake live CIB that supports unconfirmed commits. */
 async function crm(argv: readonly string[], input = ''): Promise<CrmResult> {
-  const said = { out: '', error: '' };
-  const file = cibFile(room.cib);
-  const system = room.systemAccess(
+  const result = { out: '', error: '' };
+  const file = cibFile(fixture.cib);
+  const system = fixture.systemAccess(
     (text) => {
-      said.out += text;
+      result.out += text;
     },
     (text) => {
-      said.error += text;
+      result.error += text;
     },
     [input],
   );
@@ -44,13 +44,13 @@ async function crm(argv: readonly string[], input = ''): Promise<CrmResult> {
         return success({ version: '0.2.0' });
       },
     });
-  return { code: await runCrm(argv, { ...system, openCib }), ...said };
+  return { code: await runCrm(argv, { ...system, openCib }), ...result };
 }
 
 it('leaves the deadline to the cluster, and sends the confirmation to it', async () => {
   const committed = await crm(['configure'], 'primitive a Dummy\ncommit --confirm 60s\n');
   expect(committed).toMatchObject({ code: 0, out: expect.stringContaining('"crm confirm", on either node') });
-  expect([within, room.started]).toEqual([60_000, []]);
+  expect([within, fixture.started]).toEqual([60_000, []]);
   expect(await crm(['configure', 'confirm'])).toMatchObject({ code: 0, out: 'Confirmed: the change stays.\n' });
   expect((await crm(['confirm'])).code).toBe(1);
 });

@@ -6,28 +6,28 @@ import type { CibCommitted } from '../../../../src/client/cib-source.ts';
 import { success } from '../../../../src/core/base/result.ts';
 import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
-let room: ShellFixture;
+let fixture: ShellFixture;
 /** The `target-role` values in each commit. */
 let roles: string[];
 beforeEach(async () => {
-  room = new ShellFixture();
+  fixture = new ShellFixture();
   roles = [];
-  await room.crm(
+  await fixture.crm(
     ['configure'],
     'property stonith-enabled=false\nnode 1: alpha\nnode 2: beta\nprimitive a Dummy\nprimitive b Dummy meta target-role=Started\n',
   );
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
 async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promise<CrmResult> {
-  const said = { out: '', error: '' };
-  const file = cibFile(room.cib);
-  const system = room.systemAccess(
+  const result = { out: '', error: '' };
+  const file = cibFile(fixture.cib);
+  const system = fixture.systemAccess(
     (text) => {
-      said.out += text;
+      result.out += text;
     },
     (text) => {
-      said.error += text;
+      result.error += text;
     },
   );
   const found = (id: string, isStopped: boolean) =>
@@ -57,20 +57,20 @@ async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promi
         return done.ok ? success({ ...done.value, ...about }) : done;
       },
     });
-  return { code: await runCrm(argv, { ...system, openCib }), ...said };
+  return { code: await runCrm(argv, { ...system, openCib }), ...result };
 }
 
 const notice = 'Only this node has it.';
 
 it('stops all named resources and restores their roles, without waiting, if the peer is up but lacks the commit', async () => {
-  const said = await crm(['resource', 'restart', 'a', 'b'], { notice, isHeldUp: true });
-  expect(said).toMatchObject({ code: 1, error: expect.stringContaining(notice) });
+  const result = await crm(['resource', 'restart', 'a', 'b'], { notice, isHeldUp: true });
+  expect(result).toMatchObject({ code: 1, error: expect.stringContaining(notice) });
   expect(roles).toEqual(['Stopped,Stopped', 'Started']);
 });
 
 it('restarts on a node that is alone', async () => {
-  const said = await crm(['resource', 'restart', 'a'], { notice });
-  expect(said).toMatchObject({ code: 0, out: 'Restarted: a.\n', error: expect.stringContaining(notice) });
+  const result = await crm(['resource', 'restart', 'a'], { notice });
+  expect(result).toMatchObject({ code: 0, out: 'Restarted: a.\n', error: expect.stringContaining(notice) });
 });
 
 it('prints one JSON document, after the wait', async () => {

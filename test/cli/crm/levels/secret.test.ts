@@ -2,17 +2,17 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type CrmResult, ShellFixture } from '../shell-fixture.ts';
 
-let room: ShellFixture;
+let fixture: ShellFixture;
 beforeEach(async () => {
-  room = new ShellFixture();
-  await room.crm(
+  fixture = new ShellFixture();
+  await fixture.crm(
     ['configure'],
     'node 1: alpha\nnode 2: beta\nprimitive st stonith:fence_ipmilan params password="lrm://"\n',
   );
 });
-afterEach(() => room.remove());
+afterEach(() => fixture.remove());
 
-const crm = (line: string): Promise<CrmResult> => room.crm(line.split(' '));
+const crm = (line: string): Promise<CrmResult> => fixture.crm(line.split(' '));
 
 it('sets, shows and deletes a password', async () => {
   expect((await crm('resource secret st show password')).error).toContain('unstash password');

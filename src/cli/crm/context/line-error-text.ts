@@ -15,8 +15,8 @@ export interface LineSource {
 /** A longer excerpt would wrap in a terminal, and the underline would no longer match it. */
 const maxColumns = 160;
 
-export function faultText({ message, at, length = 1, hint }: LineError, { file, line }: LineSource): string {
-  const part = at === undefined ? undefined : line.parts.findLast((each) => each.at <= at);
+export function lineErrorText({ message, at, length = 1, hint }: LineError, { file, line }: LineSource): string {
+  const part = at === undefined ? undefined : line.parts.findLast((candidate) => candidate.at <= at);
   const first = line.parts[0]?.line;
   const head = `ERROR: ${file === undefined || first === undefined ? '' : `${first}: `}${message}\n`;
   const lines: string[] = [];
@@ -24,21 +24,21 @@ export function faultText({ message, at, length = 1, hint }: LineError, { file, 
     const column = Math.min(at - part.at, part.text.length);
     const from = column > maxColumns - 40 ? column - 40 : 0;
     const shown = part.text.slice(from, from + maxColumns).replaceAll('\t', ' ');
-    const marks = `^${'~'.repeat(Math.max(0, Math.min(length, shown.length - (column - from)) - 1))}`;
+    const underline = `^${'~'.repeat(Math.max(0, Math.min(length, shown.length - (column - from)) - 1))}`;
     const margin = file === undefined ? '' : `${part.line} | `;
     if (file !== undefined) lines.push(`${file}:${part.line}:${column + 1}`);
     lines.push(
       `${margin}${shown}`,
-      `${file === undefined ? '' : `${' '.repeat(margin.length - 2)}| `}${' '.repeat(column - from)}${marks}`,
+      `${file === undefined ? '' : `${' '.repeat(margin.length - 2)}| `}${' '.repeat(column - from)}${underline}`,
     );
   }
   if (hint !== undefined) lines.push(hint);
-  return head + lines.map((each) => `  ${each}\n`).join('');
+  return head + lines.map((candidate) => `  ${candidate}\n`).join('');
 }
 
 /** Returns the same information as fields for the JSON output. */
-export function faultData({ message, at, length, hint }: LineError, { file, line }: LineSource): object {
-  const part = at === undefined ? line.parts[0] : line.parts.findLast((each) => each.at <= at);
+export function lineErrorData({ message, at, length, hint }: LineError, { file, line }: LineSource): object {
+  const part = at === undefined ? line.parts[0] : line.parts.findLast((candidate) => candidate.at <= at);
   return {
     ...(file === undefined ? {} : { file }),
     ...(part === undefined ? {} : { line: part.line }),
