@@ -1,4 +1,4 @@
-# Alert rules for Prometheus: rule_files in prometheus.yml. They read what `pairbeat serve` gives out on both nodes.
+# Alert rules for Prometheus; list this file under rule_files in prometheus.yml. They use the metrics of `pairbeat serve` on both nodes.
 groups:
   - name: pairbeat
     rules:

@@ -1,3 +1,8 @@
+/**
+ * Builds the `boot` event, which the driver feeds to the node machine as its first event. It carries everything that a
+ * starting daemon knows about the past: the agent host's greeting, which lists the resources that already run, and the
+ * records of earlier daemons.
+ */
 import type { NetworkReachability } from '../../core/network/reachability.ts';
 import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';

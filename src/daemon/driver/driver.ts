@@ -1,3 +1,11 @@
+/**
+ * The driver is the daemon's main loop around the pure core. It feeds events to the core, one at a time, and has the
+ * resulting effects executed in order (`effect-executor.ts`). Log lines, hooks and pings are deferred until nothing
+ * else is pending (`deferred-effects.ts`). The driver makes no decisions of its own.
+ *
+ * Any exception here means a broken invariant. The daemon then logs it and exits, the guardian in the agent host
+ * releases this node's resources, and the peer takes over (S19, defined failure).
+ */
 import {
   type EffectSink,
   type Engine,
