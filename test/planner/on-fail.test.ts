@@ -38,15 +38,15 @@ describe('a monitor that fails, with on-fail', () => {
     ['stop', ['stop node1'], {}],
     ['standby', ['stop node1', 'start node2'], {}],
     ['fence', ['fence node1', 'start node2'], fenced],
-  ])('%s', (word, wanted, options) => {
-    expect(planFor(word, 'running', present, options)).toEqual(wanted);
+  ])('%s', (onFailValue, wanted, options) => {
+    expect(planFor(onFailValue, 'running', present, options)).toEqual(wanted);
   });
 });
 
 it.each(['fence', 'standby', 'stop', 'restart'])(
   'a manually set fail count has no effect by itself, with on-fail=%s',
-  (word) => {
-    expect(planFor(word, 'running', { exitCode: 0, count: 1 }, { 'stonith-enabled': 'true' })).toEqual([]);
+  (onFailValue) => {
+    expect(planFor(onFailValue, 'running', { exitCode: 0, count: 1 }, { 'stonith-enabled': 'true' })).toEqual([]);
   },
 );
 

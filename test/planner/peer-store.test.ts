@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { PeerStore } from '../../src/planner/peer-store.ts';
 
-function besideSilentPeer() {
+function withSilentPeer() {
   const timers = new Set<() => void>();
   const greetings: Uint8Array[] = [];
   const store = { state: { apart: { fenced: false, quorum: false, held: 0 } }, handle: () => undefined };
@@ -22,8 +22,8 @@ function besideSilentPeer() {
 
 describe('the store of the peer', () => {
   it('gets a hello until it replies, and no extra ones after a restart', () => {
-    const { peer, sees, greetsAgain, greetings } = besideSilentPeer();
-    for (const life of ['1', '2', '3']) sees(life);
+    const { peer, sees, greetsAgain, greetings } = withSilentPeer();
+    for (const incarnation of ['1', '2', '3']) sees(incarnation);
     expect([greetsAgain(), greetsAgain()]).toEqual([1, 1]);
     peer.receive(greetings[0]!);
     expect(greetsAgain()).toBe(0);
@@ -32,10 +32,10 @@ describe('the store of the peer', () => {
   it.each([
     ['has gone', '', true],
     ['has a weak key', '1', false],
-  ])('gets no more hellos when its node %s', (_, life, isStrong) => {
-    const { sees, greetsAgain } = besideSilentPeer();
+  ])('gets no more hellos when its node %s', (_, incarnation, isStrong) => {
+    const { sees, greetsAgain } = withSilentPeer();
     sees('1');
-    sees(life, isStrong);
+    sees(incarnation, isStrong);
     expect(greetsAgain()).toBe(0);
   });
 });

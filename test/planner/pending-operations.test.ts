@@ -12,8 +12,8 @@ const stateful = `<clone id="c"><meta_attributes id="m"><nvpair id="p" name="pro
 function viewsOf(resources: string, states: Record<string, CrmPresence>, underWay: CrmNode['underWay'] = {}) {
   const cib = cibOf(resources);
   const planService = new PlanService(cib, environment);
-  const told = planService.withStatus(cib, ask(node('node1', states, { underWay }), node('node2', {})), nowS);
-  return statusView(readClusterState(told, environment)).resources.flatMap(primitivesIn);
+  const withStatus = planService.withStatus(cib, ask(node('node1', states, { underWay }), node('node2', {})), nowS);
+  return statusView(readClusterState(withStatus, environment)).resources.flatMap(primitivesIn);
 }
 
 const shown = (...question: Parameters<typeof viewsOf>) =>

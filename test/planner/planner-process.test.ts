@@ -15,12 +15,16 @@ const dummy = (id: string): string => `<primitive id="${id}" class="ocf" provide
 it('saves the configuration for a restarted daemon, readable only by its owner', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   writeFileSync(join(folder, 'cib.xml'), cib(dummy('web')));
-  const told: FromPlanner[] = [];
-  const planner = new PlannerProcess(createPlainFiles(folder), { node: 'node1' }, (message) => void told.push(message));
+  const messages: FromPlanner[] = [];
+  const planner = new PlannerProcess(
+    createPlainFiles(folder),
+    { node: 'node1' },
+    (message) => void messages.push(message),
+  );
   await planner.open();
   const serving = planner.handle({ type: 'serve', runDir: folder, access: { users: [], groups: [] } as never });
   const last = lastConfigured(folder);
-  expect(told).toEqual([{ type: 'configured', configured: last }]);
+  expect(messages).toEqual([{ type: 'configured', configured: last }]);
   const [file] = readdirSync(folder).filter((name) => name.startsWith('crm-'));
   expect(statSync(join(folder, file!)).mode & 0o777).toBe(0o600);
   writeFileSync(join(folder, file!), '{"format":2,"configured":{}}');
@@ -42,8 +46,15 @@ it('removes the saved configuration if the current one cannot be written', () =>
 it('sends the configuration before any problem, because the daemon starts with the first message', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   writeFileSync(join(folder, 'cib.xml'), cib(`${dummy('web')}<bundle id="all"><docker image="httpd"/></bundle>`));
-  const told: FromPlanner[] = [];
-  await new PlannerProcess(createPlainFiles(folder), { node: 'node1' }, (message) => void told.push(message)).open();
+  const messages: FromPlanner[] = [];
+  await new PlannerProcess(
+    createPlainFiles(folder),
+    { node: 'node1' },
+    (message) => void messages.push(message),
+  ).open();
   rmSync(folder, { recursive: true });
-  expect(told).toMatchObject([{ type: 'configured' }, { type: 'problem', problem: { code: 'crm-left-out-bundle' } }]);
+  expect(messages).toMatchObject([
+    { type: 'configured' },
+    { type: 'problem', problem: { code: 'crm-left-out-bundle' } },
+  ]);
 });

@@ -41,9 +41,9 @@ function files(texts: Readonly<Record<string, string>> = {}): string {
 
 async function ask(directory: string, question: Partial<ProveQuestion>): Promise<ProveReport & ProveStory> {
   const { signal } = new AbortController();
-  const said = await proveDirectory(directory, { seeds: 70, signal, onProgress: () => {}, ...question });
-  expect(said.ok ? undefined : said.problem).toBeUndefined();
-  return (said as unknown as { readonly value: ProveReport & ProveStory }).value;
+  const result = await proveDirectory(directory, { seeds: 70, signal, onProgress: () => {}, ...question });
+  expect(result.ok ? undefined : result.problem).toBeUndefined();
+  return (result as unknown as { readonly value: ProveReport & ProveStory }).value;
 }
 
 /** The report for the files above, computed once. */
@@ -112,12 +112,12 @@ describe('one seed', () => {
   it('gives the same timeline every time, with the configured names', async () => {
     const directory = files();
     const { seed, longestSeconds, failure } = plain.ranTwice.find(({ kind }) => kind === 'every-network-cut')!;
-    const told = await ask(directory, { story: seed });
-    expect(told).toMatchObject({ failure, ranTwiceSeconds: longestSeconds });
-    const text = told.story.join('\n');
+    const timeline = await ask(directory, { story: seed });
+    expect(timeline).toMatchObject({ failure, ranTwiceSeconds: longestSeconds });
+    const text = timeline.story.join('\n');
     expect(text).toMatch(/192\.168\.1\.100\/24\/eth0 runs on alpha AND beta/);
     expect(text).not.toMatch(/node[12]/);
-    expect(await ask(directory, { story: seed })).toEqual(told);
+    expect(await ask(directory, { story: seed })).toEqual(timeline);
   });
 });
 
@@ -148,8 +148,8 @@ describe('files that cannot be tried', () => {
     ['nothing to run', () => files({ haresources: '# nothing yet\n' }), 'prove-no-groups', 0],
   ])('%s is refused at once', async (_what, make, code, findings) => {
     const { signal } = new AbortController();
-    const said = await proveDirectory(make(), { seeds: 1_000_000, signal, onProgress: () => expect.unreachable() });
-    expect(said).toMatchObject({ ok: false, problem: { code } });
-    expect(said.ok ? 0 : said.findings.length).toBeGreaterThanOrEqual(findings);
+    const result = await proveDirectory(make(), { seeds: 1_000_000, signal, onProgress: () => expect.unreachable() });
+    expect(result).toMatchObject({ ok: false, problem: { code } });
+    expect(result.ok ? 0 : result.findings.length).toBeGreaterThanOrEqual(findings);
   });
 });

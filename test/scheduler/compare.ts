@@ -45,8 +45,8 @@ export function operationKey(entry: TransitionEntry): string {
 
 function placements(answer: SimulationReport): string[] {
   return Object.entries(answer.revised.resources).map(([id, places]) => {
-    const words = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
-    return `${id}: ${words.length === 0 ? 'stopped' : words.sort().join(', ')}`;
+    const phrases = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
+    return `${id}: ${phrases.length === 0 ? 'stopped' : phrases.sort().join(', ')}`;
   });
 }
 

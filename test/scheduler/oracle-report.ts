@@ -35,12 +35,12 @@ function nodeStates(status: Element | undefined): Record<string, string> {
   const states: Record<string, string> = {};
   for (const node of childrenNamed(childNamed(status, 'nodes'), 'node')) {
     const is = (name: string): boolean => node.attributes[name] === 'true';
-    const words = [is('online') ? 'online' : 'offline'];
+    const flags = [is('online') ? 'online' : 'offline'];
     for (const flag of ['standby', 'standby_onfail', 'maintenance', 'pending', 'unclean'])
-      if (is(flag)) words.push(flag);
+      if (is(flag)) flags.push(flag);
     const health = node.attributes['health'] ?? 'green';
-    if (health !== 'green') words.push(`health-${health}`);
-    states[node.attributes['name'] ?? ''] = words.join('+');
+    if (health !== 'green') flags.push(`health-${health}`);
+    states[node.attributes['name'] ?? ''] = flags.join('+');
   }
   return sorted(states);
 }

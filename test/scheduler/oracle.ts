@@ -13,7 +13,7 @@ import type { SimulationReport } from './report-types.ts';
 export type OracleAnswer =
   | { kind: 'answer'; answer: SimulationReport }
   /** `invalid`: the CIB was refused. `loop`: the transition could not be executed. `abort`: the program died. */
-  | { kind: 'rejected'; why: 'invalid' | 'loop' | 'abort' | 'timeout'; words: string };
+  | { kind: 'rejected'; why: 'invalid' | 'loop' | 'abort' | 'timeout'; message: string };
 
 /** `PAIRBEAT_CRM_SIMULATE` names another version: 2.1.5 and 3.0 differ here and there. */
 const program = process.env['PAIRBEAT_CRM_SIMULATE'] ?? '/usr/sbin/crm_simulate';
@@ -54,15 +54,15 @@ async function askAfresh(xml: string, now: string | undefined): Promise<OracleAn
     writeFileSync(file, xml);
     const when = now === undefined ? [] : ['-t', now];
     const { status, signal, out, err } = await run(['-x', file, '-S', ...when, '--output-as=xml'], folder);
-    const words = err
+    const message = err
       .split('\n')
       .filter((line) => /error|warning|crit/.test(line))
       .slice(0, 5)
       .join('\n');
-    if (signal === 'SIGKILL') return { kind: 'rejected', why: 'timeout', words };
-    if (signal !== null || status === null) return { kind: 'rejected', why: 'abort', words };
-    if (/Transition failed|invalid transition/i.test(out + err)) return { kind: 'rejected', why: 'loop', words };
-    if (status !== 0 || !out.includes('<revised_cluster_status')) return { kind: 'rejected', why: 'invalid', words };
+    if (signal === 'SIGKILL') return { kind: 'rejected', why: 'timeout', message };
+    if (signal !== null || status === null) return { kind: 'rejected', why: 'abort', message };
+    if (/Transition failed|invalid transition/i.test(out + err)) return { kind: 'rejected', why: 'loop', message };
+    if (status !== 0 || !out.includes('<revised_cluster_status')) return { kind: 'rejected', why: 'invalid', message };
     return { kind: 'answer', answer: readReport(out) };
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -73,7 +73,7 @@ async function main(folder: string): Promise<void> {
 async function answerTo(one: SchedulerCase): Promise<SimulationReport | string> {
   if (!values.oracle) return askProduct(one.xml, caseNowS(one));
   const answer = await askOracle(inOlderVocabulary(one.xml), one.now);
-  return answer.kind === 'answer' ? answer.answer : `crm_simulate refuses it (${answer.why}) ${answer.words}`;
+  return answer.kind === 'answer' ? answer.answer : `crm_simulate refuses it (${answer.why}) ${answer.message}`;
 }
 
 function failureOf(one: SchedulerCase, found: Comparison | string): Failing | undefined {

@@ -17,7 +17,7 @@ async function showAnswers(xml: string, nowS: number): Promise<void> {
   console.log(xml);
   const expected = await askOracle(xml, oracleTime(nowS));
   if (expected.kind === 'rejected') {
-    console.log(`crm_simulate refuses it (${expected.why})\n${expected.words}`);
+    console.log(`crm_simulate refuses it (${expected.why})\n${expected.message}`);
     return;
   }
   console.log(`crm_simulate: ${JSON.stringify(expected.answer, undefined, 1)}`);

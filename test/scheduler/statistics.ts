@@ -21,7 +21,7 @@ export function summary(resolutions: readonly Verdict[]): string {
   const listed = asked.filter(({ onlyListed }) => onlyListed === true).length;
   const refused = countBy(resolutions.filter(({ kind }) => kind === 'refused').map(({ detail }) => detail));
   const lines = [
-    `${resolutions.length} CIBs; crm_simulate refuses ${resolutions.length - asked.length} (${words(refused)})`,
+    `${resolutions.length} CIBs; crm_simulate refuses ${resolutions.length - asked.length} (${countsText(refused)})`,
     `of the other ${asked.length} agree ${share(agree, asked.length)}, on the operations of the transition too ${share(strict, asked.length)}; nothing to do in ${share(asked.filter(({ idle }) => idle).length, asked.length)}`,
     `beside those that agree ${share(listed, asked.length)} differ only in what crm_simulate lists as running after its stop`,
   ];
@@ -52,7 +52,7 @@ function share(count: number, of: number): string {
   return `${count} (${((100 * count) / Math.max(1, of)).toFixed(1)} %)`;
 }
 
-function words(counts: readonly (readonly [string, number])[]): string {
+function countsText(counts: readonly (readonly [string, number])[]): string {
   return counts.map(([name, count]) => `${name} ${count}`).join(', ');
 }
 

@@ -21,9 +21,9 @@ const calls = () => readFileSync(join(directory, 'calls'), 'utf8').trimEnd().spl
 
 it('gets each metric under a name of its own', async () => {
   const daemon = await startFakeDaemon({ status: success(healthy) });
-  const told = await sendToGanglia({ runDir: daemon.runDir, program, everySeconds: 60 });
+  const sent = await sendToGanglia({ runDir: daemon.runDir, program, everySeconds: 60 });
   await daemon.end();
-  expect(told).toEqual(success(calls().length));
+  expect(sent).toEqual(success(calls().length));
   const names = calls().map((call) => /--name=(\S+)/.exec(call)![1]!);
   expect(new Set(names).size).toBe(names.length);
   expect(names.every((name) => /^[\w.-]+$/.test(name))).toBe(true);

@@ -14,12 +14,12 @@ import type {
   Role,
 } from '../../../src/core/scheduler/model.ts';
 
-export interface Wanted {
+export interface PrimitiveSpec {
   id: string;
   /** `one`, `one*` where it failed, `one+` promoted; several separated by spaces. */
   runs?: string;
   /** The assignment: `one`, or `one+` for promoted. Without it, the resource is to be stopped. */
-  seat?: string;
+  assignment?: string;
   options?: Partial<ResourceOptions>;
   /** Seconds between monitors. */
   monitor?: number;
@@ -75,19 +75,19 @@ export class Scene {
     });
   }
 
-  primitive(wanted: Wanted): Primitive {
-    const primitive = this.#primitive(wanted);
+  primitive(spec: PrimitiveSpec): Primitive {
+    const primitive = this.#primitive(spec);
     this.resources.push(primitive);
     return primitive;
   }
 
-  group(id: string, ...members: Wanted[]): Group {
+  group(id: string, ...members: PrimitiveSpec[]): Group {
     const group = this.#group(id, members);
     this.resources.push(group);
     return group;
   }
 
-  clone(id: string, more: Partial<Clone>, ...instances: (Wanted | Wanted[])[]): Clone {
+  clone(id: string, more: Partial<Clone>, ...instances: (PrimitiveSpec | PrimitiveSpec[])[]): Clone {
     const made = instances.map((instance, index) =>
       Array.isArray(instance) ? this.#group(`${id}-group:${index}`, instance) : this.#primitive(instance),
     );
@@ -178,8 +178,8 @@ export class Scene {
     return found;
   }
 
-  #group(id: string, wanted: readonly Wanted[]): Group {
-    const members = wanted.map((member) => this.#primitive(member));
+  #group(id: string, spec: readonly PrimitiveSpec[]): Group {
+    const members = spec.map((member) => this.#primitive(member));
     const base = {
       kind: 'group' as const,
       id,
@@ -192,7 +192,7 @@ export class Scene {
     return group;
   }
 
-  #primitive({ id, runs = '', seat: assignment = '', options, monitor, unknownOn = '' }: Wanted): Primitive {
+  #primitive({ id, runs = '', assignment = '', options, monitor, unknownOn = '' }: PrimitiveSpec): Primitive {
     const active = runs
       .split(' ')
       .filter(Boolean)

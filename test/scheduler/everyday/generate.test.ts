@@ -13,8 +13,8 @@ test('the same seed makes the same bytes, and hardly two seeds the same', () => 
 test('every kind of service, of event and of peer occurs', () => {
   const titles = subjects.map(({ title }) => title);
   for (const { title } of services) expect(titles.some((each) => each.includes(title))).toBe(true);
-  for (const words of ['is lost,', 'shuts down', 'fails with 5', 'moved away', 'peer boots', 'peer is lost'])
-    expect(titles.filter((each) => each.includes(words)).length).toBeGreaterThan(3);
+  for (const phrase of ['is lost,', 'shuts down', 'fails with 5', 'moved away', 'peer boots', 'peer is lost'])
+    expect(titles.filter((each) => each.includes(phrase)).length).toBeGreaterThan(3);
 });
 
 test('ids of the configuration are unique', () => {

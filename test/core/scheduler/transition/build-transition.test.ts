@@ -26,8 +26,8 @@ function steps({ facts: cluster, placement }: Situation): string[] {
 
 test('a failed resource restarts, and so do its dependents', () => {
   const scene = new Scene('one', 'two');
-  const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
-  const b = scene.primitive({ id: 'b', runs: 'one', seat: 'one' });
+  const a = scene.primitive({ id: 'a', runs: 'one*', assignment: 'one' });
+  const b = scene.primitive({ id: 'b', runs: 'one', assignment: 'one' });
   scene.order('o', a, b);
   expect(actions(scene.end())).toBe('recover a one, restart b one');
   expect(steps(scene.end())).toEqual(['stop b one', 'stop a one', 'start a one', 'start b one']);
@@ -35,8 +35,8 @@ test('a failed resource restarts, and so do its dependents', () => {
 
 test('the failure of a dependent does not affect the resource that it is ordered after', () => {
   const scene = new Scene('one', 'two');
-  const a = scene.primitive({ id: 'a', runs: 'one', seat: 'one' });
-  const b = scene.primitive({ id: 'b', runs: 'one*', seat: 'one' });
+  const a = scene.primitive({ id: 'a', runs: 'one', assignment: 'one' });
+  const b = scene.primitive({ id: 'b', runs: 'one*', assignment: 'one' });
   scene.order('o', a, b);
   expect(actions(scene.end())).toBe('recover b one');
 });
@@ -48,7 +48,7 @@ test('a resource stops, or does not start, without the resource that it is order
   ] as const) {
     const scene = new Scene('one', 'two');
     const a = scene.primitive({ id: 'a' });
-    const b = scene.primitive({ id: 'b', runs, seat: 'one' });
+    const b = scene.primitive({ id: 'b', runs, assignment: 'one' });
     scene.order('o', a, b);
     expect(actions(scene.end())).toBe(expected);
   }
@@ -57,8 +57,8 @@ test('a resource stops, or does not start, without the resource that it is order
 test('an order for one direction, or an optional one, moves nothing that runs', () => {
   for (const more of [{ symmetrical: false }, { kind: 'optional' as const }]) {
     const scene = new Scene('one', 'two');
-    const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
-    const b = scene.primitive({ id: 'b', runs: 'one', seat: 'one' });
+    const a = scene.primitive({ id: 'a', runs: 'one*', assignment: 'one' });
+    const b = scene.primitive({ id: 'b', runs: 'one', assignment: 'one' });
     scene.order('o', a, b, more);
     expect(actions(scene.end())).toBe('recover a one');
   }
@@ -68,9 +68,9 @@ test('a group restarts from the failed member onwards', () => {
   const scene = new Scene('one', 'two');
   scene.group(
     'g',
-    { id: 'a', runs: 'one', seat: 'one' },
-    { id: 'b', runs: 'one*', seat: 'one' },
-    { id: 'c', runs: 'one', seat: 'one' },
+    { id: 'a', runs: 'one', assignment: 'one' },
+    { id: 'b', runs: 'one*', assignment: 'one' },
+    { id: 'c', runs: 'one', assignment: 'one' },
   );
   expect(actions(scene.end())).toBe('recover b one, restart c one');
   expect(steps(scene.end())).toEqual([
@@ -91,8 +91,8 @@ test('a member that cannot be stopped blocks the stops of the earlier members', 
   scene.group(
     'g',
     { id: 'a', runs: 'one' },
-    { id: 'b', runs: 'one', seat: 'one', options: unmanaged },
-    { id: 'c', runs: 'one', seat: 'one' },
+    { id: 'b', runs: 'one', assignment: 'one', options: unmanaged },
+    { id: 'c', runs: 'one', assignment: 'one' },
   );
   expect(actions(scene.end())).toBe('stop a one blocked, stop c one');
 });
@@ -103,14 +103,19 @@ test('a clone affects a primitive only through the instance on its node, and ano
     [true, 'recover p:1 two, restart q:1 two'],
   ] as const) {
     const scene = new Scene('one', 'two');
-    const p = scene.clone('ps', {}, { id: 'p:0', runs: 'one', seat: 'one' }, { id: 'p:1', runs: 'two*', seat: 'two' });
+    const p = scene.clone(
+      'ps',
+      {},
+      { id: 'p:0', runs: 'one', assignment: 'one' },
+      { id: 'p:1', runs: 'two*', assignment: 'two' },
+    );
     const q = scene.clone(
       'qs',
       { interleave },
-      { id: 'q:0', runs: 'one', seat: 'one' },
-      { id: 'q:1', runs: 'two', seat: 'two' },
+      { id: 'q:0', runs: 'one', assignment: 'one' },
+      { id: 'q:1', runs: 'two', assignment: 'two' },
     );
-    const r = scene.primitive({ id: 'r', runs: 'one', seat: 'one' });
+    const r = scene.primitive({ id: 'r', runs: 'one', assignment: 'one' });
     scene.order('o', p, q);
     scene.order('o2', p, r);
     expect(actions(scene.end())).toBe(expected);
@@ -123,10 +128,10 @@ test('the promoted role moves by a demotion and a promotion', () => {
   const p = scene.clone(
     'ps',
     promotable,
-    { id: 'p:0', runs: 'one', seat: 'one+' },
-    { id: 'p:1', runs: 'two+', seat: 'two' },
+    { id: 'p:0', runs: 'one', assignment: 'one+' },
+    { id: 'p:1', runs: 'two+', assignment: 'two' },
   );
-  const r = scene.primitive({ id: 'r', runs: 'two', seat: 'one' });
+  const r = scene.primitive({ id: 'r', runs: 'two', assignment: 'one' });
   scene.order('o', p, r, { firstAction: 'promote' });
   expect(actions(scene.end())).toBe('promote p:0 one, demote p:1 two, move r two one');
   expect(steps(scene.end())).toEqual([
@@ -143,7 +148,7 @@ test('the promoted role moves by a demotion and a promotion', () => {
 
 test('the resources of a lost node start after it is fenced', () => {
   const scene = new Scene('one', { name: 'two', online: false, unclean: true, fence: { rule: 'lost' } });
-  scene.primitive({ id: 'a', runs: 'two', seat: 'one' });
+  scene.primitive({ id: 'a', runs: 'two', assignment: 'one' });
   expect(actions(scene.end())).toBe('fence two, move a two one');
   expect(steps(scene.end())).toEqual(['fence two', 'a_stop_0', 'start a one']);
   expect(actions(scene.end({ canFence: false }))).toBe('stop a two blocked');
@@ -155,8 +160,8 @@ test('a resource does not migrate if the resource that it is ordered after stops
     [false, 'move a one two, move b one two'],
   ] as const) {
     const scene = new Scene('one', 'two');
-    const a = scene.primitive({ id: 'a', runs: 'one', seat: 'two', options: { allowMigrate } });
-    const b = scene.primitive({ id: 'b', runs: 'one', seat: 'two', options: { allowMigrate: true } });
+    const a = scene.primitive({ id: 'a', runs: 'one', assignment: 'two', options: { allowMigrate } });
+    const b = scene.primitive({ id: 'b', runs: 'one', assignment: 'two', options: { allowMigrate: true } });
     scene.order('o', a, b);
     expect(actions(scene.end())).toBe(expected);
   }
@@ -164,7 +169,7 @@ test('a resource does not migrate if the resource that it is ordered after stops
 
 test('a resource is probed everywhere before it starts, and monitored afterwards', () => {
   const scene = new Scene('one', 'two');
-  scene.primitive({ id: 'a', seat: 'one', unknownOn: 'one two', monitor: 10 });
+  scene.primitive({ id: 'a', assignment: 'one', unknownOn: 'one two', monitor: 10 });
   expect(steps(scene.end())).toEqual(['monitor a one', 'monitor a two', 'start a one', 'monitor a one']);
 });
 
@@ -174,21 +179,21 @@ test('with require-all=false, any one resource is enough, and none of them resta
     ['', 'recover a one'],
   ] as const) {
     const scene = new Scene('one', 'two');
-    const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
-    const b = scene.primitive({ id: 'b', runs: assignment, seat: assignment });
-    const c = scene.primitive({ id: 'c', runs: 'one', seat: 'one' });
+    const a = scene.primitive({ id: 'a', runs: 'one*', assignment: 'one' });
+    const b = scene.primitive({ id: 'b', runs: assignment, assignment });
+    const c = scene.primitive({ id: 'c', runs: 'one', assignment: 'one' });
     scene.order('o', [a, b], c);
     expect(actions(scene.end())).toBe(expected);
   }
   const scene = new Scene('one', 'two');
-  const c = scene.primitive({ id: 'c', runs: 'one', seat: 'one' });
+  const c = scene.primitive({ id: 'c', runs: 'one', assignment: 'one' });
   scene.order('o', [scene.primitive({ id: 'a' }), scene.primitive({ id: 'b' })], c);
   expect(actions(scene.end())).toBe('stop c one');
 });
 
 test('a cycle of orders is found, with the actions that wait for each other', () => {
   const scene = new Scene('one', 'two');
-  const [a, b] = [scene.primitive({ id: 'a', seat: 'one' }), scene.primitive({ id: 'b', seat: 'one' })];
+  const [a, b] = [scene.primitive({ id: 'a', assignment: 'one' }), scene.primitive({ id: 'b', assignment: 'one' })];
   scene.order('o', a, b);
   scene.order('p', b, a);
   const { facts: cluster, placement } = scene.end();
