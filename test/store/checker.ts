@@ -31,10 +31,10 @@ interface Asked {
   readonly node: StoreNode;
   readonly token: string;
   readonly parent: string;
-  readonly standing: PrecedenceFacts;
+  readonly precedence: PrecedenceFacts;
   /** How often the node had met its peer by then, or undefined if the peer was a member. */
   readonly aloneAfter: number | undefined;
-  readonly life: number;
+  readonly incarnation: number;
 }
 
 /** The number of newer versions after which an old one may have left the ring of 64. */
@@ -71,9 +71,9 @@ export class StoreChecker {
       node,
       token,
       parent,
-      standing: node.precedence,
+      precedence: node.precedence,
       aloneAfter: aloneAfter(node),
-      life: node.incarnation,
+      incarnation: node.incarnation,
     });
     return this.#ids;
   }
@@ -94,7 +94,7 @@ export class StoreChecker {
   died(node: StoreNode): void {
     this.#judged.delete(node);
     for (const [id, asked] of this.#asked)
-      if (asked.node === node && asked.life === node.incarnation) this.#asked.delete(id);
+      if (asked.node === node && asked.incarnation === node.incarnation) this.#asked.delete(id);
   }
 
   started(node: StoreNode, loaded: Loaded): void {
@@ -159,7 +159,7 @@ export class StoreChecker {
   }
 
   /** Checks that a version has the requested parent, and the precedence facts of a node that committed alone. */
-  #isAsAsked(entry: VersionEntry, { node, parent, standing: precedence, aloneAfter: before }: Asked): void {
+  #isAsAsked(entry: VersionEntry, { node, parent, precedence, aloneAfter: before }: Asked): void {
     if (entry.parent !== parent) this.object('based on the current one', `${versionText(entry.version)} is not`);
     // A fact may have changed while the write was in progress.
     const quorum = precedence.quorum && node.precedence.quorum;
@@ -318,10 +318,10 @@ function isAfter(version: Version, common: Version | undefined): boolean {
   return common === undefined || compareVersions(version, common) > 0;
 }
 
-function strength(standings: readonly PrecedenceFacts[]): readonly number[] {
+function strength(facts: readonly PrecedenceFacts[]): readonly number[] {
   return [
-    standings.some(({ fenced }) => fenced) ? 1 : 0,
-    standings.some(({ quorum }) => quorum) ? 1 : 0,
-    Math.max(0, ...standings.map(({ held }) => held)),
+    facts.some(({ fenced }) => fenced) ? 1 : 0,
+    facts.some(({ quorum }) => quorum) ? 1 : 0,
+    Math.max(0, ...facts.map(({ held }) => held)),
   ];
 }

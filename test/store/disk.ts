@@ -4,21 +4,20 @@
  * It executes the steps of the product's own file procedures (src/io/files/plain-files.ts) on the simulator's disk
  * model, each after a random delay. The power can fail, or the process die, between any two steps.
  */
-import type { Result } from '../../src/core/base/result.ts';
-import type { FileAnswer, FileProcedure, FileStep } from '../../src/io/files/file-procedure.ts';
-import type { DiskFaults } from '../../src/simulator/world/disk.ts';
-import { DiskModel, fileError } from '../../src/simulator/world/disk-model.ts';
-import type { Draw } from '../../src/simulator/world/draw.ts';
 
-export const failures = ['ENOSPC', 'EIO at fsync', 'EIO at the directory', 'EROFS'] as const;
-export type Failing = (typeof failures)[number];
+import type { Result } from '../../src/core/base/result.ts';
+import type { FileProcedure, FileStep } from '../../src/io/files/file-procedure.ts';
+import type { DiskFaults } from '../../src/simulator/world/disk.ts';
+import { DiskModel } from '../../src/simulator/world/disk-model.ts';
+import type { Draw } from '../../src/simulator/world/draw.ts';
+import { resumeProcedure, type WriteFailure, writeFailures } from '../../src/simulator/world/file-steps.ts';
 
 export class StoreDisk {
   readonly diskModel = new DiskModel();
   /** The probability that an operation fails, and the factor by which it is slowed. */
   readonly faults: DiskFaults;
   /** Makes the next `count` operations fail in this way. */
-  failNext: { readonly how: Failing; count: number } | undefined;
+  failNext: { readonly how: WriteFailure; count: number } | undefined;
   /** Called before each step. Returning true stops the procedure there. */
   isCut: () => boolean = () => false;
   readonly #draw: Draw;
@@ -45,67 +44,23 @@ export class StoreDisk {
       if (step.do === 'writeSynced' && failing !== 'EROFS') this.diskModel.write(step.path, step.bytes);
       this.#plan(this.#timeOf(step), () => {
         if (isOver() || this.isCut()) return;
-        go(() => this.#resume(procedure, step, failing));
+        go(() => resumeProcedure(procedure, step, { model: this.diskModel, draw: this.#draw, failing }));
       });
     };
     go(() => procedure.next());
   }
 
-  #failing(): Failing | undefined {
+  #failing(): WriteFailure | undefined {
     const planned = this.failNext;
     if (planned !== undefined && planned.count > 0) {
       planned.count -= 1;
       return planned.how;
     }
-    return this.#draw.chance(this.faults.fails) ? this.#draw.pick(failures) : undefined;
+    return this.#draw.chance(this.faults.fails) ? this.#draw.pick(writeFailures) : undefined;
   }
 
   #timeOf(step: FileStep): number {
     const [low, high] = step.do === 'writeSynced' ? [500, 8000] : step.do === 'syncDirectory' ? [300, 4000] : [5, 50];
     return Math.round(this.#draw.between(low!, high!) * this.faults.slowness);
-  }
-
-  #resume<Value>(
-    procedure: FileProcedure<Value>,
-    step: FileStep,
-    failing: Failing | undefined,
-  ): IteratorResult<FileStep, Value> {
-    let answer: FileAnswer;
-    try {
-      answer = this.#take(step, failing);
-    } catch (error) {
-      return procedure.throw(error);
-    }
-    return procedure.next(answer);
-  }
-
-  #take(step: FileStep, failing: Failing | undefined): FileAnswer {
-    const { diskModel } = this;
-    if (failing === 'EROFS' && step.do !== 'read') throw fileError('EROFS');
-    switch (step.do) {
-      case 'read':
-        return diskModel.read(step.path, step.limitBytes);
-      case 'writeSynced':
-        if (failing === 'ENOSPC') {
-          diskModel.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
-          throw fileError('ENOSPC');
-        }
-        if (failing === 'EIO at fsync') {
-          diskModel.loseUnsynced(step.path, this.#draw);
-          throw fileError('EIO');
-        }
-        diskModel.sync(step.path);
-        return undefined;
-      case 'rename':
-        diskModel.rename(step.from, step.to);
-        return undefined;
-      case 'remove':
-        diskModel.remove(step.path);
-        return undefined;
-      case 'syncDirectory':
-        if (failing === 'EIO at the directory') throw fileError('EIO');
-        diskModel.syncDirectory(step.path);
-        return undefined;
-    }
   }
 }

@@ -15,7 +15,7 @@ function loneWorld() {
     count: () => {},
     membershipChanged: () => {},
     send: () => {},
-    told: (_: StoreNode, effect: { type: string }) => void (effect.type === 'answer' && answers.push(effect)),
+    onLocalEffect: (_: StoreNode, effect: { type: string }) => void (effect.type === 'answer' && answers.push(effect)),
   };
   const runUntil = (endUs: number): void => {
     for (;;) {

@@ -16,8 +16,9 @@ import type { FileProcedure } from '../../src/io/files/file-procedure.ts';
 import { removePlain, replacePlain, syncPlain } from '../../src/io/files/plain-files.ts';
 import type { DiskFaults } from '../../src/simulator/world/disk.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
+import type { WriteFailure } from '../../src/simulator/world/file-steps.ts';
 import type { StoreChecker } from './checker.ts';
-import { type Failing, StoreDisk } from './disk.ts';
+import { StoreDisk } from './disk.ts';
 import { short } from './world.ts';
 
 export const directory = '/var/lib/heartbeat/crm';
@@ -136,7 +137,7 @@ export class StoreNode {
     this.start();
   }
 
-  failNext(how: Failing, count: number): void {
+  failNext(how: WriteFailure, count: number): void {
     this.disk.failNext = { how, count };
   }
 

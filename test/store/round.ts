@@ -8,8 +8,8 @@
 import { activeDigest } from '../../src/core/cib/store/state.ts';
 import { noPrecedence, type PrecedenceFacts } from '../../src/core/cib/store/version-file.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
+import { writeFailures } from '../../src/simulator/world/file-steps.ts';
 import type { Violation } from './checker.ts';
-import { failures } from './disk.ts';
 import { runFailingDisk } from './failing-disk.ts';
 import type { StoreNode } from './node.ts';
 import { World } from './world.ts';
@@ -121,7 +121,7 @@ const faults: Readonly<Record<string, Fault>> = {
       node.disk.faults.fails = 0;
     });
   },
-  'disk fails in one way': (_, node, draw) => node.failNext(draw.pick(failures), draw.between(1, 4)),
+  'disk fails in one way': (_, node, draw) => node.failNext(draw.pick(writeFailures), draw.between(1, 4)),
   'disk slow': (world, node, draw) => {
     node.disk.faults.slowness = draw.logUniform(3, 300);
     world.plan(draw.between(200_000, 5 * secondUs), () => {

@@ -115,12 +115,12 @@ export class World implements StoreWorld {
       const peerIncarnation = this.peerOf(node).incarnation;
       this.plan(this.#net.between(1_000, 400_000), () => {
         if (node.incarnation === incarnation && this.peerOf(node).incarnation === peerIncarnation)
-          this.#tell(node, peerIncarnation);
+          this.#reportMembership(node, peerIncarnation);
       });
     }
   }
 
-  #tell(node: StoreNode, peerIncarnation: number): void {
+  #reportMembership(node: StoreNode, peerIncarnation: number): void {
     if (node.state === undefined) return;
     const peer = this.peerOf(node);
     const isThere = this.network.isUp && peer.state !== undefined;

@@ -106,6 +106,7 @@ function changeObject(value: object, field: string, change: Change): object | un
   if (isRaw(value)) return changeRaw(value, change);
   const fields = value as Fields;
   const id = fields['id'];
+  // `attributes` is either a node's list of sets, or a record of XML attributes whose `id` is not a part.
   if (field === 'attributes' && fields['pairs'] === undefined) return value;
   if (typeof id !== 'string')
     return isRaw(fields['element'])

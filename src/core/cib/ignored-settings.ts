@@ -63,8 +63,11 @@ function ignoredInPrimitive(
 ): IgnoredSetting[] {
   const seen = new Set<string>();
   const duplicates = operations.filter(({ name, interval }) => {
-    const key = `${name} ${parseDurationMs(interval) ?? 0}`;
-    return seen.size === seen.add(key).size && !key.endsWith(' 0');
+    const intervalMs = parseDurationMs(interval) ?? 0;
+    const key = `${name} ${intervalMs}`;
+    const isRepeated = seen.has(key);
+    seen.add(key);
+    return isRepeated && intervalMs !== 0;
   });
   const role = meta.flatMap(({ pairs }) => pairs).find(({ name }) => name === 'target-role')?.value;
   return [
@@ -79,15 +82,18 @@ function ignoredInPrimitive(
   ];
 }
 
+/** Returns the resources that a constraint names in its attributes, as opposed to its sets. */
+function resourcesNamedBy(constraint: Constraint): readonly (string | undefined)[] {
+  if (constraint.kind === 'colocation') return [constraint.dependent, constraint.primary];
+  if (constraint.kind === 'order') return [constraint.first, constraint.then];
+  return [constraint.resource];
+}
+
 function ignoredInConstraint(definition: Constraint, ids: ReadonlySet<string>): IgnoredSetting[] {
   const { id: constraint, kind, sets } = definition;
-  const ends =
-    kind === 'colocation'
-      ? [definition.dependent, definition.primary]
-      : kind === 'order'
-        ? [definition.first, definition.then]
-        : [definition.resource];
-  const unknown = [...ends, ...sets.flatMap(({ members }) => members)].filter((id) => id !== undefined && !ids.has(id));
+  const unknown = [...resourcesNamedBy(definition), ...sets.flatMap(({ members }) => members)].filter(
+    (id) => id !== undefined && !ids.has(id),
+  );
   const order = kind === 'order' ? definition.orderKind : undefined;
   const known = order === undefined || /^(mandatory|optional|serialize)$/i.test(order);
   return [

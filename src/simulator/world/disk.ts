@@ -16,11 +16,12 @@ import {
   withPeer,
 } from '../../daemon/state/records.ts';
 import { readDurableFile, writeDurableFile } from '../../io/files/durable-file.ts';
-import type { FileAnswer, FileProcedure, FileStep } from '../../io/files/file-procedure.ts';
+import type { FileProcedure, FileStep } from '../../io/files/file-procedure.ts';
 import { beginGeneration } from '../../io/files/node-identity.ts';
 import { AtomicFileChecker } from '../checkers/s14-atomic-files.ts';
-import { type Backup, DiskModel, fileError } from './disk-model.ts';
+import { type Backup, DiskModel } from './disk-model.ts';
 import { Draw } from './draw.ts';
+import { resumeProcedure, type WriteFailure, writeFailures } from './file-steps.ts';
 import type { Machine } from './machine.ts';
 
 export interface DiskFaults {
@@ -30,12 +31,6 @@ export interface DiskFaults {
 }
 
 const directory = '/var/lib/heartbeat';
-/**
- * The ways in which a write can fail: no space, an I/O error at the file's fsync or at the directory's fsync, and a
- * read-only file system.
- */
-const failures = ['ENOSPC', 'EIO at fsync', 'EIO at the directory', 'EROFS'] as const;
-type Failing = (typeof failures)[number];
 
 /** The fraction of a write's duration that is spent on the content. The rest is the directory's fsync. */
 const shareOfContent = 0.6;
@@ -72,7 +67,7 @@ export class SimDisk {
     this.#writes = this.#newWrites();
     this.#busy = false;
     const fails = this.faults.fails > 0 && this.#draw.chance(this.faults.fails);
-    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(failures) : undefined);
+    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(writeFailures) : undefined);
     if (generation === undefined) return undefined;
     if (!generation.ok) return this.#cannotStart(generation.problem.code);
     const written = this.#readRecords();
@@ -239,7 +234,7 @@ export class SimDisk {
     const draw = machine.streams.disk;
     const [low, high] = setup.diskUs;
     const tookUs = Math.round(draw.between(low, high) * this.faults.slowness);
-    const failing = draw.chance(this.faults.fails) ? this.#draw.pick(failures) : undefined;
+    const failing = draw.chance(this.faults.fails) ? this.#draw.pick(writeFailures) : undefined;
     if (failing !== undefined) machine.world.coverage.count('disk write failed');
     const contentUs = Math.round((tookUs * shareOfContent) / syncs.contents);
     const directoryUs = Math.round((tookUs * (1 - shareOfContent)) / syncs.directories);
@@ -279,7 +274,7 @@ export class SimDisk {
   }
 
   /** Runs a procedure synchronously, as a starting daemon does. Returns `undefined` if the power is lost. */
-  #runNow<Value>(procedure: FileProcedure<Value>, failing: Failing | undefined): Value | undefined {
+  #runNow<Value>(procedure: FileProcedure<Value>, failing: WriteFailure | undefined): Value | undefined {
     let next = procedure.next();
     while (next.done !== true) {
       if (next.value.do === 'writeSynced' && failing !== 'EROFS') this.#model.write(next.value.path, next.value.bytes);
@@ -292,42 +287,9 @@ export class SimDisk {
   #resume<Value>(
     procedure: FileProcedure<Value>,
     step: FileStep,
-    failing: Failing | undefined,
+    failing: WriteFailure | undefined,
   ): IteratorResult<FileStep, Value> {
-    let answer: FileAnswer;
-    try {
-      answer = this.#take(step, failing);
-    } catch (error) {
-      return procedure.throw(error);
-    }
-    return procedure.next(answer);
-  }
-
-  #take(step: FileStep, failing: Failing | undefined): FileAnswer {
-    if (failing === 'EROFS' && step.do !== 'read') throw fileError('EROFS');
-    const model = this.#model;
-    switch (step.do) {
-      case 'read':
-        return model.read(step.path, step.limitBytes);
-      case 'writeSynced':
-        if (failing === 'ENOSPC') {
-          model.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
-          throw fileError('ENOSPC');
-        }
-        if (failing === 'EIO at fsync') {
-          model.loseUnsynced(step.path, this.#draw);
-          throw fileError('EIO');
-        }
-        model.sync(step.path);
-        return undefined;
-      case 'rename':
-        return model.rename(step.from, step.to) as undefined;
-      case 'remove':
-        return model.remove(step.path) as undefined;
-      case 'syncDirectory':
-        if (failing === 'EIO at the directory') throw fileError('EIO');
-        return model.syncDirectory(step.path) as undefined;
-    }
+    return resumeProcedure(procedure, step, { model: this.#model, draw: this.#draw, failing });
   }
 
   #isPulled(): boolean {

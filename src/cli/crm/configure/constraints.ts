@@ -58,14 +58,10 @@ export function readLocation(cursor: Cursor): RawElement {
 
 export function locationText({ attributes, children }: RawElement, { references }: PrintOptions): string {
   const pattern = attributes['rsc-pattern'];
-  const ofSets = children.filter(({ name }) => name === 'resource_set');
-  const what =
-    ofSets.length > 0
-      ? `{ ${resourceSetsText(ofSets, 'role')} }`
-      : pattern === undefined
-        ? attributes['rsc']
-        : `/${pattern}/`;
-  const head = `${attributes['id']} ${what}${optionText(attributes, 'role')}${optionText(attributes, 'resource-discovery')}`;
+  const sets = children.filter(({ name }) => name === 'resource_set');
+  let subject = pattern === undefined ? attributes['rsc'] : `/${pattern}/`;
+  if (sets.length > 0) subject = `{ ${resourceSetsText(sets, 'role')} }`;
+  const head = `${attributes['id']} ${subject}${optionText(attributes, 'role')}${optionText(attributes, 'resource-discovery')}`;
   const rules = children.filter(({ name }) => name === 'rule');
   if (rules.length > 0) return head + rules.map((rule) => lineBreak + ruleText(rule, references)).join('');
   return `${head} ${shortScore(attributes['score'] ?? 'INFINITY')}: ${attributes['node']}`;

@@ -13,7 +13,7 @@ import { defaultAttributes } from './default-attributes.ts';
 export function keepIds(known: RawElement, created: RawElement): RawElement {
   const used = new Set<RawElement>();
   const children = created.children.map((child) => {
-    const same = known.children.find((right) => !used.has(right) && isSamePart(right, child));
+    const same = known.children.find((candidate) => !used.has(candidate) && isSamePart(candidate, child));
     if (same === undefined) return child;
     used.add(same);
     return keepIds(same, child);
@@ -23,11 +23,10 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
   const omittedDefaults = Object.entries(defaultAttributes(created.name)).filter(
     ([name, defaultValue]) => known.attributes[name] === defaultValue && created.attributes[name] === undefined,
   );
+  const inheritsId = id !== undefined && !('id' in created.attributes) && !('id-ref' in created.attributes);
   const attributes = {
     ...Object.fromEntries(omittedDefaults),
-    ...(id === undefined || created.attributes['id'] !== undefined || created.attributes['id-ref'] !== undefined
-      ? {}
-      : { id }),
+    ...(inheritsId ? { id } : {}),
     ...created.attributes,
     ...(value === undefined ? {} : { value }),
   };
@@ -43,7 +42,7 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
  */
 function isSamePart(left: RawElement, right: RawElement): boolean {
   if (left.name !== right.name) return false;
-  const about = ['id-ref', 'name', 'interval', 'role', 'attribute', 'operation'] as const;
+  const identifying = ['id-ref', 'name', 'interval', 'role', 'attribute', 'operation'] as const;
   if (right.attributes['id'] !== undefined && left.attributes['id'] !== right.attributes['id']) return false;
-  return about.every((name) => left.attributes[name] === right.attributes[name]);
+  return identifying.every((name) => left.attributes[name] === right.attributes[name]);
 }

@@ -295,11 +295,12 @@ function toLineError({ message, word, expected }: StatementError, line: string):
   const isSyntax = message.startsWith('syntax in');
   const keyword = /^syntax in ([\w-]+)/.exec(message)?.[1];
   const hint = expectedText(expected, word?.text, keyword);
-  const place =
-    word === undefined ? (isSyntax ? { at: line.trimEnd().length } : {}) : { at: word.at, length: word.length };
+  let position = {};
+  if (word !== undefined) position = { at: word.at, length: word.length };
+  else if (isSyntax) position = { at: line.trimEnd().length };
   return {
     message: isSyntax ? `${message} parsing '${line.trim()}'` : message,
-    ...place,
+    ...position,
     ...(hint === '' ? {} : { hint }),
   };
 }

@@ -47,9 +47,10 @@ export function createLoader(sha256: Sha256): Loader {
   const files: StoredFiles = new Map();
   const damaged: string[] = [];
   let newest: LoadedVersion | undefined;
+  /** The decoded cib.xml if it is a valid version file, and otherwise what reading it returned. */
   let cibXml: FileContent | VersionFile = 'missing';
 
-  const consider = (file: VersionFile, bytes: Uint8Array): void => {
+  const keepIfNewest = (file: VersionFile, bytes: Uint8Array): void => {
     if (isAbove(file.entry.version, newest?.entry.version)) newest = { ...file, bytes };
   };
 
@@ -58,10 +59,10 @@ export function createLoader(sha256: Sha256): Loader {
       const file = content instanceof Uint8Array ? decodeVersionFile(content, sha256) : undefined;
       if (name === currentFile) {
         cibXml = file ?? content;
-        if (file !== undefined) consider(file, content as Uint8Array);
+        if (file !== undefined) keepIfNewest(file, content as Uint8Array);
       } else if (file !== undefined) {
         files.set(name, { entry: file.entry, bytes: (content as Uint8Array).length });
-        if (isRingFile(name)) consider(file, content as Uint8Array);
+        if (isRingFile(name)) keepIfNewest(file, content as Uint8Array);
       } else if (content !== 'missing') damaged.push(name);
     },
     finish() {
@@ -69,7 +70,7 @@ export function createLoader(sha256: Sha256): Loader {
       const isDamaged = !isVerified && cibXml !== 'missing';
       const isForeignOnly = cibXml instanceof Uint8Array && files.size === 0 && damaged.length === 0;
       const condition =
-        newest !== undefined ? 'loaded' : conditionWithout(isForeignOnly, isDamaged || damaged.length > 0);
+        newest !== undefined ? 'loaded' : conditionWithoutVersion(isForeignOnly, isDamaged || damaged.length > 0);
       const used = newest === undefined ? '' : versionText(newest.entry.version);
       const problems = damaged.map((file) => damagedVersion(file, used));
       if (isDamaged && condition === 'loaded') problems.push(rejectedCurrent(used));
@@ -86,8 +87,9 @@ export function createLoader(sha256: Sha256): Loader {
   };
 }
 
-function conditionWithout(isForeign: boolean, isDamaged: boolean): Condition {
-  return isForeign ? 'foreign' : isDamaged ? 'unreadable' : 'empty';
+function conditionWithoutVersion(isForeign: boolean, isDamaged: boolean): Condition {
+  if (isForeign) return 'foreign';
+  return isDamaged ? 'unreadable' : 'empty';
 }
 
 function damagedVersion(file: string, used: string): Problem {

@@ -97,11 +97,9 @@ function startOfRoot(document: string): number {
     whitespace.lastIndex = at;
     whitespace.test(document);
     at = whitespace.lastIndex;
-    const end = document.startsWith('<!--', at)
-      ? endOf(document, '-->', at + 4)
-      : document.startsWith('<?', at)
-        ? endOf(document, '?>', at + 2)
-        : undefined;
+    let end: number | undefined;
+    if (document.startsWith('<!--', at)) end = endOf(document, '-->', at + 4);
+    else if (document.startsWith('<?', at)) end = endOf(document, '?>', at + 2);
     if (end === undefined) return at;
     at = end;
   }

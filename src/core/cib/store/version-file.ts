@@ -180,30 +180,30 @@ type UnknownObject = Readonly<Record<string, unknown>>;
 function entryFromJson(json: string): VersionEntry | undefined {
   const raw = parseObject(json);
   if (raw === undefined) return undefined;
+  const { digest, parent, who, when, tool, node, difference, request } = raw;
   const version = versionIn(raw, 'version');
+  if (version === undefined || !isDigest(digest) || !isDigestOrNone(parent)) return undefined;
+  if (!isShort(who) || !isShort(when) || !isShort(tool) || !isShort(node)) return undefined;
+  if (!Array.isArray(difference) || !difference.every((line) => typeof line === 'string')) return undefined;
+
+  // An optional field may be absent, but must be valid if it is present.
   const settled = settlementFrom(raw['settled']);
   const alone = precedenceFrom(raw['alone']);
   const trial = pendingConfirmationFrom(raw['trial']);
-  const names = ['who', 'when', 'tool', 'node'].map((name) => raw[name]);
-  const difference = raw['difference'];
-  if (version === undefined || !isDigest(raw['digest']) || !isDigestOrNone(raw['parent'])) return undefined;
-  if (!names.every(isShort) || !Array.isArray(difference) || !difference.every((line) => typeof line === 'string'))
-    return undefined;
-  if ((raw['settled'] !== undefined && settled === undefined) || (raw['alone'] !== undefined && alone === undefined))
-    return undefined;
-  if (raw['request'] !== undefined && !isDigest(raw['request'])) return undefined;
+  if (raw['settled'] !== undefined && settled === undefined) return undefined;
+  if (raw['alone'] !== undefined && alone === undefined) return undefined;
   if (raw['trial'] !== undefined && trial === undefined) return undefined;
-  const [who, when, tool, node] = names as string[];
+  if (request !== undefined && !isDigest(request)) return undefined;
   return {
     version,
-    digest: raw['digest'],
-    parent: raw['parent'],
-    who: who!,
-    when: when!,
-    tool: tool!,
-    node: node!,
+    digest,
+    parent,
+    who,
+    when,
+    tool,
+    node,
     difference,
-    ...(raw['request'] === undefined ? {} : { request: raw['request'] as string }),
+    ...(request === undefined ? {} : { request }),
     ...(alone === undefined ? {} : { alone }),
     ...(settled === undefined ? {} : { settled }),
     ...(trial === undefined ? {} : { trial }),

@@ -51,36 +51,36 @@ describe('errors and their positions', () => {
     ['', '1:1 there is no element'],
     ['  \n ', '2:2 there is no element'],
     ['<!-- a -->', '1:11 there is no element'],
-    ['hello', '1:1 text where only elements may stand'],
-    ['<x>\n hello</x>', '2:2 text where only elements may stand'],
-    ['<x>\n<y>\n</x>', '3:1 </x> where </y> should stand'],
+    ['hello', '1:1 text is not allowed between elements'],
+    ['<x>\n hello</x>', '2:2 text is not allowed between elements'],
+    ['<x>\n<y>\n</x>', '3:1 expected </y>, but found </x>'],
     ['<x>\n<y>', '2:1 <y> is not closed'],
-    ['</x>', '1:1 </x> closes nothing'],
-    ['<x/><y/>', '1:5 nothing but comments may follow </x>'],
+    ['</x>', '1:1 </x> has no opening tag'],
+    ['<x/><y/>', '1:5 only comments may follow </x>'],
     ['<x a="1" b="2" a="3"/>', '1:16 a is given twice in <x>'],
     ['<x a="1"b="2"/>', '1:9 white space is missing before b'],
     ['<x a/>', '1:4 a has no ="value"'],
     ['<x a=1/>', '1:6 the value of a is not in quotes'],
     ['<x a="1/>', '1:6 the value of a has no closing quote'],
-    ['<x a="<"/>', '1:7 the value of a holds <, which is written &lt;'],
-    ['<x a="&copy;"/>', '1:7 & begins no entity that is known; write &amp; for &'],
-    ['<x a="a & b"/>', '1:9 & begins no entity that is known; write &amp; for &'],
-    ['<x a="&#0;"/>', '1:7 & begins no entity that is known; write &amp; for &'],
-    ['<x a="&#xD800;"/>', '1:7 & begins no entity that is known; write &amp; for &'],
-    ['<x a="\u0001"/>', '1:7 a control character'],
-    ['<x><!-- a -- b --></x>', '1:11 -- within a comment'],
-    ['<x><!-- a', '1:4 a comment without -->'],
-    ['<!DOCTYPE x [<!ENTITY a "b">]><x/>', '1:1 a DOCTYPE, which is never read'],
-    ['<x><![CDATA[a]]></x>', '1:4 CDATA, which a CIB does not have'],
-    ['<x><?php ?></x>', '1:4 a processing instruction'],
-    ['<x><!x></x>', '1:4 <! begins no comment'],
+    ['<x a="<"/>', '1:7 the value of a contains <; write &lt; instead'],
+    ['<x a="&copy;"/>', '1:7 unknown entity or invalid character reference; write &amp; for &'],
+    ['<x a="a & b"/>', '1:9 unknown entity or invalid character reference; write &amp; for &'],
+    ['<x a="&#0;"/>', '1:7 unknown entity or invalid character reference; write &amp; for &'],
+    ['<x a="&#xD800;"/>', '1:7 unknown entity or invalid character reference; write &amp; for &'],
+    ['<x a="\u0001"/>', '1:7 a control character is not allowed in a value'],
+    ['<x><!-- a -- b --></x>', '1:11 -- is not allowed in a comment'],
+    ['<x><!-- a', '1:4 the comment does not end with -->'],
+    ['<!DOCTYPE x [<!ENTITY a "b">]><x/>', '1:1 a DOCTYPE is not supported'],
+    ['<x><![CDATA[a]]></x>', '1:4 CDATA is not supported'],
+    ['<x><?php ?></x>', '1:4 a processing instruction is not supported'],
+    ['<x><!x></x>', '1:4 <! does not begin a comment'],
     ['<?xml version="1.0" encoding="ISO-8859-2"?><x/>', '1:1 the encoding is ISO-8859-2; save the file as UTF-8'],
-    ['<?xml version="1.0"', '1:1 the XML declaration has no ?>'],
-    ['<1x/>', '1:1 < is followed by no name'],
+    ['<?xml version="1.0"', '1:1 the XML declaration does not end with ?>'],
+    ['<1x/>', '1:1 < is not followed by a name'],
     ['<x __proto__="1"/>', '1:4 no attribute may be called __proto__'],
     ['<x / >', '1:4 / is not followed by >'],
-    ['<x></x a="1">', '1:8 </x is not ended by >'],
-    ['<x ,/>', '1:4 in <x> an attribute, > or /> should stand here'],
+    ['<x></x a="1">', '1:8 </x does not end with >'],
+    ['<x ,/>', '1:4 expected an attribute, > or /> in <x>'],
   ])('%j: %s', (text, fault) => {
     expect(faultOf(text)).toBe(fault);
   });
@@ -92,7 +92,7 @@ describe('errors and their positions', () => {
     const wide = (count: number) => `<x${Array.from({ length: count }, (_, index) => ` a${index}=""`).join('')}/>`;
     expect(faultOf(wide(xmlLimits.attributesOfElement))).toBe('none');
     expect(faultOf(wide(xmlLimits.attributesOfElement + 1))).toContain('has more than');
-    expect(faultOf(`<${'x'.repeat(xmlLimits.nameCharacters + 1)}/>`)).toContain('no name');
+    expect(faultOf(`<${'x'.repeat(xmlLimits.nameCharacters + 1)}/>`)).toContain('not followed by a name');
     const large = readXml('x'.repeat(xmlLimits.characters + 1));
     expect(large.ok ? '' : large.problem.code).toBe('cib-xml-too-large');
   });
