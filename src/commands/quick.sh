@@ -47,7 +47,7 @@ case "$name $*" in
   'crm_mon -1' | 'crm_mon -1 --output-as=xml' | 'crm_mon -1 --as-xml' | 'crm_mon -1 -X') ask_planner "$@" ;;
 esac
 
-# The option letters that this script handles: those that apply_option a value, and those that do not.
+# The option letters that this script handles: those that take a value, and those that do not.
 case $name in
   attrd_updater) valued=nNUvBdsSl flags=DQApq ;;
   crm_attribute) valued=nNUvdltsi flags=DGqQ ;;
@@ -57,12 +57,17 @@ case $name in
 esac
 [ -z "$CIB_file$CIB_shadow" ] || run_full "$@"
 
-attribute='' node='' value='' task=query delay='' keep='' hidden='' quiet='' all='' lifetime='' promoted='' wait='' inset='' action=''
+attribute='' node='' value='' task=query delay='' keep='' hidden='' quiet='' all='' lifetime='' promoted='' wait='' inset='' action='' section=''
 # Applies one option: $1 is its letter, and $2 its value. It fails if the full program has to handle the option.
 apply_option() {
   # attrd_updater refuses two different actions.
   case $name$1 in
     attrd_updater[UvBDQ]) [ -z "$action" ] || return 1; action=$1 ;;
+    crm_attribute[vDG] | crm_master[vDG]) [ -z "$action" ] || return 1; action=$1 ;;
+    # The full program refuses an option that contradicts an earlier one.
+    crm_attribute[NU] | crm_master[NU]) [ "${node:-$2}" = "$2" ] || return 1 ;;
+    crm_attributen | crm_masterr) [ -z "$attribute" ] || return 1 ;;
+    crm_attributel | crm_masterl) [ "${lifetime:-$2}" = "$2" ] || return 1 ;;
   esac
   case $name$1 in
     attrd_updater[nN] | crm_attribute[nN] | crm_master[rNU] | crm_attributeU)
@@ -74,7 +79,8 @@ apply_option() {
     attrd_updaterd | crm_attributed) delay=$2 ;;
     crm_attributel | crm_masterl) lifetime=$2 ;;
     crm_attributet)
-      case $2 in nodes) lifetime=forever ;; status) lifetime=reboot ;; crm_config) ;; *) return 1 ;; esac ;;
+      section=$2
+      case $2 in nodes) apply_option l forever ;; status) apply_option l reboot ;; crm_config) ;; *) return 1 ;; esac ;;
     # The ID of the attribute set, which is needed to commit the change.
     crm_attributes) inset=$2 ;;
     attrd_updater[Sl]) case $2 in reboot | status) ;; *) return 1 ;; esac ;;
@@ -119,7 +125,8 @@ for word do
     --type) wait=t ;;
     --delay) wait=d ;;
     --delete) apply_option D || run_full "$@" ;;
-    --query | --get-value) [ "$name" != attrd_updater ] || apply_option Q || run_full "$@" ;;
+    --query | --get-value)
+      if [ "$name" = attrd_updater ]; then apply_option Q; else apply_option G; fi || run_full "$@" ;;
     --quiet) quiet=1 ;;
     -p | --promotion)
       if [ "$name" = crm_attribute ]; then attribute=master-${OCF_RESOURCE_INSTANCE:-} lifetime=${lifetime:-reboot} promoted=1; continue; fi
@@ -143,6 +150,15 @@ if [ "$name" = attrd_updater ]; then
   case ${delay%s} in *[!0-9]*) run_full "$@" ;; esac
 fi
 if [ "$name" = crm_master ] && [ -z "$attribute" ]; then attribute=master-${OCF_RESOURCE_INSTANCE:-}; fi
+[ "$section" != crm_config ] || [ -z "$node$lifetime" ] || run_full "$@"
+# The full program checks values that have a fixed meaning: cluster options, standby, maintenance and promotion scores.
+if [ "$task" = update ]; then
+  case $name:$attribute in
+    crm_attribute:standby | crm_attribute:maintenance) run_full "$@" ;;
+    crm_attribute:*) [ -n "$node$lifetime$inset" ] || run_full "$@" ;;
+    crm_master:*) case ${value#[-+]} in [0-9]* | INFINITY) ;; *) run_full "$@" ;; esac ;;
+  esac
+fi
 
 # The kind of attribute: transient (reboot), permanent (forever), or a cluster option (crm_config).
 scope=status kind=reboot
