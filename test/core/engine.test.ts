@@ -11,13 +11,13 @@ describe('two nodes', () => {
   it('that boot together start what each owns, without waiting for initdead', () => {
     const pair = new TwoNodes().boot('node1', 'node2').run(200);
     expect(pair.states).toBe('running stopped | stopped running');
-    expect(pair.deeds.sort()).toEqual(['node1 start vip#0', 'node1 start vip#1', 'node2 start web#0']);
-    expect(pair.run(10_000).deeds).toHaveLength(3);
+    expect(pair.operations.sort()).toEqual(['node1 start vip#0', 'node1 start vip#1', 'node2 start web#0']);
+    expect(pair.run(10_000).operations).toHaveLength(3);
   });
 
   it('of which one boots alone wait initdead; the one that comes later gets nothing back by itself', () => {
     const pair = new TwoNodes().boot('node1').run(599);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(pair.run(100).states).toBe('running running | stopped stopped');
     expect(pair.boot('node2').run(3000).states).toBe('running running | stopped stopped');
     expect(pair.ranTwice.size).toBe(0);
@@ -32,7 +32,7 @@ describe('two nodes', () => {
       return arrives;
     };
     expect(pair.run(60_000).states).toBe('running stopped | stopped running');
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(lost).toBeGreaterThan(300);
   });
 });
@@ -40,7 +40,7 @@ describe('two nodes', () => {
 describe('a handover', () => {
   it('moves groups on standby: stop there, then start here, and answers when it is done', () => {
     const pair = TwoNodes.settled().command('node1', standby).run(100);
-    expect(pair.deeds).toEqual(['node1 stop vip#1', 'node1 stop vip#0', 'node2 start vip#0', 'node2 start vip#1']);
+    expect(pair.operations).toEqual(['node1 stop vip#1', 'node1 stop vip#0', 'node2 start vip#0', 'node2 start vip#1']);
     expect(pair.states).toBe('stopped stopped | running running');
     expect(pair.members.node1.replies).toEqual(['1 ok', '1 ok final']);
     expect(pair.run(10_000).states).toBe('stopped stopped | running running');
@@ -99,10 +99,10 @@ describe('a start that fails', () => {
       action === 'status' ? 'not-running' : action === 'start' && group === 'vip' ? 'failed' : 'done';
     pair.boot('node1', 'node2').run(1000);
     expect(pair.states).toBe('startFailed stopped | startFailed running');
-    const { length } = pair.story;
+    const { length } = pair.timeline;
     const logged = pair.members.node1.log.length + pair.members.node2.log.length;
     pair.run(60_000);
-    expect(pair.story).toHaveLength(length);
+    expect(pair.timeline).toHaveLength(length);
     expect(pair.members.node1.log.length + pair.members.node2.log.length).toBe(logged);
   });
 });
@@ -113,8 +113,8 @@ describe('a node that dies', () => {
     const beganMs = pair.nowUs / 1000;
     pair.crash('node1').run(1000);
     expect(pair.states.split(' | ')[1]).toBe('running running');
-    expect(pair.deeds).toEqual(['node2 start vip#0', 'node2 start vip#1']);
-    const startedMs = Number(pair.story[0]!.split(' ')[0]) - beganMs;
+    expect(pair.operations).toEqual(['node2 start vip#0', 'node2 start vip#1']);
+    const startedMs = Number(pair.timeline[0]!.split(' ')[0]) - beganMs;
     expect(startedMs).toBeGreaterThan(200);
     expect(startedMs).toBeLessThanOrEqual(301);
   });
@@ -127,8 +127,8 @@ describe('a node that dies', () => {
         autoFailback ? 'running stopped | stopped running' : 'stopped stopped | running running',
       );
       expect(pair.ranTwice.size).toBe(0);
-      pair.story.length = 0;
-      expect(pair.run(30_000).deeds).toEqual([]);
+      pair.timeline.length = 0;
+      expect(pair.run(30_000).operations).toEqual([]);
     }
   });
 
@@ -138,17 +138,17 @@ describe('a node that dies', () => {
     pair.run(150);
     pair.restartDaemon('node1').run(2000);
     expect(pair.states).toBe('running stopped | stopped running');
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 });
 
 describe('a graceful stop', () => {
   it('hands each group over as it stops, and sends shutdone after the last', () => {
     const pair = TwoNodes.settled({}).command('node1', takeover).run(200);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.durationMs = (_, { action, group }) => (action === 'stop' && group === 'vip' ? 100 : 5);
-    pair.tell('node1', { type: 'stopRequested' }).run(1000);
-    expect(pair.deeds).toEqual([
+    pair.sendEvent('node1', { type: 'stopRequested' }).run(1000);
+    expect(pair.operations).toEqual([
       'node1 stop vip#1',
       'node1 stop web#0',
       'node2 start web#0',
@@ -164,14 +164,17 @@ describe('a graceful stop', () => {
   it('with a stop that fails keeps the node here, and the group off the other node, for good', () => {
     const pair = TwoNodes.settled();
     pair.outcome = (_, { action, group }) => (action === 'stop' && group === 'vip' ? 'failed' : 'done');
-    pair.tell('node1', { type: 'stopRequested' }).run(60_000);
+    pair.sendEvent('node1', { type: 'stopRequested' }).run(60_000);
     expect(pair.states).toBe('stopFailed offered | stopped running');
     expect(pair.members.node1.alive).toBe(true);
-    expect(pair.deeds.filter((words) => words.startsWith('node2'))).toEqual([]);
+    expect(pair.operations.filter((words) => words.startsWith('node2'))).toEqual([]);
     pair.crash('node1').run(60_000);
-    expect(pair.deeds.filter((words) => words.startsWith('node2'))).toEqual([]);
+    expect(pair.operations.filter((words) => words.startsWith('node2'))).toEqual([]);
     pair.command('node2', { verb: 'cleanup', group: 'vip' }).run(100);
-    expect(pair.deeds.filter((words) => words.startsWith('node2'))).toEqual(['node2 start vip#0', 'node2 start vip#1']);
+    expect(pair.operations.filter((words) => words.startsWith('node2'))).toEqual([
+      'node2 start vip#0',
+      'node2 start vip#1',
+    ]);
   });
 });
 
@@ -194,13 +197,13 @@ describe('a stall', () => {
     pair.run(900);
     expect(pair.states.split(' | ')[1]).toBe('running running');
     node1.alive = true;
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.run(3000);
     expect(pair.states).toBe('stopped stopped | running running');
     expect(node1.generation).toBe(101);
-    expect(pair.deeds.slice(0, 1)).toEqual(['node1 release vip#0']);
-    expect(pair.deeds.filter((words) => words.startsWith('node1 start'))).toEqual([]);
-    expect(pair.deeds.filter((words) => words.startsWith('node2 stop'))).toEqual([]);
+    expect(pair.operations.slice(0, 1)).toEqual(['node1 release vip#0']);
+    expect(pair.operations.filter((words) => words.startsWith('node1 start'))).toEqual([]);
+    expect(pair.operations.filter((words) => words.startsWith('node2 stop'))).toEqual([]);
   });
 });
 
@@ -210,7 +213,7 @@ describe('a split brain', () => {
     pair.network = bothLinksDead;
     pair.run(2000);
     expect(pair.states).toBe('running running | running running');
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     return pair;
   };
 
@@ -219,10 +222,11 @@ describe('a split brain', () => {
     pair.network = () => true;
     pair.run(3000);
     expect(pair.states).toBe('running stopped | stopped running');
-    const endings = (name: Name) => pair.deeds.filter((words) => words.startsWith(name) && /stop|release/.test(words));
+    const endings = (name: Name) =>
+      pair.operations.filter((words) => words.startsWith(name) && /stop|release/.test(words));
     expect(endings('node1')).toEqual(['node1 stop web#0']);
     expect(endings('node2')).toEqual(['node2 release vip#0', 'node2 stop vip#1', 'node2 stop vip#0']);
-    expect(pair.deeds).toContain('node1 announce vip#0');
+    expect(pair.operations).toContain('node1 announce vip#0');
     expect(pair.run(30_000).states).toBe('running stopped | stopped running');
   });
 
@@ -251,7 +255,7 @@ describe('a node that boots behind a link that works one way only', () => {
     pair.network = (from) => from !== 'node1';
     pair.restartDaemon('node1').run(5000);
     expect(pair.stage('node1')).toBe('joining');
-    expect(pair.deeds.filter((words) => words.startsWith('node1'))).toEqual([]);
+    expect(pair.operations.filter((words) => words.startsWith('node1'))).toEqual([]);
     pair.network = () => true;
     pair.run(1000);
     expect(pair.stage('node1')).toBe('member');
@@ -280,7 +284,7 @@ describe('deadlines', () => {
     expect(engineDeadline(engine)).toBeUndefined();
     pair.members.node1.alive = true;
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
-    pair.tell('node1', { type: 'boot', generation: 100, hello, stickyStopFailures: [] });
+    pair.sendEvent('node1', { type: 'boot', generation: 100, hello, stickyStopFailures: [] });
     expect(engineDeadline(engine)).toBe(pair.nowUs + ms(600));
   });
 });

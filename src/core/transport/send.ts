@@ -255,10 +255,10 @@ function datagramsOf(
   if (large === 'withheld') return [];
   if (outgoing.cut?.limitBytes !== limitBytes) {
     const { hashes } = context.state.options;
-    const seal = (part: Message): Uint8Array | undefined => tryEncode(context, part, 'netstring');
+    const encodePart = (part: Message): Uint8Array | undefined => tryEncode(context, part, 'netstring');
     outgoing.cut = {
       limitBytes,
-      parts: splitIntoParts({ plain, message, wholeBytes: packet.length, limitBytes, hashes, encode: seal }),
+      parts: splitIntoParts({ plain, message, wholeBytes: packet.length, limitBytes, hashes, encode: encodePart }),
     };
   }
   return large === 'both' ? [...outgoing.cut.parts, packet] : outgoing.cut.parts;
@@ -311,8 +311,8 @@ export function answerKeepalive(context: StepContext, to: string, maxBytes: numb
 }
 
 function tryEncode({ state }: StepContext, message: Message, format = formatFor(state)): Uint8Array | undefined {
-  const { authentication, options, nonces: sealing } = state;
-  const done = encodePacket(message, authentication, options.hashes, format, nextNonce(sealing));
+  const { authentication, options, nonces } = state;
+  const done = encodePacket(message, authentication, options.hashes, format, nextNonce(nonces));
   return done.ok ? done.value : undefined;
 }
 

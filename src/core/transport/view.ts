@@ -42,7 +42,7 @@ export interface PeerView {
   readonly deadtimeMs: number;
   readonly lastStatusUs: Microseconds | undefined;
   /** The time of the last status that did not acknowledge our current incarnation, which indicates a one-way link. */
-  readonly lastDeafStatusUs: Microseconds | undefined;
+  readonly lastOneWayStatusUs: Microseconds | undefined;
   readonly missingMessages: number;
   /** Absent until a status of the peer has been accepted. */
   readonly keys?: PeerKeysView;
@@ -85,7 +85,7 @@ function viewPeer(state: TransportState): PeerView | undefined {
     product,
     deadtimeMs: peer.deadtimeMs,
     lastStatusUs: peer.accepted ? peer.lastStatusUs : undefined,
-    lastDeafStatusUs: accounts.oneWayStatus.atUs,
+    lastOneWayStatusUs: accounts.oneWayStatus.atUs,
     missingMessages: peer.window.missing.size,
     ...(keys === undefined ? {} : { keys }),
   };

@@ -12,7 +12,7 @@ const goodbye = { fields: [{ name: 't', value: 'shutdone' }] };
 function startingSlowly(): LoneNode {
   const node = LoneNode.settled();
   node.answer = answering({ 'start web#0': 'hold' });
-  return node.says({ web: 'offered' });
+  return node.peerReports({ web: 'offered' });
 }
 
 describe('a request that cannot be carried out is refused at once, with the reason', () => {
@@ -24,14 +24,14 @@ describe('a request that cannot be carried out is refused at once, with the reas
     ['handover-in-progress', takeover, () => LoneNode.settled().command(takeover, 2)],
     ['peer-not-there', standby, () => LoneNode.settled().silent()],
     ['peer-not-there', takeover, () => LoneNode.settled().message(goodbye)],
-    ['peer-not-ready', standby, () => LoneNode.settled().says({}, { stage: 'leaving' })],
+    ['peer-not-ready', standby, () => LoneNode.settled().peerReports({}, { stage: 'leaving' })],
     ['peer-not-ready', standby, () => LoneNode.settled().heard(true)],
-    ['peer-not-ready', standby, () => LoneNode.settled().says({ vip: 'unknown' })],
+    ['peer-not-ready', standby, () => LoneNode.settled().peerReports({ vip: 'unknown' })],
     ['peer-not-ready', takeover, () => LoneNode.settled().heard(true)],
     ['transition-in-progress', standby, startingSlowly],
     ['nothing-to-give', { verb: 'standby', scope: 'foreign' }, () => LoneNode.settled()],
-    ['peer-cannot-run', standby, () => LoneNode.settled().says({ vip: 'startFailed' })],
-    ['peer-does-not-name', standby, () => LoneNode.settled().says({}, { groups: [] })],
+    ['peer-cannot-run', standby, () => LoneNode.settled().peerReports({ vip: 'startFailed' })],
+    ['peer-does-not-name', standby, () => LoneNode.settled().peerReports({}, { groups: [] })],
     ['nothing-to-take', { verb: 'takeover', scope: 'local' }, () => LoneNode.settled()],
     ['no-such-group', { verb: 'cleanup', group: 'nonsense' }, () => LoneNode.settled()],
     ['no-such-group', { verb: 'standby', scope: 'all', groups: ['vip', 'nonsense'] }, () => LoneNode.settled()],
@@ -42,14 +42,14 @@ describe('a request that cannot be carried out is refused at once, with the reas
   ])('%s: %j', (code, command, make) => {
     const node = make().forget().command(command);
     expect(node.replies).toEqual([`1 ${code} final`]);
-    expect(node.said).toEqual([]);
+    expect(node.sentMessages).toEqual([]);
     expect(node.operations).toEqual([]);
     expect(templateOf(code)).toBeDefined();
   });
 });
 
 describe('a single group', () => {
-  const both = () => LoneNode.settled().says({ web: 'offered' }).says({ web: 'stopped' }).forget();
+  const both = () => LoneNode.settled().peerReports({ web: 'offered' }).peerReports({ web: 'stopped' }).forget();
 
   it('is given, and the others stay', () => {
     const node = both().command({ verb: 'standby', scope: 'all', groups: ['web'] });
@@ -79,7 +79,7 @@ describe('a single group', () => {
 describe('a message of a script', () => {
   it('is sent to the cluster, and also passed to the local hooks', () => {
     const node = LoneNode.settled().command({ verb: 'say', message: messageOf('hello', { words: 'good morning' }) });
-    expect(node.said).toEqual(['hello']);
+    expect(node.sentMessages).toEqual(['hello']);
     expect(node.replies).toEqual(['1 ok final']);
     expect(node.ofType('clusterEvent').map(({ event }) => event.fields)).toEqual([
       { t: 'hello', words: 'good morning', src: 'node1' },
@@ -104,33 +104,37 @@ describe('addnode and delnode from a Heartbeat 3 peer', () => {
 describe('takeover', () => {
   it('asks the peer to give, and is done when all of it runs here', () => {
     const node = LoneNode.settled().command(takeover);
-    expect(node.said).toEqual(['hb_takeover']);
+    expect(node.sentMessages).toEqual(['hb_takeover']);
     expect(node.replies).toEqual(['1 ok']);
-    node.asks('me', 'web').says({ web: 'stopping' }).says({ web: 'offered' });
+    node.asks('me', 'web').peerReports({ web: 'stopping' }).peerReports({ web: 'offered' });
     expect(node.states).toBe('running running');
     expect(node.replies).toEqual(['1 ok', '1 ok final']);
   });
 
   it('asks a busy peer again, at first every second, and gives up after a minute', () => {
     const node = LoneNode.settled().command(takeover);
-    expect(node.forget().pass(2000).said).toEqual(['hb_takeover', 'hb_takeover']);
+    expect(node.forget().pass(2000).sentMessages).toEqual(['hb_takeover', 'hb_takeover']);
     expect(node.pass(57_999).replies).toEqual([]);
     expect(node.pass(1).replies).toEqual(['1 handover-timeout final']);
-    expect(node.forget().pass(5000).said).toEqual([]);
+    expect(node.forget().pass(5000).sentMessages).toEqual([]);
   });
 
   it('stops asking once the peer has begun, and reports a failed stop on the peer', () => {
-    const node = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'stopping' }).forget();
-    expect(node.pass(120_000).said).toEqual([]);
-    expect(node.says({ web: 'stopFailed' }).replies).toEqual(['1 peer-stop-failed final']);
+    const node = LoneNode.settled().command(takeover).asks('me', 'web').peerReports({ web: 'stopping' }).forget();
+    expect(node.pass(120_000).sentMessages).toEqual([]);
+    expect(node.peerReports({ web: 'stopFailed' }).replies).toEqual(['1 peer-stop-failed final']);
   });
 
   it('fails when the group fails to start here, and after an hour', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
-    node.command(takeover).asks('me', 'web').says({ web: 'offered' });
+    node.command(takeover).asks('me', 'web').peerReports({ web: 'offered' });
     expect(node.replies).toEqual(['1 ok', '1 group-start-failed final']);
-    const slow = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'stopping' }).pass(3_599_999);
+    const slow = LoneNode.settled()
+      .command(takeover)
+      .asks('me', 'web')
+      .peerReports({ web: 'stopping' })
+      .pass(3_599_999);
     expect(slow.replies).toEqual(['1 ok']);
     expect(slow.pass(1).replies).toEqual(['1 ok', '1 handover-timeout final']);
   });
@@ -142,7 +146,7 @@ describe('takeover', () => {
   it('tries a group again that had failed to start here', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
-    node.says({ web: 'offered' }).says({ web: 'running' });
+    node.peerReports({ web: 'offered' }).peerReports({ web: 'running' });
     expect(node.states).toBe('running startFailed');
     node.answer = answering({});
     node.command(takeover);
@@ -156,9 +160,9 @@ describe('takeover', () => {
         { name: 'rsc_hold', value: scope },
       ],
     });
-    expect(LoneNode.settled().message(hbTakeover('foreign')).said).toEqual(['ask_resources me']);
-    expect(LoneNode.settled().message(hbTakeover('all')).said).toEqual(['ask_resources me']);
-    expect(LoneNode.settled().message(hbTakeover('local')).said).toEqual([]);
+    expect(LoneNode.settled().message(hbTakeover('foreign')).sentMessages).toEqual(['ask_resources me']);
+    expect(LoneNode.settled().message(hbTakeover('all')).sentMessages).toEqual(['ask_resources me']);
+    expect(LoneNode.settled().message(hbTakeover('local')).sentMessages).toEqual([]);
   });
 });
 
@@ -181,14 +185,14 @@ describe('cleanup', () => {
   it('lets a group that failed to start be tried again', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'failed' });
-    node.boot().heard().says();
+    node.boot().heard().peerReports();
     expect(node.states).toBe('startFailed stopped');
     node.answer = answering({});
-    expect(node.command(cleanup).says().states).toBe('running stopped');
+    expect(node.command(cleanup).peerReports().states).toBe('running stopped');
   });
 
   it('confirms that a silent peer no longer runs a group whose stop failed, and names the user in the evidence', () => {
-    const node = LoneNode.settled().says({ web: 'stopFailed' }).silent();
+    const node = LoneNode.settled().peerReports({ web: 'stopFailed' }).silent();
     expect(node.states).toBe('running stopped');
     node.command({ verb: 'cleanup', group: 'web' });
     expect(node.states).toBe('running running');
@@ -197,17 +201,17 @@ describe('cleanup', () => {
   });
 
   it('loses that confirmation when the peer reports again', () => {
-    const node = LoneNode.settled().says({ web: 'stopFailed' }).silent();
+    const node = LoneNode.settled().peerReports({ web: 'stopFailed' }).silent();
     // Without an agent host nothing starts, so the confirmation stays unused.
-    node.give({ type: 'hostLost', reason: 'killed' });
+    node.dispatch({ type: 'hostLost', reason: 'killed' });
     node.command({ verb: 'cleanup', group: 'web' });
-    node.heard(true).says({ web: 'stopFailed' }).silent();
-    node.give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip) } });
+    node.heard(true).peerReports({ web: 'stopFailed' }).silent();
+    node.dispatch({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip) } });
     expect(node.states).toBe('running stopped');
   });
 
   it('confirms nothing about a peer that is up', () => {
-    const node = LoneNode.settled().says({ web: 'stopFailed' }).command({ verb: 'cleanup', group: 'web' });
+    const node = LoneNode.settled().peerReports({ web: 'stopFailed' }).command({ verb: 'cleanup', group: 'web' });
     expect(node.replies).toEqual(['1 cleanup-at-peer final']);
     expect(node.silent().states).toBe('running stopped');
   });
@@ -215,7 +219,7 @@ describe('cleanup', () => {
 
 describe('a SPLIT record', () => {
   it('is cleared by an administrator, also on disk', () => {
-    const node = LoneNode.settled().says({ vip: 'running*' });
+    const node = LoneNode.settled().peerReports({ vip: 'running*' });
     expect(node.state.split?.groups).toEqual(['vip']);
     node.forget().command({ verb: 'acknowledgeSplit' });
     expect(node.state.split).toBeUndefined();

@@ -29,15 +29,15 @@ describe('at boot', () => {
 
 describe('a host that comes back', () => {
   const returns = (node: LoneNode): LoneNode => {
-    node.give({ type: 'hostLost', reason: 'killed' });
-    node.forget().give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip) } });
+    node.dispatch({ type: 'hostLost', reason: 'killed' });
+    node.forget().dispatch({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip) } });
     return node;
   };
 
   it('with a resource of a group whose start had failed stops that group', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'failed' });
-    node.boot().heard().says();
+    node.boot().heard().peerReports();
     expect(node.states).toBe('startFailed stopped');
     expect(returns(node).operations).toEqual(['stop vip#1', 'stop vip#0']);
   });
@@ -55,7 +55,7 @@ it('a group that is stopping during a stall is released like the others', () => 
   node.answer = answering({ 'stop vip#1': 'hold' });
   node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
   expect(node.states).toBe('stopping stopped');
-  node.forget().give({ type: 'ownPause', gapUs: ms(500) });
+  node.forget().dispatch({ type: 'ownPause', gapUs: ms(500) });
   const released = node.ofType('releaseAddresses').flatMap(({ operations }) => operations);
   expect(released.map(({ resource }) => resource.written)).toEqual(['10.0.0.1']);
 });

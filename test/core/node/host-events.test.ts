@@ -13,7 +13,7 @@ describe('boot', () => {
   it('probes every resource, and starts no group before its probes have finished', () => {
     const node = new LoneNode();
     node.answer = () => 'hold';
-    node.boot().heard().says();
+    node.boot().heard().peerReports();
     expect(node.operations).toEqual(['status vip#0', 'status vip#1', 'status web#0']);
     expect([node.stage, node.states]).toEqual(['member', 'unknown unknown']);
     node.answer = () => 'done';
@@ -40,7 +40,7 @@ describe('boot', () => {
 
   it('adopts the resources of a guarded agent host without a stop, start or probe', () => {
     const node = new LoneNode();
-    node.boot(guarded(node)).heard().says();
+    node.boot(guarded(node)).heard().peerReports();
     expect(node.states).toBe('running stopped');
     expect(node.logged).toContain('group-adopted');
     expect(node.operations).toEqual(['status web#0']);
@@ -83,7 +83,7 @@ describe('boot', () => {
     const node = new LoneNode();
     node.boot({ ...guarded(node), inventory: other });
     // A resource that is no longer in haresources is stopped, since nothing else would stop it.
-    node.heard().says().says();
+    node.heard().peerReports().peerReports();
     expect(node.changes).toEqual(['stop vip#0', 'start vip#0', 'start vip#1']);
   });
 
@@ -117,7 +117,7 @@ describe('the agent host', () => {
   it('that loses an operation: the group may run, is stopped as a whole, and only then started anew', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'hold' });
-    node.boot().heard().says().forget();
+    node.boot().heard().peerReports().forget();
     node.answer = answering({});
     node.result(node.held[0]!, 'unknown');
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#0', 'start vip#0', 'start vip#1']);
@@ -127,16 +127,16 @@ describe('the agent host', () => {
   it('lost before the answer is there: the group waits, unknown, for the next host', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'hold' });
-    node.boot().heard().says().forget();
-    node.give({ type: 'hostLost', reason: 'signal 9' });
+    node.boot().heard().peerReports().forget();
+    node.dispatch({ type: 'hostLost', reason: 'signal 9' });
     node.result(node.held[0]!, 'unknown');
     expect(node.states).toBe('unknown stopped');
     expect(node.operations).toEqual([]);
     expect(node.alarms).toContain('host-lost');
-    node.says({ web: 'offered' });
+    node.peerReports({ web: 'offered' });
     expect(node.operations).toEqual([]);
     node.answer = answering({});
-    node.give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip, 'unknown') } });
+    node.dispatch({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip, 'unknown') } });
     expect(node.operations.filter((words) => words.includes('vip')).slice(0, 3)).toEqual([
       'stop vip#1',
       'stop vip#0',
@@ -148,9 +148,9 @@ describe('the agent host', () => {
 
   it('that returns with the expected inventory changes nothing', () => {
     const node = LoneNode.settled();
-    node.give({ type: 'hostLost', reason: 'gone' });
+    node.dispatch({ type: 'hostLost', reason: 'gone' });
     for (const state of ['running', 'unknown'] as const)
-      node.give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip, state) } });
+      node.dispatch({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip, state) } });
     expect(node.operations).toEqual([]);
     expect(node.states).toBe('running stopped');
   });
@@ -161,7 +161,7 @@ describe('the agent host', () => {
     ['something that we did not start', [...inventoryOf(vip), ...inventoryOf(web)]],
   ])('back with %s: the group is stopped', (_, inventory) => {
     const node = LoneNode.settled();
-    node.give({ type: 'hostReady', hello: { ...emptyHello, inventory } });
+    node.dispatch({ type: 'hostReady', hello: { ...emptyHello, inventory } });
     const group = inventory.length > 2 ? 'web' : 'vip';
     expect(node.operations.filter((words) => words.startsWith('stop'))).toEqual(
       group === 'web' ? ['stop web#0'] : ['stop vip#1', 'stop vip#0'],
@@ -170,14 +170,14 @@ describe('the agent host', () => {
 
   it('whose guardian released everything in the meantime is treated as a stall', () => {
     const node = LoneNode.settled();
-    node.give({ type: 'hostReady', hello: { ...emptyHello, guardianActed: true } });
+    node.dispatch({ type: 'hostReady', hello: { ...emptyHello, guardianActed: true } });
     expect(node.stage).toBe('paused');
     expect(node.ofType('rejoin')).toHaveLength(1);
   });
 
   it('whose guardian acted: an alarm, addresses released, all stopped', () => {
     const node = LoneNode.settled();
-    node.give({ type: 'guardianActed', inventory: inventoryOf(vip) });
+    node.dispatch({ type: 'guardianActed', inventory: inventoryOf(vip) });
     expect(node.alarms).toContain('guardian-acted');
     expect(node.logged).toContain('guardian-acted');
     expect(node.effects.findIndex(({ type }) => type === 'releaseAddresses')).toBe(0);
@@ -188,7 +188,7 @@ describe('the agent host', () => {
 describe('a stall', () => {
   const paused = (): LoneNode => {
     const node = LoneNode.settled();
-    node.give({ type: 'ownPause', gapUs: ms(900) });
+    node.dispatch({ type: 'ownPause', gapUs: ms(900) });
     return node;
   };
 
@@ -209,21 +209,21 @@ describe('a stall', () => {
 
   it('ignores the peer until the new generation is stored, and then accepts only reports addressed to it', () => {
     const node = paused();
-    node.heard().says({ web: 'offered', vip: 'offered' }).silent().pass(10_000);
+    node.heard().peerReports({ web: 'offered', vip: 'offered' }).silent().pass(10_000);
     expect(node.operations.filter((words) => words.startsWith('start'))).toEqual([]);
     expect(node.ofType('rejoin')).toHaveLength(1);
-    node.give({ type: 'rejoined', generation: 101 });
+    node.dispatch({ type: 'rejoined', generation: 101 });
     expect(node.stage).toBe('joining');
-    node.says({ web: 'running', vip: 'stopped' }, { pbto: 100, ackGeneration: 100 });
+    node.peerReports({ web: 'running', vip: 'stopped' }, { pbto: 100, ackGeneration: 100 });
     expect(node.stage).toBe('joining');
-    node.says();
+    node.peerReports();
     expect(node.stage).toBe('member');
     expect(node.states).toBe('running stopped');
   });
 
   it('gives the peer two deadtimes to be heard before it goes alone', () => {
     const node = paused();
-    node.give({ type: 'rejoined', generation: 101 });
+    node.dispatch({ type: 'rejoined', generation: 101 });
     expect(node.pass(599).states).toBe('stopped stopped');
     expect(node.pass(1).states).toBe('running running');
   });
@@ -231,7 +231,7 @@ describe('a stall', () => {
   it('rejoins only after all stops have ended, even if one has failed', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'hold' });
-    node.give({ type: 'ownPause', gapUs: ms(900) });
+    node.dispatch({ type: 'ownPause', gapUs: ms(900) });
     expect(node.ofType('rejoin')).toHaveLength(0);
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.result(node.held[0]!, 'failed');
@@ -242,7 +242,7 @@ describe('a stall', () => {
 
   it("discards the peer's silence, so that the peer is waited for again", () => {
     const node = paused();
-    node.give({ type: 'rejoined', generation: 101 });
+    node.dispatch({ type: 'rejoined', generation: 101 });
     node.silent();
     expect(node.stage).toBe('joining');
     expect(node.states).toBe('stopped stopped');
@@ -250,8 +250,8 @@ describe('a stall', () => {
 
   it('also makes the node wait for a peer that had left, since it may have returned', () => {
     const node = LoneNode.settled().message({ fields: [{ name: 't', value: 'shutdone' }] });
-    node.give({ type: 'ownPause', gapUs: ms(900) });
-    node.give({ type: 'rejoined', generation: 101 });
+    node.dispatch({ type: 'ownPause', gapUs: ms(900) });
+    node.dispatch({ type: 'rejoined', generation: 101 });
     expect(node.states).toBe('stopped stopped');
   });
 });
@@ -265,7 +265,7 @@ describe('problems that are detected later', () => {
       resource: vip.resources[0]!,
       hardwareAddress: '02:00:00:00:00:09',
     };
-    node.give({ type: 'addressConflict', conflict });
+    node.dispatch({ type: 'addressConflict', conflict });
     expect(node.alarms).toContain('address-shared vip');
     expect(node.logged).toEqual(['address-shared']);
     expect(node.states).toBe('running stopped');
@@ -273,16 +273,16 @@ describe('problems that are detected later', () => {
 
   it('a disk that fails is an alarm until it works again', () => {
     const node = LoneNode.settled();
-    node.give({ type: 'recordPersisted', recordId: 1, ok: false });
+    node.dispatch({ type: 'recordPersisted', recordId: 1, ok: false });
     expect(node.alarms).toContain('disk-failed');
-    node.give({ type: 'recordPersisted', recordId: 2, ok: true });
+    node.dispatch({ type: 'recordPersisted', recordId: 2, ok: true });
     expect(node.alarms).toEqual([]);
   });
 
   it('a failed write is repeated after a second, so that the next daemon finds no outdated record', () => {
     const node = LoneNode.settled();
     const names = ['failed-stops.json', 'split.json', 'taken-on-silence.json', 'stuck-at-peer.json'];
-    node.give({ type: 'recordPersisted', recordId: 1, ok: false });
+    node.dispatch({ type: 'recordPersisted', recordId: 1, ok: false });
     node.pass(999);
     expect(names.flatMap((name) => node.persisted(name))).toEqual([]);
     node.pass(1);

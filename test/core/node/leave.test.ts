@@ -3,10 +3,10 @@ import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { answering, LoneNode } from './lone-node.ts';
 
 const leaving = (answer?: LoneNode['answer']): LoneNode => {
-  const node = LoneNode.settled().silent().peerRestarts().heard().says();
+  const node = LoneNode.settled().silent().peerRestarts().heard().peerReports();
   expect(node.states).toBe('running running');
   if (answer !== undefined) node.answer = answer;
-  node.forget().give({ type: 'stopRequested' });
+  node.forget().dispatch({ type: 'stopRequested' });
   return node;
 };
 
@@ -15,7 +15,7 @@ describe('a graceful stop', () => {
     const node = leaving(answering({ 'stop vip#0': 'hold' }));
     expect(node.operations).toEqual(['stop vip#1', 'stop web#0', 'stop vip#0']);
     expect(node.states).toBe('stopping offered');
-    expect(node.said).not.toContain('shutdone');
+    expect(node.sentMessages).not.toContain('shutdone');
     node.result(node.held[0]!, 'done');
     expect(node.states).toBe('offered offered');
     expect(node.stage).toBe('left');
@@ -23,10 +23,10 @@ describe('a graceful stop', () => {
 
   it('sends shutdone three times, then exits without keeping the agent host', () => {
     const node = leaving();
-    expect(node.said.filter((words) => words === 'shutdone')).toHaveLength(1);
+    expect(node.sentMessages.filter((words) => words === 'shutdone')).toHaveLength(1);
     expect(node.ofType('exit')).toEqual([]);
     node.pass(100);
-    expect(node.said.filter((words) => words === 'shutdone')).toHaveLength(3);
+    expect(node.sentMessages.filter((words) => words === 'shutdone')).toHaveLength(3);
     expect(node.ofType('exit')).toEqual([{ type: 'exit', code: 0, keepHost: false }]);
     expect(node.ofType('advertise').at(-1)!.status).toBe('dead');
   });
@@ -34,9 +34,9 @@ describe('a graceful stop', () => {
   it('stays active until the end with a Heartbeat 3 peer, which would take `dead` for a death', () => {
     const node = new LoneNode().boot().heard();
     node.message(messageOf('status', { st: 'active', dt: '12c', seq: '1' }));
-    node.forget().give({ type: 'stopRequested' });
+    node.forget().dispatch({ type: 'stopRequested' });
     node.pass(2000);
-    expect(node.said.filter((words) => words === 'shutdone')).toHaveLength(1);
+    expect(node.sentMessages.filter((words) => words === 'shutdone')).toHaveLength(1);
     expect(node.ofType('exit')).toEqual([{ type: 'exit', code: 0, keepHost: false }]);
     expect(node.ofType('advertise').map(({ status }) => status)).not.toContain('dead');
   });
@@ -44,13 +44,13 @@ describe('a graceful stop', () => {
   it('offers also what it did not run', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'hold' });
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.states).toBe('stopping offered');
   });
 
   it('never takes an offer back, and starts nothing any more', () => {
     const node = leaving(answering({ 'stop vip#1': 'hold' }));
-    node.forget().says().says({ web: 'offered' }).silent();
+    node.forget().peerReports().peerReports({ web: 'offered' }).silent();
     expect(node.states).toBe('stopping offered');
     expect(node.operations).toEqual([]);
   });
@@ -58,8 +58,8 @@ describe('a graceful stop', () => {
   it('waits for the answer of a start, then stops from there', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'hold' });
-    node.says({ web: 'offered' });
-    node.give({ type: 'stopRequested' });
+    node.peerReports({ web: 'offered' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.states).toBe('offered stopping');
     node.result(node.held[0]!, 'done');
     expect(node.states).toBe('offered offered');
@@ -69,8 +69,8 @@ describe('a graceful stop', () => {
     const node = leaving(answering({ 'stop vip#1': 'failed' })).pass(1000);
     expect(node.stage).toBe('leaving');
     expect(node.states).toBe('stopFailed offered');
-    expect(node.said).not.toContain('shutdone');
-    node.says().pass(5000);
+    expect(node.sentMessages).not.toContain('shutdone');
+    node.peerReports().pass(5000);
     expect(node.logged.filter((code) => code === 'leave-refused')).toHaveLength(1);
     expect(node.alarms).toContain('leave-refused');
     node.answer = answering({});
@@ -81,18 +81,18 @@ describe('a graceful stop', () => {
 
   it('while paused or joining is done as soon as nothing is held', () => {
     const joining = new LoneNode().boot();
-    joining.give({ type: 'stopRequested' });
+    joining.dispatch({ type: 'stopRequested' });
     expect(joining.stage).toBe('left');
     const paused = LoneNode.settled();
-    paused.give({ type: 'ownPause', gapUs: 900_000 });
-    paused.give({ type: 'stopRequested' });
-    paused.give({ type: 'rejoined', generation: 101 });
+    paused.dispatch({ type: 'ownPause', gapUs: 900_000 });
+    paused.dispatch({ type: 'stopRequested' });
+    paused.dispatch({ type: 'rejoined', generation: 101 });
     expect(paused.stage).toBe('left');
   });
 
   it('asked for twice is one stop', () => {
     const node = leaving(answering({ 'stop vip#1': 'hold' }));
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.logged.filter((code) => code === 'leaving')).toHaveLength(1);
     expect(node.ofType('record')).toHaveLength(1);
   });

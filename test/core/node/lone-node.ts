@@ -109,15 +109,15 @@ export class LoneNode {
     const node = new LoneNode(changes, self).boot().heard();
     const theirs = node.state.groups.filter((group) => group.configuration.owner !== node.state.options.self);
     for (const group of theirs) node.peerSays[group.configuration.key] = 'running';
-    return node.says().says().forget();
+    return node.peerReports().peerReports().forget();
   }
 
-  give(event: Untimed<NodeEvent>): NodeEffect[] {
-    return this.take(stepNode(this.state, { ...event, nowUs: this.nowUs } as NodeEvent));
+  dispatch(event: Untimed<NodeEvent>): NodeEffect[] {
+    return this.execute(stepNode(this.state, { ...event, nowUs: this.nowUs } as NodeEvent));
   }
 
   /** Executes the effects of a step. */
-  take(effects: readonly NodeEffect[]): NodeEffect[] {
+  execute(effects: readonly NodeEffect[]): NodeEffect[] {
     const all = [...effects];
     this.effects.push(...effects);
     for (const effect of effects) {
@@ -132,7 +132,7 @@ export class LoneNode {
   result(operation: Operation, outcome: OperationOutcome, more: Partial<OperationResult> = {}): NodeEffect[] {
     this.held = this.held.filter((each) => each !== operation);
     const result = { id: operation.id, outcome, startedUs: this.nowUs, finishedUs: this.nowUs, ...more };
-    return this.give({ type: 'operationResult', result });
+    return this.dispatch({ type: 'operationResult', result });
   }
 
   boot(
@@ -148,12 +148,12 @@ export class LoneNode {
     } = {},
   ): this {
     const { generation } = this.state;
-    this.give({ type: 'boot', generation, hello: { ...emptyHello, ...hello }, stickyStopFailures: [], ...more });
+    this.dispatch({ type: 'boot', generation, hello: { ...emptyHello, ...hello }, stickyStopFailures: [], ...more });
     return this;
   }
 
   heard(returning = false): this {
-    this.give({
+    this.dispatch({
       type: 'peerHeard',
       node: this.state.options.peer,
       uuid: this.peerUuid,
@@ -165,7 +165,7 @@ export class LoneNode {
   }
 
   silent(): this {
-    this.give({
+    this.dispatch({
       type: 'peerSilent',
       node: this.state.options.peer,
       lastHeardUs: this.nowUs - ms(300),
@@ -179,7 +179,7 @@ export class LoneNode {
    * Delivers a keepalive of the peer with these ownership states; others stay unchanged. By default it acknowledges our
    * last report.
    */
-  says(
+  peerReports(
     states: Record<string, OwnershipState | `${OwnershipState}*`> = {},
     more: Partial<Report> & { readonly fields?: Record<string, string>; readonly pbto?: number } = {},
   ): this {
@@ -212,7 +212,7 @@ export class LoneNode {
   /** Makes a group unmanaged on the peer. */
   peerUnmanages(key: string): this {
     this.peerUnmanaged.add(key);
-    return this.says();
+    return this.peerReports();
   }
 
   asks(info: string, keys: string, scope = 'all', pbto = this.state.generation): this {
@@ -220,7 +220,7 @@ export class LoneNode {
   }
 
   message(message: Message): this {
-    this.give({
+    this.dispatch({
       type: 'message',
       from: this.state.options.peer,
       generation: this.peerGeneration,
@@ -231,7 +231,7 @@ export class LoneNode {
   }
 
   command(command: NodeCommand, requestId = 1): this {
-    this.give({ type: 'command', requestId, command, who: 'root' });
+    this.dispatch({ type: 'command', requestId, command, who: 'root' });
     return this;
   }
 
@@ -244,7 +244,7 @@ export class LoneNode {
       dueUs = nodeDeadline(this.state)
     ) {
       this.nowUs = Math.max(this.nowUs, dueUs);
-      this.give({ type: 'timer' });
+      this.dispatch({ type: 'timer' });
     }
     this.nowUs = endUs;
     return this;
@@ -294,7 +294,7 @@ export class LoneNode {
    * The sent messages, such as `ask_resources me` or `shutdone`. `resource`, which accompanies every change, is left
    * out.
    */
-  get said(): string[] {
+  get sentMessages(): string[] {
     return this.ofType('send')
       .map(({ message }) => [textOf(message, 't'), textOf(message, 'info')].join(' ').trim())
       .filter((words) => words !== 'resource');

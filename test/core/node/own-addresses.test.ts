@@ -20,7 +20,7 @@ function nodeWith(...resources: readonly (readonly string[])[]): LoneNode {
     ),
   };
   const node = new LoneNode({ groups: [group] }).boot();
-  node.give({ type: 'ownAddresses', port: 694, addresses: own });
+  node.dispatch({ type: 'ownAddresses', port: 694, addresses: own });
   return node;
 }
 
@@ -55,8 +55,8 @@ describe('the addresses that a node advertises', () => {
   it('exclude the address of a removed group, which may still be configured', () => {
     const node = nodeWith(['IPaddr', '192.0.2.100']);
     const { self: _self, peer: _peer, uuid: _uuid, ...settings } = node.state.options;
-    node.give({ type: 'reconfigure', settings: { ...settings, groups: [vip] } });
-    node.give({ type: 'ownAddresses', port: 694, addresses: own });
+    node.dispatch({ type: 'reconfigure', settings: { ...settings, groups: [vip] } });
+    node.dispatch({ type: 'ownAddresses', port: 694, addresses: own });
     expect(told(node)).not.toContain('192.0.2.100');
   });
 });

@@ -34,7 +34,7 @@ describe('a step with a hundred groups', () => {
 
   it('stops some of them when the node leaves', () => {
     const node = atRest('node1');
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.held.length).toBeLessThan(40);
     expect(node.pass(0).states).toBe(all('stopping'));
   });
@@ -54,14 +54,14 @@ describe('a step with a hundred groups', () => {
   });
 
   it('starts all offered groups at once, because an offer ends when it is acknowledged', () => {
-    expect(atRest('node2').says(saying('offered')).states).toBe(all('starting'));
+    expect(atRest('node2').peerReports(saying('offered')).states).toBe(all('starting'));
   });
 });
 
 describe('agent results', () => {
   const answer = (node: LoneNode, { id }: Operation, more = {}, outcome: 'done' | 'failed' = 'done'): string[] => {
     const result = { id, outcome, startedUs: node.nowUs, finishedUs: node.nowUs };
-    return node.give({ type: 'operationResult', result, ...more }).map(({ type }) => type);
+    return node.dispatch({ type: 'operationResult', result, ...more }).map(({ type }) => type);
   };
   const starting = (): LoneNode => atRest('node2').silent().pass(0).forget();
 
@@ -82,7 +82,7 @@ describe('agent results', () => {
   it('that wait for a following result are settled even if it never arrives', () => {
     const node = LoneNode.settled();
     node.answer = () => 'hold';
-    node.says({ web: 'offered' });
+    node.peerReports({ web: 'offered' });
     expect(answer(node, node.held[0]!, { isFollowed: true })).not.toContain('advertise');
     expect(node.forget().pass(0).ofType('advertise')).toHaveLength(1);
   });

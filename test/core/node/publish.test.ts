@@ -16,7 +16,7 @@ const holdsOf = (node: LoneNode) =>
 describe('the report of this node', () => {
   it('is published at once with the next version when it changes, and not otherwise', () => {
     const node = LoneNode.settled();
-    node.says({ web: 'offered' });
+    node.peerReports({ web: 'offered' });
     const states = reportsOf(node).map(({ groups }) => groups.map(({ ownership }) => ownership).join(' '));
     expect(states).toEqual(['running starting', 'running running']);
     const [first, second] = reportsOf(node);
@@ -29,7 +29,7 @@ describe('the report of this node', () => {
   it('is published again in the same version to acknowledge a new report of the peer', () => {
     const node = LoneNode.settled();
     const { reportVersion } = node.state;
-    node.says();
+    node.peerReports();
     const [report, ...more] = reportsOf(node);
     expect(more).toEqual([]);
     expect(report).toMatchObject({ version: reportVersion, ack: node.state.peer.report!.version, ackGeneration: 50 });
@@ -37,22 +37,22 @@ describe('the report of this node', () => {
 
   it('gets a new version even if a state changed and changed back within one step', () => {
     const node = LoneNode.settled();
-    node.says();
+    node.peerReports();
     const { reportVersion, groups } = node.state;
     const [group] = groups;
     const { owner } = group!;
     for (const each of [owner === node1 ? node2 : node1, owner]) changeOwner(group!, each);
-    node.says({ web: 'offered' });
+    node.peerReports({ web: 'offered' });
     // Otherwise this node would wait forever for the peer's acknowledgement.
     expect(group!.withdrawnAtVersion).toBe(reportVersion + 1);
   });
 
   it('gets no new version for an offer that was made and withdrawn within one step', () => {
     const node = LoneNode.settled();
-    node.says();
+    node.peerReports();
     const { reportVersion, groups } = node.state;
     for (const ownership of ['offered', 'stopped'] as const) changeOwnership(groups[1]!, ownership);
-    node.says();
+    node.peerReports();
     expect(node.state.reportVersion).toBe(reportVersion);
   });
 
@@ -77,22 +77,22 @@ describe('the report of this node', () => {
   it('has the status up until the node is a member, and dead when it has left', () => {
     const node = new LoneNode().boot();
     expect(node.ofType('advertise').at(-1)!.status).toBe('up');
-    node.heard().says();
+    node.heard().peerReports();
     expect(node.ofType('advertise').at(-1)!.status).toBe('active');
-    node.give({ type: 'ownPause', gapUs: 900_000 });
+    node.dispatch({ type: 'ownPause', gapUs: 900_000 });
     expect(node.ofType('advertise').at(-1)!.status).toBe('up');
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.ofType('advertise').at(-1)!.status).toBe('dead');
   });
 });
 
 describe("Heartbeat's resource message", () => {
   it('follows the class of what is held, once for each change, stable when nothing moves', () => {
-    const node = new LoneNode().boot().heard().says();
+    const node = new LoneNode().boot().heard().peerReports();
     expect(holdsOf(node)).toEqual(['none 0', 'local 0', 'local 1']);
-    node.forget().says({ web: 'offered' });
+    node.forget().peerReports({ web: 'offered' });
     expect(holdsOf(node)).toEqual(['all 0', 'all 1']);
-    node.forget().command({ verb: 'standby', scope: 'local' }).asks('other', 'vip').says({ vip: 'running' });
+    node.forget().command({ verb: 'standby', scope: 'local' }).asks('other', 'vip').peerReports({ vip: 'running' });
     expect(holdsOf(node)).toEqual(['all 0', 'foreign 1']);
   });
 

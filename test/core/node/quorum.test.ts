@@ -31,7 +31,7 @@ describe('a node that starts alone', () => {
 
   it('has quorum once the peer is known to be off', () => {
     const node = bootedAlone({ fencing });
-    node.give({ type: 'fenceDeviceProbed', device: 'board', ok: true, detail: '', power: 'off' }).toString();
+    node.dispatch({ type: 'fenceDeviceProbed', device: 'board', ok: true, detail: '', power: 'off' }).toString();
     expect(saysOf(node.pass(600))).toBe('true quorum-alone');
   });
 });

@@ -68,13 +68,13 @@ export class TwoNodes {
   answers: (node: Name, device: string) => boolean = () => true;
   /** The true power state of a machine, which may be on although its daemon is dead. */
   power: (node: Name) => FencePower = (node) => (this.members[node].alive ? 'on' : 'off');
-  private readonly calledBack = new Set<string>();
+  private readonly cancelledAttempts = new Set<string>();
   outcome: (node: Name, operation: Operation) => OperationOutcome = (node, { action, group, index }) =>
     action !== 'status' ? 'done' : this.members[node].running.has(`${group}#${index}`) ? 'running' : 'not-running';
   durationMs: (node: Name, operation: Operation) => number = () => 5;
   readonly members: Record<Name, Member>;
   /** The events in order, with milliseconds since the start: `10005 node1 start vip#0`. */
-  readonly story: string[] = [];
+  readonly timeline: string[] = [];
   /** The records written to disk, in order. A write takes `diskMs`. */
   readonly records: string[] = [];
   diskMs = 2;
@@ -101,7 +101,7 @@ export class TwoNodes {
   /** Returns an idle pair in which each node runs its own groups. */
   static settled(changes: Partial<NodeOptions> = {}, node2: Partial<NodeOptions> = {}): TwoNodes {
     const pair = new TwoNodes(changes, node2).boot('node1', 'node2').run(500);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     return pair;
   }
 
@@ -145,7 +145,7 @@ export class TwoNodes {
     return this;
   }
 
-  tell(name: Name, event: Untimed<NodeEvent>): this {
+  sendEvent(name: Name, event: Untimed<NodeEvent>): this {
     this.give(name, { to: 'node', event: { ...event, nowUs: this.nowUs } as NodeEvent });
     return this;
   }
@@ -187,8 +187,8 @@ export class TwoNodes {
   }
 
   /** The operations on resources, without times. */
-  get deeds(): string[] {
-    return this.story.map((line) => line.slice(line.indexOf(' ') + 1));
+  get operations(): string[] {
+    return this.timeline.map((line) => line.slice(line.indexOf(' ') + 1));
   }
 
   private member(
@@ -288,7 +288,7 @@ export class TwoNodes {
         this.tellStory(name, `fence ${effect.target} with ${effect.device}`);
         if (kills)
           this.plan(afterMs, () => {
-            if (!this.calledBack.has(`${name} ${effect.attempt}`)) this.crash(effect.target as Name);
+            if (!this.cancelledAttempts.has(`${name} ${effect.attempt}`)) this.crash(effect.target as Name);
           });
         if (says === 'never') return;
         return answer(afterMs, () => ({
@@ -304,7 +304,7 @@ export class TwoNodes {
         }));
       }
       case 'endFence':
-        this.calledBack.add(`${name} ${effect.attempt}`);
+        this.cancelledAttempts.add(`${name} ${effect.attempt}`);
         return;
       case 'probeFenceDevice': {
         const { device, target } = effect;
@@ -391,7 +391,7 @@ export class TwoNodes {
   }
 
   private tellStory(name: Name, words: string): void {
-    this.story.push(`${this.nowUs / 1000} ${name} ${words}`);
+    this.timeline.push(`${this.nowUs / 1000} ${name} ${words}`);
   }
 
   private plan(delayMs: number, act: () => void): void {

@@ -77,7 +77,7 @@ describe('respawn', () => {
   test('gives up after the eleventh consecutive short run, and resets the count after a long one', () => {
     const one = scene(program('/a'));
     one.configure(program('/a'));
-    const shortLives = (count: number): string[] => {
+    const shortRuns = (count: number): string[] => {
       let last: string[] = [];
       for (let life = 0; life < count; life++) {
         last = one.ends('/a', exited(1), 1);
@@ -85,13 +85,13 @@ describe('respawn', () => {
       }
       return last;
     };
-    expect(shortLives(10)).toEqual(['service-ended']);
+    expect(shortRuns(10)).toEqual(['service-ended']);
     one.ends('/a', exited(1), 31);
-    expect(shortLives(10)).toEqual(['service-ended']);
-    expect(shortLives(1)).toEqual(['service-too-fast']);
+    expect(shortRuns(10)).toEqual(['service-ended']);
+    expect(shortRuns(1)).toEqual(['service-too-fast']);
     expect(one.phases()).toEqual(['given-up']);
     expect(one.retry()).toEqual(['spawn /a']);
-    expect(shortLives(10)).toEqual(['service-ended']);
+    expect(shortRuns(10)).toEqual(['service-ended']);
   });
 
   test('a program that cannot be started is tried as often as one that dies at once', () => {

@@ -252,8 +252,8 @@ export class Pair {
 /** Returns a connected pair with a recording of all its packets. */
 export function recordedPair(): Pair {
   const pair = new Pair({ links: [linkA, linkB] });
-  let turn = 0;
-  pair.network = ({ link }) => (link === linkA && turn++ % 3 === 0 ? [] : [100]);
+  let context = 0;
+  pair.network = ({ link }) => (link === linkA && context++ % 3 === 0 ? [] : [100]);
   pair.start('node1', 'node2').run(ms(300));
   for (let number = 0; number < 20; number++) {
     pair.send('node1', messageOf('resource', { n: String(number) }));

@@ -201,8 +201,8 @@ describe('two nodes', () => {
   it('give the same effects for the same seed and events', () => {
     const trace = () => {
       const pair = new Pair({ links: [linkA, linkB] });
-      let turn = 0;
-      pair.network = () => (turn++ % 3 === 0 ? [] : [100 + (turn % 7) * 300]);
+      let context = 0;
+      pair.network = () => (context++ % 3 === 0 ? [] : [100 + (context % 7) * 300]);
       pair.start('node1', 'node2').run(ms(3000));
       return pair.recorded.map(({ nowUs, bytes }) => `${nowUs} ${Buffer.from(bytes).toString('latin1')}`);
     };

@@ -76,12 +76,12 @@ describe('a replayed packet', () => {
 
   it('is acted on once in any order and with any number of copies', () => {
     // The receiver has the generation that the sender has accepted, so all of these packets are fresh to it.
-    const talking = new Pair().start('node1', 'node2').run(ms(50));
+    const connected = new Pair().start('node1', 'node2').run(ms(50));
     for (let number = 1; number <= 12; number++) {
-      talking.send('node1', messageOf('resource', { n: String(number) }));
-      talking.run(ms(100));
+      connected.send('node1', messageOf('resource', { n: String(number) }));
+      connected.run(ms(100));
     }
-    const packets = talking.recorded
+    const packets = connected.recorded
       .filter(({ from }) => from === 'node1')
       .slice(1)
       .map(({ bytes }) => bytes);

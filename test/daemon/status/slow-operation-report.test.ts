@@ -15,7 +15,7 @@ afterEach(() => rmSync(runDir, { recursive: true, force: true }));
 it('names the resource, how long it has taken, its limit, and the process group of its script', () => {
   const node = new LoneNode({ startTimeoutMs: 3_600_000 });
   node.answer = ({ action, index }) => (action === 'start' && index === 1 ? 'hold' : 'done');
-  node.boot().heard().says().says();
+  node.boot().heard().peerReports().peerReports();
   const group = node.state.groups[0]!;
   const [start] = node.held;
   mkdirSync(runDir, { recursive: true });

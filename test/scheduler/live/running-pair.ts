@@ -62,8 +62,8 @@ export class RunningPair {
       const node = this.#pair.nodes[name];
       for (const group of this.#pair.held[name]) this.#alive[name].add(group);
       node.answer = (operation) => this.#carryOut(name, operation);
-      const take = node.take.bind(node);
-      node.take = (effects) => {
+      const take = node.execute.bind(node);
+      node.execute = (effects) => {
         for (const effect of effects)
           if (effect.type === 'ask') this.#asked.push({ question: effect.question, done: [] });
         return take(effects);

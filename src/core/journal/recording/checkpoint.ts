@@ -26,7 +26,7 @@ export function restoreNode(plain: unknown): NodeState {
   applyRenames(graph, formerNames.slice(namesVersionOf(plain)));
   const { namesVersion: _, ...held } = graph as RecordedNode;
   const fresh = createNode(held.options, held.generation);
-  const state = { ...fresh, ...held, groups: held.groups.map(withHolding).flatMap(withResources) };
+  const state = { ...fresh, ...held, groups: held.groups.map(withDerivedFields).flatMap(withResources) };
   for (const part of parts) Object.assign(state, { [part]: { ...fresh[part], ...held[part] } });
   return held.crm === undefined ? state : { ...state, crm: { ...createCrm(), ...held.crm } };
 }
@@ -81,11 +81,11 @@ function recorded({ effects: _ofTheLastStep, groups, ...state }: NodeState): Rec
   return {
     ...state,
     namesVersion: formerNames.length,
-    groups: groups.map(({ key: _key, owner: _owner, ownership: _letter, ...group }) => group),
+    groups: groups.map(({ key: _key, owner: _owner, ownership: _ownership, ...group }) => group),
   };
 }
 
-function withHolding(group: RecordedGroup): GroupState {
+function withDerivedFields(group: RecordedGroup): GroupState {
   const { configuration, snapshot } = group;
   return {
     ...group,

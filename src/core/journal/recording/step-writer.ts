@@ -55,7 +55,7 @@ const digestGroupsMax = 32;
 export function createStepWriter(sink: StepSink): StepWriter {
   const last: LastStatus = { event: undefined };
   let step = 0;
-  let said = '';
+  let lastSummary = '';
   let quiet: { readonly fromUs: Microseconds; lastUs: Microseconds; readonly steps: QuietStep[] } | undefined;
   let underWay: { readonly event: NodeEvent; readonly packed: unknown } | undefined;
   let digested: { readonly step: number; readonly us: Microseconds } = { step: 0, us: 0 };
@@ -104,12 +104,12 @@ export function createStepWriter(sink: StepSink): StepWriter {
       // The idle fast path (node/idle.ts) has handled the event, so nothing has changed.
       if (rest !== undefined && state.idle === rest && effects.length === 0) return hold(event, undefined);
       const now = summaryOf(state);
-      if (now === said && mayBeQuiet(event) && areQuiet(effects)) {
+      if (now === lastSummary && mayBeQuiet(event) && areQuiet(effects)) {
         hold(event, effects.length === 0 ? undefined : digestOf(effects));
         return;
       }
       writeQuiet();
-      said = now;
+      lastSummary = now;
       step += 1;
       decided ||= effects.some(({ type }) => decisive.has(type));
       noteStatus(last, event);

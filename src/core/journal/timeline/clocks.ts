@@ -35,13 +35,13 @@ export interface ClockComparison {
 
 export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
   // A message from the peer gives an upper bound of the offset, and one to the peer a lower bound.
-  const upper = matches(theirs.sent, ours.received).map(({ saidUs: sentUs, heardUs }) => ({
-    us: heardUs,
-    bound: heardUs - sentUs,
+  const upper = matches(theirs.sent, ours.received).map(({ saidUs: sentUs, heardUs: receivedUs }) => ({
+    us: receivedUs,
+    bound: receivedUs - sentUs,
   }));
-  const lower = matches(ours.sent, theirs.received).map(({ saidUs: sentUs, heardUs }) => ({
+  const lower = matches(ours.sent, theirs.received).map(({ saidUs: sentUs, heardUs: receivedUs }) => ({
     us: sentUs,
-    bound: heardUs - sentUs,
+    bound: receivedUs - sentUs,
   }));
   const answers = new Map<number, ClockDifference>();
   const at = (ourUs: Microseconds): ClockDifference => {
@@ -83,13 +83,13 @@ function tightest(bounds: readonly Bound[], aroundUs: Microseconds): Microsecond
 }
 
 function matches(
-  said: readonly MessageTime[],
-  heard: readonly MessageTime[],
+  sentTimes: readonly MessageTime[],
+  receivedTimes: readonly MessageTime[],
 ): { readonly saidUs: Microseconds; readonly heardUs: Microseconds }[] {
-  const sent = new Map(said.map(({ generation, sequence, us }) => [`${generation}/${sequence}`, us]));
-  return heard.flatMap(({ generation, sequence, us: heardUs }) => {
+  const sent = new Map(sentTimes.map(({ generation, sequence, us }) => [`${generation}/${sequence}`, us]));
+  return receivedTimes.flatMap(({ generation, sequence, us: receivedUs }) => {
     const sentUs = sent.get(`${generation}/${sequence}`);
-    return sentUs === undefined ? [] : [{ saidUs: sentUs, heardUs }];
+    return sentUs === undefined ? [] : [{ saidUs: sentUs, heardUs: receivedUs }];
   });
 }
 

@@ -128,13 +128,13 @@ export function createEpochReader(): EpochReader {
       case 'boot':
         return booted(epoch, us, event.generation, event.hello);
       case 'peerHeard':
-        heard(epoch, event.generation, undefined, us);
+        noteReceived(epoch, event.generation, undefined, us);
         return note(epoch, us, '', event.returning ? 'moment-peer-returns' : 'moment-peer-heard', {
           peer: event.node,
           generation: event.generation,
         });
       case 'message':
-        return heardMessage(epoch, event);
+        return noteReceivedMessage(epoch, event);
       case 'ownPause':
         return note(epoch, us, 'detect', 'moment-own-pause', { ms: event.gapUs / usPerMs });
       case 'command':
@@ -165,12 +165,12 @@ export function createEpochReader(): EpochReader {
     if (hello.guardianActed) note(epoch, us, 'stop', 'moment-guardian-acted', {});
   }
 
-  function heardMessage(epoch: MutableEpoch, event: Extract<NodeEvent, { type: 'message' }>): void {
+  function noteReceivedMessage(epoch: MutableEpoch, event: Extract<NodeEvent, { type: 'message' }>): void {
     const sequence = Number.parseInt(textOf(event.message, 'seq') ?? '', 16);
-    heard(epoch, event.generation, sequence, event.nowUs);
+    noteReceived(epoch, event.generation, sequence, event.nowUs);
   }
 
-  function heard(epoch: MutableEpoch, generation: number, sequence: number | undefined, us: Microseconds): void {
+  function noteReceived(epoch: MutableEpoch, generation: number, sequence: number | undefined, us: Microseconds): void {
     if (sequence !== undefined && Number.isInteger(sequence)) epoch.received.push({ generation, sequence, us });
   }
 
@@ -285,7 +285,7 @@ export function createEpochReader(): EpochReader {
     } else if (record.kind === 'steps') {
       for (const quiet of record.steps) {
         const event = unpackQuiet(last, quiet, record.fromUs);
-        if (event?.type === 'message') heardMessage(epoch, event);
+        if (event?.type === 'message') noteReceivedMessage(epoch, event);
       }
     } else if (record.kind === 'lost') note(epoch, record.us, '', 'moment-lost', { records: record.records });
   }

@@ -77,7 +77,7 @@ export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeli
   placed.sort((left, right) => left.atUs - right.atUs);
   const newestUs = Math.max(...placed.map(({ atUs }) => atUs));
   // The end of a journal is shown only if the other journal continues.
-  const told = placed.filter(({ code, atUs }) => code !== 'moment-journal-ends' || newestUs - atUs > shortPauseUs);
+  const shown = placed.filter(({ code, atUs }) => code !== 'moment-journal-ends' || newestUs - atUs > shortPauseUs);
   const episodes = [
     ...ours.episodes.map((episode) => ({ episode, zeroUs: episode.zeroUs })),
     ...overlapping.flatMap(({ epoch, clocks }) =>
@@ -91,7 +91,7 @@ export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeli
       (node, at, all) => all.indexOf(node) === at,
     ),
     ...(newest === undefined ? {} : { clocks: newest.clocks.at(ours.lastUs) }),
-    incidents: cut(told).map((moments) => incidentOf(ours, moments, episodes)),
+    incidents: cut(shown).map((moments) => incidentOf(ours, moments, episodes)),
     both: both.sort((left, right) => left.fromWallSeconds - right.fromWallSeconds),
   };
 }
@@ -150,8 +150,8 @@ const marginUs = 10 * usPerMs;
 function failoverOf(moments: readonly Placed[], episodes: readonly PlacedEpisode[]): Incident['failover'] {
   const [fromUs, toUs] = [moments[0]!.atUs - marginUs, moments.at(-1)!.atUs + marginUs];
   const inside = episodes.filter(({ zeroUs }) => zeroUs >= fromUs && zeroUs <= toUs).map(({ episode }) => episode);
-  const told = reports(inside, 0);
-  const found = told.findLast(({ groups }) => groups.length > 0) ?? told.at(-1);
+  const shown = reports(inside, 0);
+  const found = shown.findLast(({ groups }) => groups.length > 0) ?? shown.at(-1);
   if (found === undefined) return undefined;
   const { agoMs: _sinceWhen, ...failover } = found;
   return failover;

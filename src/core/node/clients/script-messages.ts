@@ -42,8 +42,8 @@ export function readScriptMessage(message: Message): Result<ScriptRequest> {
     case 'pbattribute':
       return success({ kind: 'command', command: { verb: 'attribute', ...attributeIn(message) } });
     case 'pbpermanent': {
-      const wish = permanentIn(message);
-      return wish === undefined ? refused(type, 'attribute') : success({ kind: 'permanent', wish });
+      const change = permanentIn(message);
+      return change === undefined ? refused(type, 'attribute') : success({ kind: 'permanent', wish: change });
     }
     case 'addnode':
     case 'delnode':

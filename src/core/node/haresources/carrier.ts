@@ -102,8 +102,8 @@ function give(state: NodeState, groups: readonly GroupState[]): void {
 function updateUnreachableAlarm(state: NodeState, group: GroupState, isLost: boolean): void {
   const key = keyOf(group);
   const sinceUs = state.carrier.lostSinceUs.get(key);
-  const isStuck = isLost && sinceUs !== undefined && state.nowUs >= sinceUs + lostForUs && !isHandingOver(state);
-  if (!isStuck) {
+  const cannotMove = isLost && sinceUs !== undefined && state.nowUs >= sinceUs + lostForUs && !isHandingOver(state);
+  if (!cannotMove) {
     if (!isLost) endAlarm(state, 'address-unreachable', key);
     return;
   }

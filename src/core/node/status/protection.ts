@@ -31,8 +31,8 @@ export function protectionOf(state: NodeState): ProtectionView {
   if (peer.presence === 'never' || peer.presence === 'silent') return protectionWithoutPeer(state, cannot);
   if (peer.presence === 'left') return cannot('protection-peer-left');
   if (peer.notReceivingSinceUs !== undefined) return cannot('protection-peer-deaf');
-  const stuck = findGroupIn(state, 'stopFailed');
-  if (stuck !== undefined) return cannot('protection-stop-failed', stuck);
+  const stopFailed = findGroupIn(state, 'stopFailed');
+  if (stopFailed !== undefined) return cannot('protection-stop-failed', stopFailed);
   const away = notMember(state);
   if (away !== undefined) return cannot(away.code, { node: away.node });
   const refused = findGroupIn(state, 'startFailed');
@@ -107,9 +107,9 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   if (proof !== undefined) return cannot('protection-peer-fenced');
   const taken = peer.presence === 'silent' ? tookOver(state) : undefined;
   if (taken !== undefined) return taken;
-  const stuck = state.groups.find((group) => group.stopFailedAtPeer);
-  if (stuck !== undefined && !needsProof(state))
-    return cannot('protection-stuck-at-peer', { group: stuck.configuration.key });
+  const stopFailed = state.groups.find((group) => group.stopFailedAtPeer);
+  if (stopFailed !== undefined && !needsProof(state))
+    return cannot('protection-stuck-at-peer', { group: stopFailed.configuration.key });
   if (hasAlarm(state, 'waiting-for-peer')) return cannot('protection-waiting-for-peer');
   if (fencePhaseOf(fencing) !== 'idle') {
     const ours = ownFencingReport(state);

@@ -29,7 +29,7 @@ export interface CipherFunctions {
     method: EncryptionMethod,
     key: Uint8Array,
     nonce: Uint8Array,
-    sealed: Uint8Array,
+    ciphertext: Uint8Array,
     clear: Uint8Array,
   ): Uint8Array | undefined;
 }

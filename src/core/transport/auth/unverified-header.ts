@@ -51,11 +51,11 @@ export function rememberNonce(link: PeerLink, bytes: Uint8Array): void {
   if (clear !== undefined) link.lastNonce = { salt: clear.salt, counter: clear.counter };
 }
 
-function ageOfEncrypted({ lastNonce: seal }: PeerLink, bytes: Uint8Array): ClaimedAge {
+function ageOfEncrypted({ lastNonce }: PeerLink, bytes: Uint8Array): ClaimedAge {
   const clear = clearPartOf(bytes);
   if (clear === undefined) return 'old';
-  if (seal === undefined || clear.salt.some((byte, index) => byte !== seal.salt[index])) return 'unknown';
-  return ageOfNumber(seal.counter, clear.counter);
+  if (lastNonce === undefined || clear.salt.some((byte, index) => byte !== lastNonce.salt[index])) return 'unknown';
+  return ageOfNumber(lastNonce.counter, clear.counter);
 }
 
 function ageOfNumber(highest: number, number: number): ClaimedAge {

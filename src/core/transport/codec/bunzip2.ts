@@ -34,12 +34,12 @@ function decode(bits: BitReader, limit: number): Uint8Array {
   // Before run-length decoding, a block is at most a quarter longer than its output.
   const buffer = new Uint8Array(Math.min(level * blockUnitBytes, Math.ceil(limit * 1.25)));
   for (let combined = 0; ; ) {
-    const mark = bits.read(24) * 0x1000000 + bits.read(24);
-    if (mark === endMagic) {
+    const marker = bits.read(24) * 0x1000000 + bits.read(24);
+    if (marker === endMagic) {
       expect(bits.read32() === combined >>> 0);
       return output.finish();
     }
-    expect(mark === blockMagic);
+    expect(marker === blockMagic);
     const stored = bits.read32();
     expect(bits.read(1) === 0);
     output.beginBlock();

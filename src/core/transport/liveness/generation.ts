@@ -118,14 +118,14 @@ function retryPersist(context: StepContext, peer: TransportPeer, pending: Pendin
 function requestPersist(context: StepContext, peer: TransportPeer, pending: PendingGeneration): void {
   pending.askedUs = context.nowUs;
   const { requestId, uuid, generation, held } = pending;
-  const life = held.forPairbeat?.incarnationId;
+  const incarnationId = held.forPairbeat?.incarnationId;
   context.effects.push({
     type: 'persistPeerGeneration',
     requestId,
     node: peer.name,
     uuid,
     generation,
-    ...(life === undefined ? {} : { life }),
+    ...(incarnationId === undefined ? {} : { life: incarnationId }),
     ...(isFarAhead(context.state, generation) ? { unwritten: true } : {}),
   });
 }

@@ -53,7 +53,7 @@ export function updateGuardianIdentity(context: StepContext): void {
     previous.addresses === addresses;
   if (isSame) return;
   state.guardianCredentials = { options, authentication, generation, listening, datagramBytes, addresses };
-  const voice: GuardianIdentity = {
+  const identity: GuardianIdentity = {
     node: options.localNode,
     uuid: options.localUuid,
     generation,
@@ -63,30 +63,30 @@ export function updateGuardianIdentity(context: StepContext): void {
     ...(datagramBytes === undefined ? {} : { datagramBytes }),
     ...(peerReadsReports ? { listener: { node: peer.name, generation: listening } } : {}),
   };
-  context.effects.push({ type: 'guardianVoice', voice });
+  context.effects.push({ type: 'guardianVoice', voice: identity });
 }
 
 /** Builds a report. `number` must be higher than that of any earlier report, even of a previous agent host. */
 export function guardianReport(
-  voice: GuardianIdentity,
+  identity: GuardianIdentity,
   holds: readonly GuardianHold[],
   { number, wallSeconds }: { readonly number: number; readonly wallSeconds: number },
 ): Message {
   return {
     fields: [
       { name: 't', value: guardianReportType },
-      { name: 'dest', value: voice.listener?.node ?? '' },
+      { name: 'dest', value: identity.listener?.node ?? '' },
       { name: 'pbver', value: '1' },
-      { name: 'pbto', value: (voice.listener?.generation ?? 0).toString(16) },
-      { name: 'pbinc', value: voice.incarnation },
+      { name: 'pbto', value: (identity.listener?.generation ?? 0).toString(16) },
+      { name: 'pbinc', value: identity.incarnation },
       { name: 'pbnum', value: number.toString(16) },
       { name: 'pbhold', value: holds.map(({ letter, key }) => `${letter}:${key}`).join(' ') },
       ...(holds.some(({ isUnmanaged }) => isUnmanaged)
         ? [{ name: 'pbunm', value: holds.map(({ isUnmanaged }) => (isUnmanaged ? 'y' : '.')).join('') }]
         : []),
-      { name: 'src', value: voice.node },
-      { name: 'srcuuid', value: bytesFromHex(voice.uuid) },
-      { name: 'hg', value: voice.generation.toString(16) },
+      { name: 'src', value: identity.node },
+      { name: 'srcuuid', value: bytesFromHex(identity.uuid) },
+      { name: 'hg', value: identity.generation.toString(16) },
       { name: 'ts', value: Math.max(1, wallSeconds).toString(16) },
       { name: 'ttl', value: '3' },
     ],

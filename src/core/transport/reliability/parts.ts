@@ -35,14 +35,7 @@ export interface SplitRequest {
 }
 
 /** Returns the datagrams, each of at most `limitBytes`, or none if a part cannot be signed. */
-export function splitIntoParts({
-  plain,
-  message,
-  wholeBytes,
-  limitBytes,
-  hashes,
-  encode: seal,
-}: SplitRequest): Uint8Array[] {
+export function splitIntoParts({ plain, message, wholeBytes, limitBytes, hashes, encode }: SplitRequest): Uint8Array[] {
   const body = encodeNetstringBody(message);
   const digest = digestOfBody(body, hashes);
   const header = plain.fields.filter(({ name }) => copiedNames.has(name));
@@ -50,12 +43,12 @@ export function splitIntoParts({
     const position: Field = { name: 'pbpart', value: `${digest} ${index} ${count} ${wholeBytes}` };
     return { fields: [{ name: 't', value: partType }, position, { name: 'data', value: data }, ...header] };
   };
-  const empty = seal(partOf(0, 0, new Uint8Array(0)));
+  const empty = encode(partOf(0, 0, new Uint8Array(0)));
   if (empty === undefined) return [];
   const payloadBytes = Math.max(limitBytes - empty.length - spareBytes, Math.ceil(body.length / wireLimits.parts));
   const count = Math.ceil(body.length / payloadBytes);
   const parts = Array.from({ length: count }, (_, index) =>
-    seal(partOf(index, count, body.subarray(index * payloadBytes, (index + 1) * payloadBytes))),
+    encode(partOf(index, count, body.subarray(index * payloadBytes, (index + 1) * payloadBytes))),
   );
   return parts.every((part) => part !== undefined) ? parts : [];
 }

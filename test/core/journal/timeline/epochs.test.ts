@@ -10,7 +10,7 @@ const web = { written: 'web', kind: 'script', type: 'web', args: [] } as const;
 const node2 = nodeName('node2');
 
 /** Reads records of node1. Steps are one second apart unless they have a time. */
-function told(
+function epochsOf(
   ...steps: readonly { readonly at?: number; readonly event: object; readonly effects?: readonly NodeEffect[] }[]
 ) {
   const reader = createEpochReader();
@@ -87,7 +87,7 @@ describe('the epochs of a journal', () => {
       type: 'record',
       record: { kind: 'peerSilent', us: 11 * second, node: node2, lastHeardUs: 1 * second },
     };
-    const [epoch] = told(
+    const [epoch] = epochsOf(
       { at: 11, event: { type: 'peerSilent' }, effects: [silent, fence(1)] },
       { at: 12, event: { type: 'fenceResult' }, effects: [fenced(12, false), fence(2)] },
       { at: 13, event: { type: 'fenceResult' }, effects: [fenced(13, true), operation(1, 'start')] },
@@ -111,7 +111,7 @@ describe('the epochs of a journal', () => {
   });
 
   it('knows from when to when a resource ran, across daemons that adopt it', () => {
-    const [epoch] = told(
+    const [epoch] = epochsOf(
       boot(false),
       { at: 1, event: { type: 'timer' }, effects: [operation(1, 'start')] },
       done(1, 2),
@@ -123,7 +123,7 @@ describe('the epochs of a journal', () => {
   });
 
   it('open no span for a failed start, and close spans when the guardian has acted', () => {
-    const [epoch] = told(
+    const [epoch] = epochsOf(
       boot(false),
       { at: 1, event: { type: 'timer' }, effects: [operation(1, 'start')] },
       done(1, 2, 'failed'),
@@ -148,7 +148,7 @@ describe('the epochs of a journal', () => {
   it('report no overlap for a resource that may run on both nodes', () => {
     const runs = (evidence: object) => {
       const start = { ...operation(1, 'start'), evidence } as NodeEffect;
-      return told(boot(false), { at: 1, event: { type: 'timer' }, effects: [start] }, done(1, 2), {
+      return epochsOf(boot(false), { at: 1, event: { type: 'timer' }, effects: [start] }, done(1, 2), {
         at: 9,
         event: { type: 'timer' },
       });
@@ -163,7 +163,7 @@ describe('the epochs of a journal', () => {
       ({ ...operation(id, 'start'), evidence: { kind } }) as never;
     const timer = (at: number, ...effects: NodeEffect[]) => ({ at, event: { type: 'timer' } as const, effects });
     const runs = () =>
-      told(
+      epochsOf(
         boot(false),
         ...[timer(1, start(1, 'shared')), done(1, 2), timer(3, operation(2, 'stop')), done(2, 4)],
         ...[timer(5, start(3, 'unprotected')), done(3, 6), timer(9)],

@@ -47,8 +47,8 @@ describe('the exchange of attributes', () => {
     const pair = pairThatDeletedLast(['node1'], true).restartDaemon('node2');
     expect(datagramsWithin(pair, 1000)).toBeLessThan(100);
     expect(attributesOfPeer(pair, 'node2')).toEqual({ kept: '1' });
-    const { outgoing: telling } = pair.members.node1.engine.node.attributes;
-    expect(telling.confirmed).toBe(telling.lastChange);
+    const { outgoing } = pair.members.node1.engine.node.attributes;
+    expect(outgoing.confirmed).toBe(outgoing.lastChange);
   });
 
   it('does not answer the empty updates that an earlier release sends in reply to every answer', () => {

@@ -15,7 +15,7 @@ const ask = (pair: TwoNodes, resource = 'data0', timeoutMs = 1000): TwoNodes =>
 describe('dopd', () => {
   it('outdates the resource on the peer and reports success', () => {
     const pair = ask(settled()).run(100);
-    expect(pair.deeds).toEqual(['node2 drbdadm outdate data0']);
+    expect(pair.operations).toEqual(['node2 drbdadm outdate data0']);
     expect(pair.members.node1.replies).toEqual(['1 ok final']);
   });
 
@@ -47,7 +47,7 @@ describe('dopd', () => {
     const pair = settled();
     (pair.members.node2.engine.node.options as { clients?: readonly string[] }).clients = [];
     ask(pair).run(100);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(20);
   });
 
@@ -61,7 +61,7 @@ describe('dopd', () => {
     (resource) => {
       const pair = ask(settled(), resource).run(100);
       expect(pair.members.node1.replies).toEqual(['1 dopd-resource final']);
-      expect(pair.deeds).toEqual([]);
+      expect(pair.operations).toEqual([]);
     },
   );
 
@@ -69,7 +69,7 @@ describe('dopd', () => {
     const pair = settled();
     const { node } = pair.members.node2.engine;
     for (const resource of ['--all', 'x/y', '']) {
-      pair.tell('node2', {
+      pair.sendEvent('node2', {
         type: 'message',
         from: node.options.peer,
         generation: node.peer.generation,
@@ -83,7 +83,7 @@ describe('dopd', () => {
       });
     }
     pair.run(100);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(pair.members.node2.log.filter((code) => code === 'dopd-refused')).toHaveLength(3);
   });
 
@@ -114,7 +114,7 @@ describe('dopd', () => {
     const pair = settled();
     pair.drbdadm = () => 'never';
     ask(pair, 'data0', 60_000).run(50);
-    pair.tell('node2', { type: 'hostLost', reason: 'test' }).run(50);
+    pair.sendEvent('node2', { type: 'hostLost', reason: 'test' }).run(50);
     expect(pair.members.node1.problems.at(-1)?.fields['code']).toBe(20);
   });
 });

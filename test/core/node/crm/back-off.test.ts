@@ -88,7 +88,7 @@ describe('in haresources mode', () => {
   it('a stop without a result is retried with a growing delay', () => {
     const node = LoneNode.settled();
     const calledUs = failing(node, 'unknown', 'stop vip#1');
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     node.pass(8000);
     expect(gapsInSeconds(calledUs)).toEqual([0, 1, 2, 4]);
   });

@@ -82,7 +82,7 @@ describe('after a failed stop', () => {
     const node = new LoneNode({ crm, groups: called })
       .boot({}, { stickyStopFailures: ['db'] })
       .heard()
-      .says()
+      .peerReports()
       .forget();
     expect(node.state.groups[0]!.ownership).toBe('stopFailed');
     node.answer = ({ action }) => (action === 'status' ? 'hold' : 'failed');
@@ -138,7 +138,7 @@ describe('on a node that has no configuration yet', () => {
     return new LoneNode({ groups: [], awaitsCib: true }).boot({ adopted: true }, { crmFailures }).heard();
   }
   const failedAfterLoading = (node: LoneNode): string[] => {
-    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { crm, groups, awaitsCib: false }) });
+    node.dispatch({ type: 'reconfigure', settings: nodeOptions('node1', { crm, groups, awaitsCib: false }) });
     return node.state.crm!.failures.map(({ resource }) => resource);
   };
   const others = resources.map(({ id }) => id).filter((id) => id !== 'db');
@@ -156,7 +156,7 @@ describe('on a node that has no configuration yet', () => {
   });
 
   it('a cleanup on the peer reaches it', () => {
-    const node = waiting().says();
+    const node = waiting().peerReports();
     node.message(messageOf('pbcleanup', { group: 'store', pbto: node.state.generation.toString(16) }));
     expect(failedAfterLoading(node)).toEqual(others);
   });

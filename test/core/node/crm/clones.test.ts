@@ -65,7 +65,7 @@ describe('a promotable clone', () => {
   it('is demoted before it stops when its node leaves', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const node = pair.nodes.node1.forget();
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     pair.rounds(60);
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
@@ -73,7 +73,7 @@ describe('a promotable clone', () => {
   it('is demoted before it stops when its node has stalled', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const node = pair.nodes.node1.forget();
-    node.give({ type: 'ownPause', gapUs: 10_000_000 });
+    node.dispatch({ type: 'ownPause', gapUs: 10_000_000 });
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
 
@@ -283,7 +283,7 @@ describe('a clone with notify=true', () => {
   it('lists no roles for a clone that is not promotable', () => {
     const plain = cibOf(`<clone id="all">${meta('notify', 'true')}${dummy('web')}</clone>`);
     const pair = new Pair(plain).rounds(20);
-    pair.nodes.node1.give({ type: 'stopRequested' });
+    pair.nodes.node1.dispatch({ type: 'stopRequested' });
     const told = pair.rounds(60).nodes.node1.ofType('operation').at(-1)?.operation.told;
     expect(told).toMatchObject({ notify_stop_uname: 'node1', notify_slave_uname: '', notify_unpromoted_uname: '' });
   });

@@ -47,7 +47,7 @@ describe.each<[Name, Name]>([
     expect(fence).toMatchObject({ device: 'board', target: home });
     expect(pair.held[survivor]).toEqual([]);
     const confirmed = { outcome: 'confirmed', verified: true, detail: '' } as const;
-    pair.nodes[survivor].give({ type: 'fenceResult', attempt: fence!.attempt, ...confirmed });
+    pair.nodes[survivor].dispatch({ type: 'fenceResult', attempt: fence!.attempt, ...confirmed });
     expect(pair.held[survivor]).toEqual([]);
     pair.cutPower(home).rounds(60);
     expect(pair.held[survivor]).toEqual(['web']);
@@ -73,7 +73,7 @@ describe('a node that was fenced while it was up', () => {
   function powerReturns(): { readonly pair: Pair; readonly survivor: Pair['nodes'][Name] } {
     const pair = failToStop('node2', 'node1', true);
     const survivor = pair.nodes.node1;
-    survivor.give({ type: 'fenceResult', attempt: fenced(pair, 'node1')[0]!.attempt, ...confirmed });
+    survivor.dispatch({ type: 'fenceResult', attempt: fenced(pair, 'node1')[0]!.attempt, ...confirmed });
     survivor.peerGeneration += 1;
     survivor.heard();
     return { pair, survivor };
@@ -87,7 +87,7 @@ describe('a node that was fenced while it was up', () => {
     const { pair, survivor } = powerReturns();
     const word = crm.crmReport(pair.nodes.node2.state)!;
     const failures = [{ resource: 'web', task: 'start', intervalMs: 0, exitCode: 1, count: 1 }] as const;
-    survivor.says({ web: 'stopped' }, { crm: { ...word, failures } });
+    survivor.peerReports({ web: 'stopped' }, { crm: { ...word, failures } });
     expect(survivor.state.peer.report?.crm?.failures).toHaveLength(1);
     expect(fenced(pair, 'node1')).toHaveLength(1);
   });
@@ -129,7 +129,7 @@ it.each([
     const { node1, node2 } = pair.nodes;
     node1.state.crm!.fence = ['node2'];
     const failures = [{ resource: 'web', task: 'monitor', intervalMs: 10_000, exitCode, count }] as const;
-    node1.says({}, { version: 1_000_000, crm: { ...crm.crmReport(node2.state)!, failures } });
+    node1.peerReports({}, { version: 1_000_000, crm: { ...crm.crmReport(node2.state)!, failures } });
     expect(fenced(pair, 'node1')).toMatchObject(strikes);
   },
 );
@@ -182,7 +182,7 @@ it.each([false, true])(
     pair.off.add('node2');
     const says = (number: number, ...holds: readonly GuardianHold[]): void => {
       const word = { generation: left.peerGeneration, incarnation: 'a', number, certain: true, holds };
-      left.give({ type: 'guardianSaid', node: left.state.options.peer, ...word });
+      left.dispatch({ type: 'guardianSaid', node: left.state.options.peer, ...word });
       pair.rounds(6);
     };
     says(1, holdOf('web', 'stopping'));

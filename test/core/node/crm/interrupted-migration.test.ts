@@ -61,7 +61,7 @@ describe('during a live migration', () => {
   it('a target that is asked to leave stops the arrived resource first', () => {
     const { pair, there, arrive } = underWay();
     const target = pair.nodes[there];
-    target.give({ type: 'stopRequested' });
+    target.dispatch({ type: 'stopRequested' });
     pair.rounds(5);
     expect(target.ofType('exit')).toEqual([]);
     arrive();
@@ -76,7 +76,7 @@ describe('during a live migration', () => {
     source.pass(300).silent();
     const { generation } = source.state.peer;
     const node = source.state.options.peer;
-    source.give({ type: 'guardianSaid', node, generation, incarnation: 'a', number: 1, certain: true, holds: [] });
+    source.dispatch({ type: 'guardianSaid', node, generation, incarnation: 'a', number: 1, certain: true, holds: [] });
     setDampenedAttribute(source.state, 'standby', 'off', 0);
     arrive();
     source.pass(10);

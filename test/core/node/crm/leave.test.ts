@@ -20,7 +20,7 @@ function stopsAfter(change: (pair: Pair) => void): string[][] {
   node1.answer = ({ action }) => (action === 'stop' ? 'hold' : action === 'status' ? 'running' : 'done');
   change(pair);
   pair.rounds(5);
-  node1.give({ type: 'stopRequested' });
+  node1.dispatch({ type: 'stopRequested' });
   const batches: string[][] = [];
   while (pair.rounds(8).nodes.node1.held.length > 0) {
     batches.push(node1.held.map(({ group }) => group));
@@ -61,7 +61,7 @@ it('the plan stops a resource under pairbeat unmanage before the role that it de
   const { node1 } = pair.nodes;
   expect(pair.rounds(20).held.node1).toEqual(['db', 'db#promoted', 'vip']);
   unmanagedByCommand('vip')(pair);
-  pair.rounds(5).nodes.node1.forget().give({ type: 'stopRequested' });
+  pair.rounds(5).nodes.node1.forget().dispatch({ type: 'stopRequested' });
   expect(pair.rounds(40).held.node2).toEqual(['db', 'db#promoted', 'vip']);
   expect(node1.changes.filter((change) => change.startsWith('stop'))).toEqual([
     'stop vip#0',

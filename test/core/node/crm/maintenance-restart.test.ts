@@ -54,8 +54,8 @@ describe.each(Object.keys(ends))('after %s', (end) => {
     const before = optionsOf(web('/old', inMaintenance));
     const node = restarted(before, optionsOf(web('/new', inMaintenance)), end)
       .heard()
-      .says()
-      .says();
+      .peerReports()
+      .peerReports();
     expect(node.changes).toEqual([]);
     expect(node.states).toBe('running');
     expect(node.state.groups[0]!.configuration.resources).toEqual(before.groups[0]!.resources);
@@ -63,14 +63,14 @@ describe.each(Object.keys(ends))('after %s', (end) => {
 
   it('a node whose disk could not store the start of maintenance does not touch its resources', () => {
     const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), end);
-    node.pass(400).heard().says().says();
+    node.pass(400).heard().peerReports().peerReports();
     expect(node.changes).toEqual([]);
     expect(node.states).toBe('running');
   });
 
   it('the log says that a resource is kept, and not that it is started', () => {
     const options = optionsOf(web('/old', inMaintenance));
-    const node = restarted(options, options, end).heard().says().says();
+    const node = restarted(options, options, end).heard().peerReports().peerReports();
     const codes = node.ofType('log').map(({ message }) => message.code);
     expect(node.states).toBe('running');
     expect(codes).not.toContain('group-starting');
@@ -78,7 +78,7 @@ describe.each(Object.keys(ends))('after %s', (end) => {
 
   it('a resource that was deleted in maintenance does not keep the scheduler from running', () => {
     const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(cibOf('', inMaintenance)), end);
-    node.heard().says({}, { groups: [] }).says({}, { groups: [] });
+    node.heard().peerReports({}, { groups: [] }).peerReports({}, { groups: [] });
     expect(node.changes).toEqual([]);
     expect(isQuiet(node.state)).toBe(true);
   });
@@ -122,7 +122,7 @@ it('a resource that was restarted manually with its new parameters is not starte
 it('a damaged inventory is a reason to probe an unmanaged resource, not to stop it', () => {
   const node = new LoneNode(optionsOf(web('/old', inMaintenance)));
   node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
-  node.boot({ inventoryLost: true }).heard().says().says();
+  node.boot({ inventoryLost: true }).heard().peerReports().peerReports();
   expect(node.changes).toEqual([]);
   expect(node.states).toBe('running');
 });
@@ -130,10 +130,10 @@ it('a damaged inventory is a reason to probe an unmanaged resource, not to stop 
 it('a resource that the peer left running is not started after the peer has been renamed, until it reports', () => {
   const node = new LoneNode(optionsOf(web('/old')));
   const unmanagedAtPeer = { node: 'former-name', groups: ['web'], others: [] };
-  node.give({ type: 'boot', generation: 100, hello: emptyHello, stickyStopFailures: [], unmanagedAtPeer });
+  node.dispatch({ type: 'boot', generation: 100, hello: emptyHello, stickyStopFailures: [], unmanagedAtPeer });
   const evidence = () => evidenceFor(factsFor(node.state, node.state.groups[0]!));
   node.pass(700);
   expect(evidence()).toMatchObject({ problem: { code: 'start-refused-unmanaged-at-peer' } });
-  node.heard().says().says();
+  node.heard().peerReports().peerReports();
   expect(evidence().ok).toBe(true);
 });

@@ -30,7 +30,7 @@ function shutdoneOf(node: LoneNode): Message {
 /** Node1 leaves in maintenance mode, and node2 receives only its `shutdone`. */
 function afterShutdone(): Pair {
   const pair = pairWith(cibOf(dummy('web'), {}, onNode1('web')), cibOf(dummy('web'), inMaintenance, onNode1('web')));
-  pair.nodes.node1.give({ type: 'stopRequested' });
+  pair.nodes.node1.dispatch({ type: 'stopRequested' });
   pair.off.add('node1');
   pair.nodes.node2.message(shutdoneOf(pair.nodes.node1));
   return pair;
@@ -82,7 +82,7 @@ it('an older peer that leaves in maintenance mode is ordered to stop each chain 
   const resources = crm!.resources.map(({ isUnmanaged: _, ...resource }) => resource);
   node1.state.options = { ...node1.state.options, crm: { ...crm!, resources } };
   node1.answer = () => 'hold';
-  node1.give({ type: 'stopRequested' });
+  node1.dispatch({ type: 'stopRequested' });
   pair.rounds(8);
   expect(node1.held.map(({ group, action }) => `${action} ${group}`)).toEqual(['stop website']);
   expect(node2.changes.filter((change) => change.startsWith('start'))).toEqual([]);
@@ -91,7 +91,7 @@ it('an older peer that leaves in maintenance mode is ordered to stop each chain 
 it('a leaving node ignores an older coordinator that orders an unmanaged resource stopped, and stops the rest', () => {
   const pair = pairWith(cibOf(chain(), {}, onNode1('all')), cibOf(chain(notManaged), {}, onNode1('all')));
   const { node1, node2 } = pair.nodes;
-  node1.forget().give({ type: 'stopRequested' });
+  node1.forget().dispatch({ type: 'stopRequested' });
   const { fields } = node2.ofType('advertise').at(-1)!;
   const order = fields.map((field) => {
     if (field.name === 'pbcrm') return { ...field, value: `${String(field.value).replace(/^\S+/, 'node2')} website` };

@@ -40,14 +40,18 @@ const word = (coordinator: typeof node1, more: Partial<CrmReport> = {}): { reado
 function settled(self: 'node1' | 'node2' = 'node1', changes = {}): LoneNode {
   const coordinator = node1;
   const options = { crm, groups, ...changes };
-  return new LoneNode(options, self).boot().heard().says({}, word(coordinator)).says({}, word(coordinator));
+  return new LoneNode(options, self)
+    .boot()
+    .heard()
+    .peerReports({}, word(coordinator))
+    .peerReports({}, word(coordinator));
 }
 
 const questions = (node: LoneNode): CrmQuestion[] => node.ofType('ask').map(({ question }) => question);
 
 function answer(node: LoneNode, ...tasks: readonly CrmTask[]): void {
   const plan: CrmPlan = { id: questions(node).at(-1)!.id, tasks, idle: [] };
-  node.give({ type: 'planned', plan });
+  node.dispatch({ type: 'planned', plan });
 }
 
 const start = (resource: string, node: string, ...after: number[]): CrmTask => ({
@@ -69,7 +73,7 @@ describe('a node that probes its resources', () => {
     }));
     const node = new LoneNode({ crm: { ...crm, resources }, groups: many });
     node.answer = () => 'hold';
-    node.boot().heard().says({}, word(node1)).forget();
+    node.boot().heard().peerReports({}, word(node1)).forget();
     for (const operation of [...node.held]) node.result(operation, 'not-running');
     const hurries = node.ofType('advertise').map(({ immediately }) => immediately);
     expect(hurries.slice(0, 2)).toEqual([false, false]);
@@ -90,17 +94,17 @@ describe('the coordinator', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
     expect([node.states, node.changes]).toEqual(['offered stopped', []]);
-    node.says({ a: 'starting' }, word(node1)).says({ a: 'running' }, word(node1));
+    node.peerReports({ a: 'starting' }, word(node1)).peerReports({ a: 'running' }, word(node1));
     expect(node.states).toBe('stopped stopped');
   });
 
   it('does not repeat and withdraw the offer with every report while the peer is starting the resource', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
-    node.says({ a: 'starting' }, word(node1));
+    node.peerReports({ a: 'starting' }, word(node1));
     const withdrawnAt = node.state.groups[0]!.withdrawnAtVersion;
     expect(withdrawnAt).toBe(node.state.reportVersion);
-    node.says({ a: 'starting', b: 'startFailed' }, word(node1)).says({ a: 'starting' }, word(node1));
+    node.peerReports({ a: 'starting', b: 'startFailed' }, word(node1)).peerReports({ a: 'starting' }, word(node1));
     expect(node.state.groups[0]!.withdrawnAtVersion).toBe(withdrawnAt);
   });
 
@@ -121,18 +125,18 @@ describe('the coordinator', () => {
 
   it('begins nothing while the peer has another configuration', () => {
     const other = word(node1, { configuration: 'fedcba9876543210' });
-    const node = new LoneNode({ crm, groups }).boot().heard().says({}, other).says({}, other);
+    const node = new LoneNode({ crm, groups }).boot().heard().peerReports({}, other).peerReports({}, other);
     expect(questions(node)).toEqual([]);
   });
 
   it('raises an alarm for as long as such a difference lasts', () => {
     const other = word(node1, { configuration: 'fedcba9876543210' });
-    const node = new LoneNode({ crm, groups }).boot().heard().says({}, other).says({}, other);
+    const node = new LoneNode({ crm, groups }).boot().heard().peerReports({}, other).peerReports({}, other);
     const isNotified = (): boolean => node.state.alarms.has('crm-configurations-differ');
-    node.says({}, other);
+    node.peerReports({}, other);
     expect(isNotified()).toBe(false);
     expect(node.pass(10_000) && isNotified()).toBe(true);
-    node.says({}, word(node1));
+    node.peerReports({}, word(node1));
     expect(isNotified()).toBe(false);
   });
 
@@ -140,7 +144,7 @@ describe('the coordinator', () => {
     const node = settled();
     node.answer = () => 'hold';
     answer(node, start('a', 'node1'), start('b', 'node1', 0));
-    node.says({}, word(node1, { configuration: 'fedcba9876543210' }));
+    node.peerReports({}, word(node1, { configuration: 'fedcba9876543210' }));
     node.answer = () => 'done';
     node.result(node.held[0]!, 'done');
     expect(node.changes).toEqual(['start a#0']);
@@ -148,9 +152,10 @@ describe('the coordinator', () => {
 
   it('gives the age of a failure of the peer, whichever node coordinates and whenever it is requested', () => {
     const failure = { resource: 'b', task: 'start', intervalMs: 0, exitCode: 1, count: 1 } as const;
-    const follower = settled('node2').says({}, word(node1, { failures: [failure] }));
+    const follower = settled('node2').peerReports({}, word(node1, { failures: [failure] }));
     // The peer keeps reporting the failure.
-    for (let second = 0; second < 5; second++) follower.pass(1000).says({}, word(node1, { failures: [failure] }));
+    for (let second = 0; second < 5; second++)
+      follower.pass(1000).peerReports({}, word(node1, { failures: [failure] }));
     const there = situationNow(follower.state)?.nodes.find(({ name }) => name === 'node1');
     expect(there?.failures).toMatchObject([{ resource: 'b', ageMs: 5000 }]);
   });
@@ -160,9 +165,9 @@ describe('the coordinator', () => {
     answer(node, start('a', 'node2'));
     const failure = { resource: 'b', task: 'start', intervalMs: 0, exitCode: 1, count: 1 } as const;
     node
-      .says({}, word(node1, { failures: [failure] }))
+      .peerReports({}, word(node1, { failures: [failure] }))
       .forget()
-      .says({}, word(node1));
+      .peerReports({}, word(node1));
     expect(questions(node)).toHaveLength(1);
     answer(node, start('a', 'node2'));
     expect(node.states).toBe('offered stopped');
@@ -172,7 +177,7 @@ describe('the coordinator', () => {
     const node = settled();
     const { id } = questions(node)[0]!;
     node.silent();
-    node.forget().give({ type: 'planned', plan: { id, tasks: [start('a', 'node1')], idle: [] } });
+    node.forget().dispatch({ type: 'planned', plan: { id, tasks: [start('a', 'node1')], idle: [] } });
     expect(node.changes).toEqual([]);
   });
 });
@@ -182,14 +187,14 @@ describe('without a configuration', () => {
   function restarted(): LoneNode {
     const node = new LoneNode({ groups: [], awaitsCib: true });
     const inventory = groups.flatMap((group) => inventoryOf(group));
-    return node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({}).says({});
+    return node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().peerReports({}).peerReports({});
   }
 
   it('stops nothing that runs, and asks the planner once a configuration arrives', () => {
     const node = restarted().pass(20_000);
     expect(node.changes).toEqual([]);
-    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
-    node.says({}, word(node1)).says({}, word(node1));
+    node.dispatch({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
+    node.peerReports({}, word(node1)).peerReports({}, word(node1));
     expect(questions(node).at(-1)?.nodes[0]?.resources).toMatchObject({ a: 'running', b: 'running' });
     expect(node.changes).toEqual([]);
   });
@@ -199,7 +204,7 @@ describe('without a configuration', () => {
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const [ground, above] = groups.flatMap((group) => inventoryOf(group));
     const inventory = [{ ...ground!, state: 'unknown', wasRunning: true }, above!] as const;
-    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({}).says({});
+    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().peerReports({}).peerReports({});
     expect(node.changes).not.toContain('stop a#0');
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running']);
   });
@@ -220,20 +225,20 @@ describe('without a configuration', () => {
     node
       .boot({ adopted: true, inventory, lastBeatUs: node.nowUs })
       .heard()
-      .says({ a: 'running', 'a#promoted': 'running' });
+      .peerReports({ a: 'running', 'a#promoted': 'running' });
     expect(node.changes).toEqual(['stop a#promoted#0', 'stop a#0']);
   });
 
   it('remembers a failed stop of the peer (S9)', () => {
     const node = new LoneNode({ groups: [], awaitsCib: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
-    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
+    node.dispatch({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
     expect(node.state.groups.map(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer)).toEqual([true, false]);
   });
 
   it('stops everything when it leaves', () => {
     const node = restarted();
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.pass(20_000).changes).toEqual(['stop b#0', 'stop a#0']);
   });
 });
@@ -241,29 +246,31 @@ describe('without a configuration', () => {
 describe('the node that does not coordinate', () => {
   it('starts offered resources, and stops those that the coordinator lists', () => {
     const node = settled('node2');
-    node.says({ a: 'offered' }, word(node1));
+    node.peerReports({ a: 'offered' }, word(node1));
     expect(node.changes).toEqual(['start a#0']);
-    node.says({ a: 'stopped' }, word(node1, { stops: ['a'] }));
+    node.peerReports({ a: 'stopped' }, word(node1, { stops: ['a'] }));
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
   it('does not stop a resource that was unmanaged while the order was in transit', () => {
-    const node = settled('node2').says({ a: 'offered' }, word(node1));
-    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: 'stopped' }, word(node1, { stops: ['a'] }));
+    const node = settled('node2').peerReports({ a: 'offered' }, word(node1));
+    node
+      .command({ verb: 'unmanage', group: 'a', at: 'now' })
+      .peerReports({ a: 'stopped' }, word(node1, { stops: ['a'] }));
     expect(node.changes).toEqual(['start a#0']);
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
   it('does not notify a resource that was unmanaged while the call was in transit', () => {
     const calls = [{ id: '1.0', resource: 'a', type: 'pre', operation: 'stop' }] as const;
-    const node = settled('node2').says({ a: 'offered' }, word(node1));
-    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: 'stopped' }, word(node1, { calls }));
+    const node = settled('node2').peerReports({ a: 'offered' }, word(node1));
+    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).peerReports({ a: 'stopped' }, word(node1, { calls }));
     expect(node.changes).toEqual(['start a#0']);
   });
 
   it('starts nothing that is offered under another configuration', () => {
-    const node = settled('node2').says({ a: 'offered' }, word(node1, { configuration: 'fedcba9876543210' }));
+    const node = settled('node2').peerReports({ a: 'offered' }, word(node1, { configuration: 'fedcba9876543210' }));
     expect(node.changes).toEqual([]);
   });
 

@@ -23,7 +23,7 @@ const db = {
 
 const probed = (exitCode: number): LoneNode => {
   const node = new LoneNode({ crm: crmOf('db'), groups: [db] });
-  node.boot().heard().says();
+  node.boot().heard().peerReports();
   node.answer = () => 'hold';
   node.command({ verb: 'cleanup', looks: true });
   answerWith(node, exitCode);
@@ -46,7 +46,7 @@ it('is passed to the planner, and does not count as a failure', () => {
 it('applies until the definition of the resource changes', () => {
   const node = probed(5);
   node.state.options = { ...node.state.options, crm: crmOf('other') };
-  node.says();
+  node.peerReports();
   expect(failuresOf(node)).toEqual([]);
 });
 

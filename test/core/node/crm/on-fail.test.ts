@@ -57,7 +57,7 @@ it('on-fail=fence: the peer fences the node, and starts the resource once that i
   expect(fence).toMatchObject({ device: 'board', target: 'node1' });
   expect(pair.held.node2).toEqual([]);
   const confirmed = { outcome: 'confirmed', verified: true, detail: '' } as const;
-  pair.nodes.node2.give({ type: 'fenceResult', attempt: fence!.attempt, ...confirmed });
+  pair.nodes.node2.dispatch({ type: 'fenceResult', attempt: fence!.attempt, ...confirmed });
   expect(pair.cutPower('node1').rounds(60).held.node2).toEqual(['web']);
 });
 

@@ -98,7 +98,7 @@ describe('a node that leaves', () => {
     const pair = new Pair(cibOf(dummy('web')));
     expect(pair.held.node1).toEqual(['web']);
     pair.reload('node1', cib).reload('node2', cib).rounds(6);
-    pair.nodes.node1.give({ type: 'stopRequested' });
+    pair.nodes.node1.dispatch({ type: 'stopRequested' });
     pair.rounds(30);
     expect(pair.nodes.node1.stage).toBe('left');
     expect(pair.held.node1).toEqual(leftRunning);
@@ -107,7 +107,7 @@ describe('a node that leaves', () => {
   it('completes its shutdown while the peer has another configuration', () => {
     const pair = new Pair(cibOf(dummy('web')));
     pair.reload('node2', cibOf(dummy('web') + dummy('more')));
-    pair.nodes.node1.give({ type: 'stopRequested' });
+    pair.nodes.node1.dispatch({ type: 'stopRequested' });
     pair.rounds(30);
     expect(pair.held.node1).toEqual([]);
   });
@@ -147,7 +147,7 @@ it('a node whose planner always dies leaves the decisions to the other one', () 
   pair.answers.delete('node1');
   pair.reload('node1', more).reload('node2', more).rounds(6);
   expect(node1.state.crm?.coordinator).toBe('node1');
-  for (let death = 0; death < 3; death++) node1.give({ type: 'plannerLost' });
+  for (let death = 0; death < 3; death++) node1.dispatch({ type: 'plannerLost' });
   pair.rounds(12);
   expect([node1, node2].map(({ state }) => state.crm?.coordinator)).toEqual(['node2', 'node2']);
   expect([...pair.held.node1, ...pair.held.node2].sort()).toEqual(['more', 'web']);
@@ -156,7 +156,7 @@ it('a node whose planner always dies leaves the decisions to the other one', () 
   pair.answers.add('node1');
   const last = cibOf(dummy('web') + dummy('more') + dummy('last'));
   pair.reload('node1', last).reload('node2', last).rounds(6);
-  for (let death = 0; death < 3; death++) node2.give({ type: 'plannerLost' });
+  for (let death = 0; death < 3; death++) node2.dispatch({ type: 'plannerLost' });
   pair.rounds(12);
   expect([node1, node2].map(({ state }) => state.crm?.coordinator)).toEqual(['node1', 'node1']);
   expect([...pair.held.node1, ...pair.held.node2].sort()).toEqual(['last', 'more', 'web']);
@@ -167,7 +167,7 @@ describe('a reload', () => {
     const pair = new Pair(cibOf(dummy('web')), 'node2', true);
     const { node1: lower, node2: higher } = pair.nodes;
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
-    lower.give({ type: 'hostReady', hello });
+    lower.dispatch({ type: 'hostReady', hello });
     pair.rounds(6);
     expect(higher.state.crm?.coordinator).toBe('node2');
     const more = cibOf(dummy('web') + dummy('new'), {}, prefers('new', 'node2'));

@@ -46,7 +46,7 @@ export class Pair {
     begins.pass(10);
     joins.nowUs = begins.nowUs;
     joins.boot();
-    if (joinsWithoutHost) joins.give({ type: 'hostLost', reason: 'killed' });
+    if (joinsWithoutHost) joins.dispatch({ type: 'hostLost', reason: 'killed' });
     joins.heard();
     begins.heard();
     this.rounds(14);
@@ -62,7 +62,7 @@ export class Pair {
   }
 
   reload(at: Name, cib: Cib): this {
-    this.nodes[at].give({
+    this.nodes[at].dispatch({
       type: 'reconfigure',
       settings: nodeOptions(at, { ...optionsOf(cib, this.#digestOf(cib), at), ...this.#more }),
     });
@@ -105,6 +105,6 @@ export class Pair {
       return;
     this.#answered[at] = question.id;
     const plan = new PlanService(this.#cibs.get(question.configuration)!, planning).answer(question, nowS);
-    this.nodes[at].give({ type: 'planned', plan });
+    this.nodes[at].dispatch({ type: 'planned', plan });
   }
 }

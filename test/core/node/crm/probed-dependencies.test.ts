@@ -18,7 +18,7 @@ function returned(dead: readonly string[] = []): LoneNode {
     action === 'status' ? (dead.includes(group) ? 'not-running' : 'running') : 'hold';
   const inventory = options.groups.flatMap((group) => inventoryOf(group, 'unknown'));
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) }).heard();
-  return node.says();
+  return node.peerReports();
 }
 
 /** Answers all operations. Those that were requested at the same time form one entry. */
@@ -28,7 +28,7 @@ function answerAll(node: LoneNode): string[] {
     const together = [...node.held];
     asked.push(together.map(({ action, group }) => `${action} ${group}`).join(' '));
     for (const operation of together) node.result(operation, 'done');
-    node.says();
+    node.peerReports();
   }
   return asked;
 }
@@ -62,7 +62,7 @@ it('stops the dependents of a resource that fails to start before that resource'
   const [disk] = node.held;
   expect(disk).toMatchObject({ action: 'start', group: 'disk' });
   node.result(disk!, 'failed');
-  node.says();
+  node.peerReports();
   expect(answerAll(node)).toEqual(['stop website', 'stop database', 'stop disk']);
   expect(node.state.crm?.failures).toMatchObject([{ resource: 'disk', task: 'start' }]);
 });
@@ -79,7 +79,7 @@ it.each(['maintenance-mode', 'is-managed'])('does not touch unmanaged resources:
   node.answer = ({ action, group }) => (action === 'status' ? (group === 'disk' ? 'not-running' : 'running') : 'hold');
   const inventory = options.groups.flatMap((group) => inventoryOf(group, 'unknown'));
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) }).heard();
-  node.says().says();
+  node.peerReports().peerReports();
   expect(node.changes).toEqual([]);
   expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['stopped', 'running', 'running']);
 });

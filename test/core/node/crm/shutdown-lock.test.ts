@@ -10,7 +10,7 @@ const atNode2 = '<rsc_location id="l1" rsc="web" node="node2" score="100"/>';
 function afterShutDown(options: Record<string, string>): Pair {
   const pair = new Pair(cibOf(dummy('web'), options, atNode2));
   expect(pair.held).toEqual({ node1: [], node2: ['web'] });
-  pair.nodes.node2.give({ type: 'stopRequested' });
+  pair.nodes.node2.dispatch({ type: 'stopRequested' });
   pair.rounds(60);
   expect(pair.nodes.node2.stage).toBe('left');
   pair.off.add('node2');
@@ -40,7 +40,7 @@ describe('a resource on a node that is shut down', () => {
 
   it('stops waiting after a refresh on the other node, which is back and in standby', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
-    const node = pair.nodes.node1.peerRestarts().heard().says({ web: 'stopped' });
+    const node = pair.nodes.node1.peerRestarts().heard().peerReports({ web: 'stopped' });
     expect(awaitedBy(pair)).toEqual(['web']);
     node.message(messageOf('pbcleanup', { group: 'web' }));
     expect(awaitedBy(pair)).toEqual(['web']);
@@ -55,11 +55,11 @@ describe('a resource on a node that is shut down', () => {
   it('waits until it has been started there again', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
     const node = pair.nodes.node1.peerRestarts().heard();
-    node.says({ web: 'stopped' }, { stage: 'joining' });
+    node.peerReports({ web: 'stopped' }, { stage: 'joining' });
     expect(awaitedBy(pair)).toEqual(['web']);
-    node.says({ web: 'starting' });
+    node.peerReports({ web: 'starting' });
     expect(awaitedBy(pair)).toEqual(['web']);
-    node.says({ web: 'running' });
+    node.peerReports({ web: 'running' });
     expect(awaitedBy(pair)).toEqual([]);
   });
 

@@ -35,21 +35,21 @@ describe('a node that has stalled', () => {
   it('stops the last member of a group first', () => {
     const node = running(chain);
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
-    node.give({ type: 'ownPause', gapUs: 1_000_000 });
+    node.dispatch({ type: 'ownPause', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });
 
   it('stops unrelated resources at the same time', () => {
     const node = running(dummy('disk') + dummy('mail'));
     const both = node.state.groups.filter(({ ownership }) => ownership === 'running').map(({ key }) => key);
-    node.give({ type: 'ownPause', gapUs: 1_000_000 });
+    node.dispatch({ type: 'ownPause', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual([both.join(' ')]);
   });
 
   it('continues past a resource that cannot be stopped', () => {
     const node = running(chain);
     node.answer = ({ action, group }) => (action !== 'stop' || group !== 'website' ? 'done' : 'failed');
-    node.give({ type: 'ownPause', gapUs: 1_000_000 });
+    node.dispatch({ type: 'ownPause', gapUs: 1_000_000 });
     node.pass(1000);
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['stopped', 'stopped', 'stopFailed']);
   });
@@ -85,7 +85,7 @@ describe('the node that yields after a split brain', () => {
     const { node1 } = pair.nodes;
     node1.answer = holdStops;
     for (let version = 1000; version < 1005; version += 1)
-      node1.pass(100).says({ disk: 'running' }, { version, fields: { pbsees: 'dead' } });
+      node1.pass(100).peerReports({ disk: 'running' }, { version, fields: { pbsees: 'dead' } });
     expect(stopsOf(node1)).toEqual(['website', 'database', 'disk']);
   });
 });
@@ -104,7 +104,7 @@ describe('the node that yields a Promoted role', () => {
     expect(held).toEqual(['database', 'database#promoted', 'website']);
     node1.answer = holdStops;
     for (let version = 1000; version < 1005; version += 1)
-      node1.pass(100).says({ 'database#promoted': 'running' }, { version, fields: { pbsees: 'dead' } });
+      node1.pass(100).peerReports({ 'database#promoted': 'running' }, { version, fields: { pbsees: 'dead' } });
     expect(stopsOf(node1).slice(0, 2)).toEqual(['website', 'database#promoted']);
   });
 });
@@ -145,7 +145,7 @@ describe('a node that finds resources running at boot, and is asked to leave', (
     const inventory = options.groups.flatMap((group) => inventoryOf(group, 'unknown'));
     node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) });
     expect(new Set(node.state.groups.map(({ ownership }) => ownership))).toEqual(new Set(['unknown']));
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     return node;
   }
 
@@ -177,8 +177,8 @@ describe('a daemon that was killed while it stopped removed resources', () => {
     node.answer = holdStops;
     node.boot({ adopted: true, inventory, lettingGo: stopOrder, lastBeatUs: node.nowUs });
     if (cib === undefined)
-      node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, awaitsCib: false } });
-    node.heard().says();
+      node.dispatch({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, awaitsCib: false } });
+    node.heard().peerReports();
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });
 });

@@ -17,7 +17,7 @@ const booted = (changes: Partial<FencingSettings> = {}): LoneNode =>
 const asked = (node: LoneNode): string[] =>
   node.ofType('probeFenceDevice').flatMap(({ device, power }) => (power === true ? [] : [device]));
 const answers = (node: LoneNode, device: string, ok: boolean): LoneNode => {
-  node.give({ type: 'fenceDeviceProbed', device, ok, detail: ok ? '' : 'no route' });
+  node.dispatch({ type: 'fenceDeviceProbed', device, ok, detail: ok ? '' : 'no route' });
   return node;
 };
 const alarm = 'fence-device-failing ipmi';
@@ -31,7 +31,7 @@ describe('fence devices', () => {
       { type: 'probeFenceDevice', device: 'ipmi', target: node2, timeoutMs: 10_000, power: true },
       { type: 'probeFenceDevice', device: 'pdu', target: node2, timeoutMs: 10_000, power: true },
     ]);
-    node.heard().says().forget();
+    node.heard().peerReports().forget();
     expect(asked(node.pass(hourMs - 1000))).toEqual([]);
     expect(asked(node.pass(2000))).toEqual(['ipmi', 'pdu']);
   });
@@ -47,14 +47,14 @@ describe('fence devices', () => {
 
   it('are not probed by a node that has left', () => {
     const node = booted().pass(1000);
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     node.pass(5000).forget();
     expect(node.stage).toBe('left');
     expect(asked(node.pass(2 * hourMs))).toEqual([]);
   });
 
   it('that fail raise an alarm, are probed again after a minute, and are logged once when they fail and recover', () => {
-    const node = answers(booted().heard().says().forget(), 'ipmi', false);
+    const node = answers(booted().heard().peerReports().forget(), 'ipmi', false);
     expect(healthOf(node.state.fencing, 'ipmi')).toMatchObject({ state: 'failing', detail: 'no route' });
     expect(healthOf(node.state.fencing, 'pdu').state).toBe('unknown');
     expect(node.alarms).toContain(alarm);

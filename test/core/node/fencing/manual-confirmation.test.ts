@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { protectionOf } from '../../../../src/core/node/status/protection.ts';
 import { evidenceOf, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 
-const starts = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' start '));
+const starts = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' start '));
 const says = (pair: Pair, force?: string): Pair =>
   pair.command('node2', { verb: 'confirmOff', node: 'node1', ...(force === undefined ? {} : { force }) }).run(300);
 const lastReply = (pair: Pair): string | undefined => pair.members.node2.replies.at(-1);
@@ -14,7 +14,7 @@ function besideACut(): Pair {
   pair.crash('node2').run(1000);
   pair.network = () => false;
   pair.restartDaemon('node2').run(3000);
-  pair.story.length = 0;
+  pair.timeline.length = 0;
   return pair;
 }
 
@@ -23,14 +23,14 @@ describe('a manual confirmation that a node is off', () => {
     const pair = says(besideACut());
     expect(lastReply(pair)).toBe('1 confirm-off-device-says-on final');
     pair.run(5000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('fences the node if it is repeated, so that nothing runs twice', () => {
     const pair = says(says(besideACut()));
     expect(lastReply(pair)).toBe('1 ok final');
     pair.run(1000);
-    expect(pair.deeds[0]).toBe('node2 fence node1 with ipmi');
+    expect(pair.operations[0]).toBe('node2 fence node1 with ipmi');
     expect(starts(pair)).toContain('node2 start vip#0');
     expect([...pair.ranTwice]).toEqual([]);
   });
@@ -41,7 +41,7 @@ describe('a manual confirmation that a node is off', () => {
     says(says(pair));
     expect(lastReply(pair)).toBe('1 confirm-off-not-switched-off final');
     pair.run(60_000);
-    expect(pair.deeds).toEqual(['node2 fence node1 with ipmi']);
+    expect(pair.operations).toEqual(['node2 fence node1 with ipmi']);
   });
 
   it('does not count as repeated long after the refusal', () => {
@@ -89,7 +89,7 @@ describe('a node that boots without hearing its peer', () => {
     pair.network = () => false;
     pair.run(2000);
     expect([pair.members.node1.alive, pair.members.node2.alive]).toEqual([false, false]);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.restartDaemon('node2').run(2000);
     expect(starts(pair)).toContain('node2 start vip#0');
     expect(evidenceOf(pair, 'node2', 'vip')).toMatchObject({ kind: 'peerFenced', device: 'ipmi', verified: true });
@@ -97,9 +97,9 @@ describe('a node that boots without hearing its peer', () => {
 
   it('polls until the peer is OFF, and does not fence it', () => {
     const pair = besideACut().run(60_000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     pair.crash('node1').run(31_000);
-    expect(pair.deeds[0]).toMatch(/^node2 start/);
+    expect(pair.operations[0]).toMatch(/^node2 start/);
   });
 
   it('waits despite the proof of a previous daemon, if the gap was longer than its deadtime', () => {
@@ -108,7 +108,7 @@ describe('a node that boots without hearing its peer', () => {
     expect(proof).toBeDefined();
     pair.members.node1.running.clear();
     pair.restartDaemon('node1', { adopted: false, inventory: [], lastBeatUs: 0 }, proof).run(20_000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 });
 
@@ -122,7 +122,7 @@ describe('a node that was off and has power again', () => {
     pair.power = () => 'on';
     pair.run(60_000);
     expect(word(pair)).toBe('protection-peer-has-power');
-    expect(pair.deeds.filter((deed) => deed.includes('fence'))).toHaveLength(1);
+    expect(pair.operations.filter((deed) => deed.includes('fence'))).toHaveLength(1);
   });
 });
 
@@ -168,11 +168,11 @@ describe('a device that gave a false confirmation', () => {
     const pair = lied();
     expect(hasLogged(pair, 'node1', 'fence-device-lied')).toBe(true);
     pair.restartDaemon('node1').run(3000);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.crash('node2').run(5000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 20 });
     pair.command('node1', { verb: 'cleanup' }).run(1000);
-    expect(pair.deeds).toContain('node1 fence node2 with ipmi');
+    expect(pair.operations).toContain('node1 fence node2 with ipmi');
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { FenceAction } from '../../../../src/core/node/fencing/settings.ts';
 import { evidenceOf, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
 
-const fences = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' fence '));
+const fences = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' fence '));
 const wants = (pair: Pair, node: string, action: FenceAction = 'reset'): Pair =>
   pair.command('node1', { verb: 'fence', node, action });
 const replies = (pair: Pair): string[] => pair.members.node1.replies;
@@ -11,7 +11,7 @@ const replies = (pair: Pair): string[] => pair.members.node1.replies;
 describe('a live node that is ordered to be fenced', () => {
   it('is confirmed off before its groups start, and then the order is answered', () => {
     const pair = wants(pairWith(), 'node2').run(3000);
-    expect(pair.deeds).toEqual(['node1 fence node2 with ipmi', 'node1 start web#0']);
+    expect(pair.operations).toEqual(['node1 fence node2 with ipmi', 'node1 start web#0']);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced', action: 'reset' });
     expect(replies(pair).at(-1)).toBe('1 ok final');
     expect([...pair.ranTwice]).toEqual([]);
@@ -26,7 +26,7 @@ describe('a live node that is ordered to be fenced', () => {
     const pair = pairWith();
     pair.device = () => ({ kills: false, says: 'failed', afterMs: 20 });
     wants(pair, 'node2').run(60_000);
-    expect(pair.deeds).toEqual(['node1 fence node2 with ipmi']);
+    expect(pair.operations).toEqual(['node1 fence node2 with ipmi']);
     expect(replies(pair).at(-1)).toBe('1 fence-order-failed final');
   });
 
@@ -40,7 +40,7 @@ describe('a live node that is ordered to be fenced', () => {
 
 it('is fenced by the peer if it gives the order itself', () => {
   const pair = wants(pairWith(), 'node1').run(3000);
-  expect(pair.deeds.slice(0, 2)).toEqual(['node2 fence node1 with ipmi', 'node2 start vip#0']);
+  expect(pair.operations.slice(0, 2)).toEqual(['node2 fence node1 with ipmi', 'node2 start vip#0']);
   expect(hasLogged(pair, 'node2', 'fence-ordered')).toBe(true);
 });
 

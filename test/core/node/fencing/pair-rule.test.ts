@@ -11,10 +11,10 @@ const word = (pair: Pair, name: Name): string => {
   const { state, code, fields } = protectionOf(pair.members[name].engine.node);
   return [state, code, fields['node']].filter((each) => each !== undefined).join(' ');
 };
-const starts = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' start '));
+const starts = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' start '));
 const reload = (pair: Pair, name: Name, changed: FencingSettings | undefined): Pair => {
   const { self: _, peer: __, uuid: ___, ...settings } = nodeOptions(name, { fencing: changed });
-  return pair.tell(name, { type: 'reconfigure', settings: settings as NodeSettings });
+  return pair.sendEvent(name, { type: 'reconfigure', settings: settings as NodeSettings });
 };
 const cut = (pair: Pair): Pair => {
   pair.network = () => false;
@@ -79,9 +79,9 @@ describe('a reload', () => {
     pair.answers = () => false;
     reload(reload(pair, 'node1', fencing), 'node2', fencing).run(300);
     expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-failing node1');
-    pair.tell('node1', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' }).run(10);
+    pair.sendEvent('node1', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' }).run(10);
     expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-failing node2');
-    pair.tell('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' }).run(10);
+    pair.sendEvent('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' }).run(10);
     expect(word(pair, 'node1')).toBe('PROTECTED protection-fenced');
   });
 
@@ -98,6 +98,6 @@ describe('a reload', () => {
 
 it('a peer that cannot reach its own device leaves the pair unprotected', () => {
   const pair = pairWith();
-  pair.tell('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' }).run(10);
+  pair.sendEvent('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' }).run(10);
   expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-failing node2');
 });

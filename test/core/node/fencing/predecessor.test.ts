@@ -7,7 +7,7 @@ import { protectionOf } from '../../../../src/core/node/status/protection.ts';
 import { TwoNodes } from '../two-nodes.ts';
 import { evidenceOf, fencing, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 
-const fences = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' fence '));
+const fences = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' fence '));
 const nodeOf = (pair: Pair) => pair.members.node1.engine.node;
 const fenceThenStart = ['node1 fence node2 with ipmi', 'node1 start web#0'];
 
@@ -25,13 +25,13 @@ interface Restart {
 
 /** Ends the daemon of node1 and starts another with the records that the first one wrote. */
 function restart(pair: Pair, { end: kind = 'crash', downMs = 10, hello, meanwhile }: Restart = {}): Pair {
-  if (kind === 'stop') pair.tell('node1', { type: 'stopRequested' }).run(100);
+  if (kind === 'stop') pair.sendEvent('node1', { type: 'stopRequested' }).run(100);
   const { bootUs: beganUs } = nodeOf(pair);
   const atUs = pair.nowUs;
   pair.members.node1.alive = false;
   meanwhile?.();
   pair.run(downMs);
-  pair.story.length = 0;
+  pair.timeline.length = 0;
   const peerContact = lastContact(pair);
   const predecessor = { beganUs, end: kind === 'crash' ? { kind } : { kind, atUs }, followedUs: pair.nowUs };
   const left = { predecessor, ...(peerContact === undefined ? {} : { peerContact }) };
@@ -72,19 +72,19 @@ function cutOffHealthyPeer(pair: Pair): void {
 
 describe('a restarted daemon fences a hung peer', () => {
   it('if the previous daemon crashed before it noticed the silence', () => {
-    expect(restart(hang(pairWith()).run(100)).run(600).deeds).toEqual(fenceThenStart);
+    expect(restart(hang(pairWith()).run(100)).run(600).operations).toEqual(fenceThenStart);
   });
 
   it('if the peer hangs while no daemon runs', () => {
     const pair = pairWith();
-    expect(restart(pair, { meanwhile: () => hang(pair) }).run(600).deeds).toEqual(fenceThenStart);
+    expect(restart(pair, { meanwhile: () => hang(pair) }).run(600).operations).toEqual(fenceThenStart);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced', peerGeneration: 100 });
   });
 
   it.each(['crash', 'restart', 'stop'] as const)('after a %s during the fence call', (end) => {
     const pair = restart(whileFencing(), { end }).run(600);
     expect(fences(pair)).toHaveLength(1);
-    expect(pair.deeds[0]).toContain('fence');
+    expect(pair.operations[0]).toContain('fence');
     expect(pair.states.split(' | ')[0]).toBe('running running');
     expect(hasLogged(pair, 'node1', 'fencing-resumed')).toBe(true);
   });
@@ -97,12 +97,12 @@ describe('a restarted daemon fences a hung peer', () => {
 
   it('after several crashes in a row', () => {
     const pair = restart(restart(restart(hang(pairWith())).run(100)).run(100));
-    expect(pair.run(600).deeds).toEqual(fenceThenStart);
+    expect(pair.run(600).operations).toEqual(fenceThenStart);
   });
 
   it('only after a deadtime of its own, during which it has quorum and reports the lost peer', () => {
     const pair = restart(whileFencing(), { end: 'stop' }).run(290);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(quorumOf(nodeOf(pair)).isQuorate).toBe(true);
     expect(protectionOf(nodeOf(pair)).code).toBe('protection-peer-lost');
   });
@@ -111,7 +111,7 @@ describe('a restarted daemon fences a hung peer', () => {
 describe('a restarted daemon does not fence', () => {
   it('if it hears the peer', () => {
     const pair = restart(pairWith()).run(5000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(nodeOf(pair).fencing.inherited).toBeUndefined();
   });
 
@@ -120,11 +120,11 @@ describe('a restarted daemon does not fence', () => {
     pair.device = () => ({ kills: true, says: 'never', afterMs: 20 });
     expect(fences(pair.run(1200))).toHaveLength(1);
     pair.power = () => 'off';
-    expect(restart(pair).run(600).deeds).toEqual(['node1 start web#0']);
+    expect(restart(pair).run(600).operations).toEqual(['node1 start web#0']);
   });
 
   it('if the peer had left', () => {
-    const pair = pairWith().tell('node2', { type: 'stopRequested' }).run(500);
+    const pair = pairWith().sendEvent('node2', { type: 'stopRequested' }).run(500);
     pair.power = () => 'on';
     expect(fences(restart(pair).run(10_000))).toEqual([]);
   });
@@ -143,7 +143,7 @@ describe('a restarted daemon does not fence', () => {
   ])('after %s, because the peer may be the rightful owner by now', (_, how) => {
     const pair = pairWith();
     restart(pair, { ...how, meanwhile: () => cutOffHealthyPeer(pair) }).run(10_000);
-    expect(pair.deeds.filter((deed) => /^node1 (fence|start)/.test(deed))).toEqual([]);
+    expect(pair.operations.filter((deed) => /^node1 (fence|start)/.test(deed))).toEqual([]);
   });
 
   it.each<[string, Restart]>([
@@ -181,7 +181,7 @@ describe('a node that boots alone', () => {
   it('notices a peer that is switched off during the wait', () => {
     const pair = slowToGiveUp();
     pair.power = () => 'on';
-    expect(pair.boot('node1').run(5000).deeds).toEqual([]);
+    expect(pair.boot('node1').run(5000).operations).toEqual([]);
     pair.power = () => 'off';
     expect(pair.run(2000).states.split(' | ')[0]).toBe('running running');
   });

@@ -12,24 +12,24 @@ const fenced = (changes: Partial<FencingSettings> = {}): LoneNode =>
   LoneNode.settled({ fencing: { ...fencing, ...changes } });
 const strikes = (node: LoneNode): number[] => node.ofType('fence').map(({ attempt }) => attempt);
 const answer = (node: LoneNode, attempt: number, outcome: FenceOutcome, detail = ''): LoneNode => {
-  node.give({ type: 'fenceResult', attempt, outcome, verified: false, detail });
+  node.dispatch({ type: 'fenceResult', attempt, outcome, verified: false, detail });
   return node;
 };
 /** The record of the proof is on disk. */
 const written = (node: LoneNode, recordId = node.state.fencing.recordId ?? 0): LoneNode => {
-  node.give({ type: 'recordPersisted', recordId, ok: true });
+  node.dispatch({ type: 'recordPersisted', recordId, ok: true });
   return node;
 };
 /** Confirms that the peer is off, with devices that do not know its power state. */
 function confirmOff(node: LoneNode): string[] {
   node.forget().command({ verb: 'confirmOff', node: node2 });
   for (const { device } of node.ofType('probeFenceDevice'))
-    node.give({ type: 'fenceDeviceProbed', device, ok: true, detail: '', power: 'unknown' });
+    node.dispatch({ type: 'fenceDeviceProbed', device, ok: true, detail: '', power: 'unknown' });
   return node.replies;
 }
 
 describe('a device that is still busy with an attempt for an earlier silence', () => {
-  const busy = (): LoneNode => fenced().silent().heard(true).says().silent();
+  const busy = (): LoneNode => fenced().silent().heard(true).peerReports().silent();
 
   it('is not used again before it has replied, and that reply proves nothing', () => {
     const node = busy();
@@ -91,7 +91,7 @@ describe('a confirmation', () => {
   it('is kept for the next daemon while the node leaves, unlike an attempt', () => {
     const leaving = (node: LoneNode): LoneNode => {
       node.answer = answering({ 'stop vip#1': 'hold' });
-      node.give({ type: 'stopRequested' });
+      node.dispatch({ type: 'stopRequested' });
       expect(node.stage).toBe('leaving');
       return node;
     };
@@ -111,7 +111,7 @@ describe('a manual confirmation', () => {
   it('is refused on a leaving node, and is not needed after a proof or a clean shutdown', () => {
     const leaving = fenced().silent();
     leaving.answer = answering({ 'stop vip#1': 'hold' });
-    leaving.give({ type: 'stopRequested' });
+    leaving.dispatch({ type: 'stopRequested' });
     expect(confirmOff(leaving)).toEqual(['1 not-a-member final']);
     expect(confirmOff(written(answer(fenced().silent(), 1, 'confirmed')))).toEqual(['1 confirm-off-not-needed final']);
     expect(confirmOff(fenced().message(messageOf('shutdone')))).toEqual(['1 confirm-off-not-needed final']);
@@ -170,7 +170,7 @@ describe('no fence attempt is made', () => {
 
 describe('a node that reads that it has been fenced', () => {
   const reads = (node: LoneNode): LoneNode =>
-    node.forget().says({}, { fields: { pbfen: node.state.generation.toString(16) } });
+    node.forget().peerReports({}, { fields: { pbfen: node.state.generation.toString(16) } });
 
   it('releases its groups and rejoins, as a member and while joining', () => {
     expect(reads(fenced()).logged).toContain('fenced-but-alive');
@@ -180,7 +180,7 @@ describe('a node that reads that it has been fenced', () => {
   it('continues to leave if it is leaving', () => {
     const node = fenced();
     node.answer = answering({ 'stop vip#1': 'hold' });
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(reads(node).stage).toBe('leaving');
     expect(node.logged).not.toContain('fenced-but-alive');
   });
@@ -188,7 +188,7 @@ describe('a node that reads that it has been fenced', () => {
 
 it('a fenced incarnation that keeps sending raises an alarm and is logged once', () => {
   const node = written(answer(fenced().silent(), 1, 'confirmed')).forget();
-  node.says().says().says();
+  node.peerReports().peerReports().peerReports();
   expect(node.alarms).toContain('fenced-peer-heard');
   expect(node.logged.filter((code) => code === 'fenced-peer-heard')).toHaveLength(1);
 });
@@ -216,7 +216,7 @@ describe('a proof that an earlier daemon has left', () => {
   const successor = (lastBeatMs: number): LoneNode => {
     const node = new LoneNode({ fencing });
     const hello = { ...emptyHello, adopted: true, lastBeatUs: node.nowUs - ms(lastBeatMs) };
-    node.give({ type: 'boot', generation: 101, hello, stickyStopFailures: [], fencedPeer: proof });
+    node.dispatch({ type: 'boot', generation: 101, hello, stickyStopFailures: [], fencedPeer: proof });
     return node;
   };
 

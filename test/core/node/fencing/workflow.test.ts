@@ -15,14 +15,14 @@ const twoDevices: FencingSettings = {
   ],
 };
 
-const starts = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' start '));
-const fences = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' fence '));
+const starts = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' start '));
+const fences = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' fence '));
 
 describe('a peer that falls silent', () => {
   it('is fenced before anything of it is started', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
-    expect(pair.deeds).toEqual(['node1 fence node2 with ipmi', 'node1 start web#0']);
+    expect(pair.operations).toEqual(['node1 fence node2 with ipmi', 'node1 start web#0']);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced', device: 'ipmi', action: 'reset' });
     expect(pair.states.split(' | ')[0]).toBe('running running');
   });
@@ -30,14 +30,14 @@ describe('a peer that falls silent', () => {
   it('is fenced even where it held nothing: it is about to do the same to us', () => {
     const pair = pairWith();
     pair.command('node2', { verb: 'standby', scope: 'all' }).run(500);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.crash('node2').run(1000);
-    expect(pair.deeds).toEqual(['node1 fence node2 with ipmi']);
+    expect(pair.operations).toEqual(['node1 fence node2 with ipmi']);
   });
 
   it('is not fenced after a clean shutdown', () => {
     const pair = pairWith();
-    pair.tell('node2', { type: 'stopRequested' }).run(2000);
+    pair.sendEvent('node2', { type: 'stopRequested' }).run(2000);
     expect(fences(pair)).toEqual([]);
     expect(starts(pair)).toEqual(['node1 start web#0']);
   });
@@ -111,9 +111,9 @@ describe('a partition', () => {
   it('is survived by the node that held more groups, because the peer delays its attempt (S5)', () => {
     const pair = pairWith({ delayMs: 200 });
     pair.command('node1', { verb: 'standby', scope: 'all' }).run(500);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     cut(pair).run(2000);
-    expect(pair.deeds).toEqual(['node2 fence node1 with ipmi']);
+    expect(pair.operations).toEqual(['node2 fence node1 with ipmi']);
     expect([...pair.ranTwice]).toEqual([]);
   });
 
@@ -138,7 +138,7 @@ describe('a partition', () => {
     pair.network = () => true;
     pair.run(300);
     cut(pair).run(2000);
-    const struck = pair.story.filter((line) => line.includes('fence')).map((line) => Number(line.split(' ')[0]));
+    const struck = pair.timeline.filter((line) => line.includes('fence')).map((line) => Number(line.split(' ')[0]));
     expect(struck[1]! - struck[0]!).toBeLessThan(1300);
   });
 
@@ -189,7 +189,7 @@ describe('a device that gives a false confirmation', () => {
     const { linkViewVersion } = node.peer;
     const uuid = '33'.repeat(16);
     const peer = node.options.peer;
-    pair.tell('node1', { type: 'peerHeard', node: peer, uuid, generation: 7, returning: false, linkViewVersion });
+    pair.sendEvent('node1', { type: 'peerHeard', node: peer, uuid, generation: 7, returning: false, linkViewVersion });
     expect(node.peer.presence).toBe('up');
     expect(node.fencing.proof).toBeUndefined();
   });
@@ -199,7 +199,7 @@ describe('a device that gives a false confirmation', () => {
     pair.crash('node2').run(1000);
     const { node } = pair.members.node1.engine;
     const { generation, uuid, linkViewVersion } = node.peer;
-    pair.tell('node1', {
+    pair.sendEvent('node1', {
       type: 'peerHeard',
       node: node.options.peer,
       uuid,
@@ -222,7 +222,7 @@ function booted(): Pair {
 describe('after a boot (S7)', () => {
   it('a node that never sees its peer neither fences nor starts', () => {
     const pair = booted().run(60_000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(pair.members.node1.engine.node.alarms.has('waiting-for-peer')).toBe(true);
   });
 
@@ -243,7 +243,7 @@ describe('after a boot (S7)', () => {
     const pair = pairWith({ waitForAll: false }, 'off');
     pair.power = () => 'on';
     pair.boot('node1').run(2000);
-    expect(pair.deeds.filter((deed) => !deed.includes('#1'))).toEqual([
+    expect(pair.operations.filter((deed) => !deed.includes('#1'))).toEqual([
       'node1 fence node2 with ipmi',
       'node1 start vip#0',
       'node1 start web#0',
@@ -254,7 +254,7 @@ describe('after a boot (S7)', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
     const proof = lastProof(pair, 'node1');
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.restartDaemon('node1', {}, proof).run(2000);
     expect(fences(pair)).toEqual([]);
     expect(pair.states.split(' | ')[0]).toBe('running running');
@@ -267,16 +267,16 @@ describe('after a boot (S7)', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
     const proof = lastProof(pair, 'node1');
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.power = () => 'on';
     pair.members.node1.running.clear();
     pair.restartDaemon('node1', hello, proof).run(300);
-    expect(pair.deeds.filter((deed) => deed.includes('start'))).toEqual([]);
+    expect(pair.operations.filter((deed) => deed.includes('start'))).toEqual([]);
     pair.run(3000);
-    expect(pair.deeds.filter((deed) => /fence|start web/.test(deed))).toEqual([]);
+    expect(pair.operations.filter((deed) => /fence|start web/.test(deed))).toEqual([]);
     pair.power = () => 'off';
     pair.run(30_000);
-    expect(pair.deeds.filter((deed) => /fence|start web/.test(deed))).toEqual(['node1 start web#0']);
+    expect(pair.operations.filter((deed) => /fence|start web/.test(deed))).toEqual(['node1 start web#0']);
   });
 });
 
@@ -287,7 +287,8 @@ describe('the proof', () => {
     const slow = pairWith();
     slow.diskMs = 60_000;
     for (const pair of [quick, slow]) pair.crash('node2').run(1500);
-    const startedAt = (pair: Pair): number => Number(pair.story.find((line) => line.includes('start'))!.split(' ')[0]);
+    const startedAt = (pair: Pair): number =>
+      Number(pair.timeline.find((line) => line.includes('start'))!.split(' ')[0]);
     expect(startedAt(slow) - startedAt(quick)).toBe(450);
   });
 
@@ -297,7 +298,7 @@ describe('the proof', () => {
     expect(lastProof(pair, 'node1')).toMatchObject({ by: 'device', name: 'ipmi', peerGeneration: 100 });
     pair.restartDaemon('node2').run(2000);
     expect(lastProof(pair, 'node1')).toBeUndefined();
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     pair.crash('node2').run(1000);
     expect(fences(pair)).toEqual(['node1 fence node2 with ipmi']);
   });
@@ -306,7 +307,7 @@ describe('the proof', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
     pair.power = () => 'on';
-    pair.tell('node1', { type: 'ownPause', gapUs: 1_000_000 }).run(100);
+    pair.sendEvent('node1', { type: 'ownPause', gapUs: 1_000_000 }).run(100);
     expect(pair.members.node1.engine.node.fencing.proof).toBeUndefined();
     pair.run(3000);
     expect(fences(pair)).toHaveLength(2);
@@ -364,9 +365,9 @@ describe('the protection that status names', () => {
     expect(word(pairWith())).toBe('PROTECTED protection-fenced');
     expect(word(pairWith({ devices: [] }))).toBe('CANNOT FAIL OVER protection-fence-none');
     const failing = pairWith();
-    failing.tell('node1', { type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' });
+    failing.sendEvent('node1', { type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' });
     expect(word(failing)).toBe('CANNOT FAIL OVER protection-fence-failing');
-    failing.tell('node1', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' });
+    failing.sendEvent('node1', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' });
     expect(word(failing)).toBe('PROTECTED protection-fenced');
   });
 
@@ -399,10 +400,10 @@ it('devices are probed at boot and after each interval, and a failing one every 
   const node = new LoneNode({ fencing: { ...fencing, probeIntervalMs: 3_600_000 } }).boot();
   const probes = (): number => node.ofType('probeFenceDevice').filter(({ power }) => power === undefined).length;
   expect(probes()).toBe(1);
-  node.give({ type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' });
+  node.dispatch({ type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' });
   node.pass(61_000);
   expect(probes()).toBe(2);
-  node.give({ type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' });
+  node.dispatch({ type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '' });
   node.pass(3_500_000);
   expect(probes()).toBe(2);
   node.pass(100_000);

@@ -16,7 +16,7 @@ function changed(
   const [, resources] = change;
   if (resources !== undefined) group!.wanted = { ...group!.configuration, resources };
   changeGroup(node.state, group!, ...change);
-  node.take(node.state.effects);
+  node.execute(node.state.effects);
   return group!;
 }
 

@@ -21,7 +21,7 @@ it('a degraded resource keeps running, is shown with its reason, and recovers wh
     if (action !== 'status') return 'done';
     return node.states === 'stopped stopped' ? 'not-running' : index === 1 ? 'hold' : 'running';
   };
-  node.boot().heard().says({ web: 'running' }).says();
+  node.boot().heard().peerReports({ web: 'running' }).peerReports();
   answerWith(node, 0);
   expect(say(node)).toEqual([]);
   node.forget();

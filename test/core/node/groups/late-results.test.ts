@@ -17,7 +17,7 @@ it.each([
   expect(checks.map(wordsOf).sort()).toEqual(['status vip#0', 'status vip#1']);
   for (const { id } of checks.toSorted((left, right) => left.index - right.index)) {
     const result = { id, outcome: 'not-running', startedUs: node.nowUs, finishedUs: node.nowUs } as const;
-    node.give({ type: 'operationResult', result, isFollowed: true });
+    node.dispatch({ type: 'operationResult', result, isFollowed: true });
   }
   expect(node.pass(1).changes).toEqual(['stop vip#1']);
   expect(node.logged.filter((code) => code === 'resource-failed')).toHaveLength(1);

@@ -21,7 +21,7 @@ function watched(
       return node.states === 'stopped stopped' ? 'not-running' : (outcomes[key] ?? ('running' as const));
     return outcomes[wordsOf(operation)] ?? 'done';
   };
-  node.boot().heard().says({ web: 'running' }).says().forget();
+  node.boot().heard().peerReports({ web: 'running' }).peerReports().forget();
   return Object.assign(node, { outcomes });
 }
 
@@ -59,7 +59,7 @@ describe('monitoring', () => {
     };
     const node = new LoneNode({ groups: [many], monitoring });
     node.answer = ({ action }) => (action !== 'status' ? 'done' : node.states === 'unknown' ? 'not-running' : 'hold');
-    node.boot().heard().says().says();
+    node.boot().heard().peerReports().peerReports();
     expect(node.states).toBe('running');
     expect(node.held.map(wordsOf)).toEqual(['status vip#0', 'status vip#1', 'status vip#2', 'status vip#3']);
     node.pass(10_000);
@@ -213,7 +213,7 @@ describe('results that are not failures', () => {
 
   it('a script that reports "stopped" right after its start is logged once as unreliable, and ignored', () => {
     const only = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
-    only.boot().heard().says().says().pass(60_000);
+    only.boot().heard().peerReports().peerReports().pass(60_000);
     expect(only.states).toBe('running');
     expect(only.logged.filter((code) => code === 'status-unreliable')).toHaveLength(1);
     expect(restartsOf(only)).toEqual(['start vip#0']);
@@ -223,7 +223,7 @@ describe('results that are not failures', () => {
     const fresh = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
     let status: OperationOutcome = 'not-running';
     fresh.answer = ({ action }) => (action === 'status' ? status : 'done');
-    fresh.boot().heard().says().says().pass(3000);
+    fresh.boot().heard().peerReports().peerReports().pass(3000);
     status = 'running';
     fresh.pass(2000);
     expect(fresh.logged).toContain('status-reliable');
@@ -256,7 +256,7 @@ describe('results that are not failures', () => {
 
   it('any result while this node is not a member or is stalled', () => {
     const node = watched().pass(2000);
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     node.forget().pass(10);
     expect(node.operations.filter((words) => words.startsWith('status'))).toEqual([]);
   });
@@ -268,7 +268,7 @@ describe('a daemon that adopts a running group', () => {
     const inventory = inventoryOf(vip).map((entry) => ({ ...entry, statusSeenRunning }));
     node.answer = answering({ 'status vip#0': 'running' });
     node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs - ms(10) });
-    return node.heard().says().says();
+    return node.heard().peerReports().peerReports();
   };
 
   it('trusts at once a status that has reported "running" before', () => {
@@ -285,6 +285,6 @@ describe('a daemon that adopts a running group', () => {
 });
 
 /** The peer keeps sending keepalives, and has acknowledged everything. */
-function receiveReports(node: LoneNode, states: Parameters<LoneNode['says']>[0] = {}): void {
-  node.says(states).says();
+function receiveReports(node: LoneNode, states: Parameters<LoneNode['peerReports']>[0] = {}): void {
+  node.peerReports(states).peerReports();
 }

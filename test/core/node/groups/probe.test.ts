@@ -21,7 +21,7 @@ const peerProbeFields = (result: ProbeResult | undefined): { readonly fields: Re
 
 describe('a group that already runs when the daemon starts', () => {
   it('is stopped, address first, if the peer holds it, and the log names the unit to disable', () => {
-    const node = finding(['vip#0', 'vip#1']).boot().heard().says({ vip: 'running' });
+    const node = finding(['vip#0', 'vip#1']).boot().heard().peerReports({ vip: 'running' });
     expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
     expect(node.effects.findIndex(({ type }) => type === 'releaseAddresses')).toBeGreaterThan(-1);
     expect(node.states).toBe('stopped');
@@ -32,7 +32,7 @@ describe('a group that already runs when the daemon starts', () => {
   it('raises an alarm if the peer holds it and it cannot be stopped here', () => {
     const node = finding(['vip#1']);
     node.answer = answering({ 'status vip#1': 'running', 'stop vip#1': 'failed' });
-    node.boot().heard().says({ vip: 'running' }).pass(1000);
+    node.boot().heard().peerReports({ vip: 'running' }).pass(1000);
     expect(node.states).toBe('stopFailed');
     expect(node.alarms).toContain('group-stop-failed vip');
   });
@@ -40,7 +40,7 @@ describe('a group that already runs when the daemon starts', () => {
   it.each(['node1', 'node2'] as const)(
     'is kept by %s without a stop if the peer does not hold it, and missing resources are started',
     (self) => {
-      const node = finding(['vip#1'], self).boot().heard().says();
+      const node = finding(['vip#1'], self).boot().heard().peerReports();
       expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
       expect(node.evidence[0]).toBe('vip#0 peerConfirmedStopped');
       expect(node.states.split(' ')[0]).toBe('running');
@@ -61,7 +61,7 @@ describe('a group that already runs when the daemon starts', () => {
 
   it('is stopped if the haresources of the peer has no such group', () => {
     const node = finding(['vip#0']).boot().heard();
-    node.says({}, { groups: [] });
+    node.peerReports({}, { groups: [] });
     expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 });
@@ -87,31 +87,31 @@ describe('a group that both nodes find running', () => {
     ['not the owner without the address', ['vip#1'], 'address', 'node1', false],
   ])('%s keeps it', (_, running, theirs, self, keeps) => {
     const node = finding(running, self).boot().heard();
-    node.says({ vip: 'unknown' }, peerProbeFields('probing'));
+    node.peerReports({ vip: 'unknown' }, peerProbeFields('probing'));
     expect(node.changes).toEqual([]);
-    node.says({ vip: 'unknown' }, peerProbeFields(theirs));
+    node.peerReports({ vip: 'unknown' }, peerProbeFields(theirs));
     expect(node.changes).toEqual(keeps ? [] : ['stop vip#1', 'stop vip#0']);
     if (!keeps) return;
     // The peer releases it, and nothing starts here until that is done.
-    node.says({ vip: 'stopping' }, peerProbeFields(undefined));
+    node.peerReports({ vip: 'stopping' }, peerProbeFields(undefined));
     expect(node.changes).toEqual([]);
-    node.says({ vip: 'stopped' });
+    node.peerReports({ vip: 'stopped' });
     expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
   });
 });
 
 it('the owner keeps a group that its faster peer is already releasing', () => {
   const node = finding(['vip#1']).boot().heard();
-  node.says({ vip: 'stopping' }, peerProbeFields('service'));
+  node.peerReports({ vip: 'stopping' }, peerProbeFields('service'));
   expect([node.states, ...node.changes]).toEqual(['unknown']);
-  node.says({ vip: 'stopped' });
+  node.peerReports({ vip: 'stopped' });
   expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
 });
 
 it('the probe result stays in the report until the group has stopped', () => {
   const node = finding(['vip#1'], 'node2').boot().heard();
   node.answer = () => 'hold';
-  node.says({ vip: 'unknown' }, peerProbeFields('service'));
+  node.peerReports({ vip: 'unknown' }, peerProbeFields('service'));
   expect(node.states).toBe('stopping');
   expect(node.ofType('advertise').at(-1)?.fields).toContainEqual({ name: 'pbfnd', value: 's' });
 });
@@ -166,17 +166,17 @@ describe('a group that was found running', () => {
     };
     const node = new LoneNode({ groups: [three] });
     node.answer = answering({ 'status vip#0': 'running', 'status vip#2': 'running' });
-    node.boot().heard().says();
+    node.boot().heard().peerReports();
     expect(node.changes.slice(0, 3)).toEqual(['stop vip#2', 'stop vip#1', 'stop vip#0']);
     expect(node.logged).toContain('found-without-its-base');
   });
 
   it('is stopped by a node that leaves or has stalled', () => {
     const leaving = finding(['vip#0']).boot();
-    leaving.give({ type: 'stopRequested' });
+    leaving.dispatch({ type: 'stopRequested' });
     expect(leaving.changes).toEqual(['stop vip#1', 'stop vip#0']);
     const paused = finding(['vip#0']).boot();
-    paused.give({ type: 'ownPause', gapUs: ms(400) });
+    paused.dispatch({ type: 'ownPause', gapUs: ms(400) });
     expect(paused.changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 
@@ -185,11 +185,11 @@ describe('a group that was found running', () => {
     node.answer = () => 'hold';
     node.boot();
     for (const operation of [...node.held]) node.result(operation, 'unknown');
-    node.give({ type: 'hostLost', reason: 'gone' });
+    node.dispatch({ type: 'hostLost', reason: 'gone' });
     for (const operation of [...node.held]) node.result(operation, 'unknown');
     expect(node.states).toBe('unknown');
     node.answer = answering({ 'status vip#0': 'running' });
-    node.give({
+    node.dispatch({
       type: 'hostReady',
       hello: { hostPid: 2, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 },
     });

@@ -15,7 +15,7 @@ const nfs = resourceOf('nfs');
 const withSecond: GroupConfiguration = { ...vip, resources: nonEmpty([vip.resources[0]!, second, vip.resources[1]!]) };
 
 function reread(node: LoneNode, groups: readonly GroupConfiguration[]): LoneNode {
-  node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups }) });
+  node.dispatch({ type: 'reconfigure', settings: nodeOptions('node1', { groups }) });
   return node;
 }
 
@@ -29,7 +29,7 @@ function reportLists(node: LoneNode, groups: readonly GroupConfiguration[], ack 
     owner: groups.find((group) => group.key === key)!.owner,
     resources,
   }));
-  return node.says({}, { groups: statements, lists: digestOfLists(said), ack });
+  return node.peerReports({}, { groups: statements, lists: digestOfLists(said), ack });
 }
 
 describe('a resource that a reload adds', () => {
@@ -128,8 +128,8 @@ describe('a running group that has to give up all its resources', () => {
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
       expect(node.state.groups[0]).toMatchObject({ ownership: 'stopped', isPending: true });
       node.forget();
-      if (asked === 'stop') node.give({ type: 'stopRequested' });
-      else node.give({ type: 'ownPause', gapUs: 10_000_000 });
+      if (asked === 'stop') node.dispatch({ type: 'stopRequested' });
+      else node.dispatch({ type: 'ownPause', gapUs: 10_000_000 });
       expect(node.states).not.toContain('running');
       expect(node.operations).toEqual([]);
     },
@@ -298,20 +298,20 @@ describe('a group whose owner changes', () => {
   const rest = { key: vip.key, ownership: 'stopped', takenUnfenced: false, owner: vip.owner } as const;
 
   it('waits for the peer to acknowledge the change, because earlier reports may have permitted a start there', () => {
-    const node = LoneNode.settled().says({ web: 'stopped' });
+    const node = LoneNode.settled().peerReports({ web: 'stopped' });
     const before = node.state.reportVersion;
     reread(node.forget(), [vip, ours]);
     expect(node.operations).toEqual([]);
-    node.says({}, { groups: [rest, free], ack: before });
+    node.peerReports({}, { groups: [rest, free], ack: before });
     expect(node.operations).toEqual([]);
-    node.says({}, { groups: [rest, free], ack: node.state.reportVersion });
+    node.peerReports({}, { groups: [rest, free], ack: node.state.reportVersion });
     expect(node.operations).toEqual(['start web#0']);
   });
 
   it('is not started if the peer has started it', () => {
-    const node = LoneNode.settled().says({ web: 'stopped' });
+    const node = LoneNode.settled().peerReports({ web: 'stopped' });
     reread(node.forget(), [vip, ours]);
-    node.says({}, { groups: [rest, { ...free, ownership: 'starting' }], ack: node.state.reportVersion });
+    node.peerReports({}, { groups: [rest, { ...free, ownership: 'starting' }], ack: node.state.reportVersion });
     expect(node.operations).toEqual([]);
   });
 });
@@ -326,9 +326,9 @@ it('with fencing, an added resource is not started while the absent peer is not 
     probeIntervalMs: 0,
   } as const;
   const node = LoneNode.settled({ fencing }).silent().forget();
-  node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups: [withSecond, web], fencing }) });
+  node.dispatch({ type: 'reconfigure', settings: nodeOptions('node1', { groups: [withSecond, web], fencing }) });
   expect(node.operations).toEqual([]);
-  node.give({ type: 'fenceResult', attempt: 1, outcome: 'confirmed', verified: true, detail: '' });
+  node.dispatch({ type: 'fenceResult', attempt: 1, outcome: 'confirmed', verified: true, detail: '' });
   node.pass(600);
   expect(node.operations).toContain('start vip#1');
 });

@@ -16,7 +16,7 @@ describe('a group that both nodes hold', () => {
   it('is given up by the node that took it over without fencing, addresses first and without an offer', () => {
     const node = LoneNode.settled({}, 'node2').silent();
     expect(node.states).toBe('running running');
-    node.heard(true).forget().says({ vip: 'running' });
+    node.heard(true).forget().peerReports({ vip: 'running' });
     const order = node.effects.flatMap(({ type }) =>
       type === 'releaseAddresses' || type === 'operation' ? [type] : [],
     );
@@ -27,46 +27,46 @@ describe('a group that both nodes hold', () => {
   });
 
   it('is kept without interruption by the node that had it before, and announced again at the end', () => {
-    const node = LoneNode.settled().forget().says({ vip: 'running*' });
+    const node = LoneNode.settled().forget().peerReports({ vip: 'running*' });
     expect(node.states).toBe('running stopped');
     expect(node.operations).toEqual(['announce vip#0']);
-    node.forget().says({ vip: 'stopping' }).says({ vip: 'stopped' });
+    node.forget().peerReports({ vip: 'stopping' }).peerReports({ vip: 'stopped' });
     expect(node.operations).toEqual(['announce vip#0']);
     expect(node.logged).toContain('split-healed');
   });
 
   it('is kept by the lower UUID if both or neither took it over without fencing', () => {
-    expect(LoneNode.settled().says({ vip: 'running' }).states).toBe('running stopped');
-    expect(LoneNode.settled({}, 'node2').says({ web: 'running' }).states).toBe('stopped stopped');
-    expect(tookOverWeb('node1').says({ web: 'running*' }).states).toBe('running running');
-    expect(tookOverWeb('node2').says({ vip: 'running*' }).states).toBe('stopped running');
+    expect(LoneNode.settled().peerReports({ vip: 'running' }).states).toBe('running stopped');
+    expect(LoneNode.settled({}, 'node2').peerReports({ web: 'running' }).states).toBe('stopped stopped');
+    expect(tookOverWeb('node1').peerReports({ web: 'running*' }).states).toBe('running running');
+    expect(tookOverWeb('node2').peerReports({ vip: 'running*' }).states).toBe('stopped running');
   });
 
   it('is not disputed because of a report from before the peer fell silent', () => {
     const node = tookOverWeb();
     expect(node.states).toBe('running running');
-    node.says({ web: 'running' }, { pbto: 99 });
+    node.peerReports({ web: 'running' }, { pbto: 99 });
     expect(node.states).toBe('running running');
-    node.says({ web: 'running' });
+    node.peerReports({ web: 'running' });
     expect(node.states).toBe('running stopped');
   });
 
   it('is also resolved while one node is still starting it', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'hold' });
-    node.silent().heard(true).says({ web: 'running' });
+    node.silent().heard(true).peerReports({ web: 'running' });
     expect(node.states).toBe('running stopping');
     node.result(node.held[0]!, 'done');
     expect(node.states).toBe('running stopped');
   });
 
   it('is given up after an unfenced takeover if its stop failed on the peer, where it may still run', () => {
-    expect(tookOverWeb().says({ web: 'stopFailed' }).states).toBe('running stopped');
-    expect(LoneNode.settled().says({ vip: 'stopFailed' }).states).toBe('running stopped');
+    expect(tookOverWeb().peerReports({ web: 'stopFailed' }).states).toBe('running stopped');
+    expect(LoneNode.settled().peerReports({ vip: 'stopFailed' }).states).toBe('running stopped');
   });
 
   it('is recorded as a split brain unless it consists only of addresses', () => {
-    const node = LoneNode.settled().says({ vip: 'running*' });
+    const node = LoneNode.settled().peerReports({ vip: 'running*' });
     expect(node.logged).toContain('split-found');
     expect(node.persisted('split.json')).toEqual(['{"groups":["vip"]}']);
     expect(node.state.split).toMatchObject({ groups: ['vip'], healedUs: node.nowUs });
@@ -76,13 +76,13 @@ describe('a group that both nodes hold', () => {
       owner: node1,
       resources: [resourceOf('10.0.0.7')],
     };
-    const only = LoneNode.settled({ groups: [address] }).says({ ip: 'running*' });
+    const only = LoneNode.settled({ groups: [address] }).peerReports({ ip: 'running*' });
     expect(only.logged).toContain('split-found');
     expect(only.persisted('split.json')).toEqual([]);
   });
 
   it('is no longer disputed when the peer falls silent', () => {
-    const node = LoneNode.settled().says({ vip: 'running*' }).silent();
+    const node = LoneNode.settled().peerReports({ vip: 'running*' }).silent();
     expect(node.state.groups[0]!.disputedSinceUs).toBeUndefined();
     expect(node.states).toBe('running running');
   });
@@ -100,33 +100,37 @@ describe('the flag takenUnfenced', () => {
   it('outlasts a dispute that the peer has not acknowledged, because the peer may only be restarting the group', () => {
     const node = tookOverWeb();
     const unread = { ack: node.state.groups[1]!.heldAtVersion - 1 };
-    node.says({ web: 'running' }, unread).says({ web: 'stopping' }, unread).says({ web: 'stopped' }, unread);
+    node
+      .peerReports({ web: 'running' }, unread)
+      .peerReports({ web: 'stopping' }, unread)
+      .peerReports({ web: 'stopped' }, unread);
     expect(unfencedFlags(node)).toEqual([false, true]);
     expect(node.state.groups[1]!.disputedSinceUs, 'or it would not be repaired here').toBeUndefined();
-    expect(node.says({ web: 'running' }).states).toBe('running stopped');
+    expect(node.peerReports({ web: 'running' }).states).toBe('running stopped');
   });
 
   it('is cleared once the peer has acknowledged it and does not hold the group', () => {
     const node = LoneNode.settled().silent().peerRestarts().heard();
     const version = node.state.groups[1]!.heldAtVersion;
-    node.says({}, { ack: version - 1 });
+    node.peerReports({}, { ack: version - 1 });
     expect(unfencedFlags(node)).toEqual([false, true]);
-    node.says({}, { ack: version, fields: { pbsees: 'dead' } });
+    node.peerReports({}, { ack: version, fields: { pbsees: 'dead' } });
     expect(unfencedFlags(node)).toEqual([false, true]);
-    node.says();
+    node.peerReports();
     expect(unfencedFlags(node)).toEqual([false, false]);
     expect(node.persisted('taken-on-silence.json').at(-1)).toBe('{"groups":[]}');
   });
 });
 
 describe('a peer behind a one-way link', () => {
-  type ReportArguments = Parameters<LoneNode['says']>;
+  type ReportArguments = Parameters<LoneNode['peerReports']>;
 
   /** Repeats the report for `durationMs`. */
   const repeatReport = (node: LoneNode, durationMs: number, ...reportLists: ReportArguments): LoneNode => {
     const stepMs = 100;
-    node.says(...reportLists);
-    for (let passedMs = stepMs; passedMs <= durationMs; passedMs += stepMs) node.pass(stepMs).says(...reportLists);
+    node.peerReports(...reportLists);
+    for (let passedMs = stepMs; passedMs <= durationMs; passedMs += stepMs)
+      node.pass(stepMs).peerReports(...reportLists);
     return node;
   };
 
@@ -138,11 +142,11 @@ describe('a peer behind a one-way link', () => {
   });
 
   it('must keep reporting that, because after a single report the link may be down in both directions', () => {
-    expect(LoneNode.settled().says({ vip: 'running*' }, oneWay).pass(5000).states).toBe('running stopped');
+    expect(LoneNode.settled().peerReports({ vip: 'running*' }, oneWay).pass(5000).states).toBe('running stopped');
   });
 
   it('that receives us again in time changes nothing', () => {
-    const node = repeatReport(LoneNode.settled(), 200, { vip: 'running*' }, oneWay).says({ vip: 'running*' });
+    const node = repeatReport(LoneNode.settled(), 200, { vip: 'running*' }, oneWay).peerReports({ vip: 'running*' });
     expect(repeatReport(node.pass(100), 200, { vip: 'running*' }, oneWay).states).toBe('running stopped');
   });
 
@@ -151,28 +155,28 @@ describe('a peer behind a one-way link', () => {
 
     it('is not accepted on the first keepalive after its stall, which it sent before it read its sockets', () => {
       const node = repeatReport(owner(), 200, { vip: 'running*' }, oneWay);
-      expect(node.pass(600).says({ vip: 'running*' }, oneWay).states).toBe('running stopped');
-      expect(node.pass(100).says({ vip: 'running*' }, oneWay).states).toBe('stopped stopped');
+      expect(node.pass(600).peerReports({ vip: 'running*' }, oneWay).states).toBe('running stopped');
+      expect(node.pass(100).peerReports({ vip: 'running*' }, oneWay).states).toBe('stopped stopped');
     });
 
     it('is not accepted on the keepalives that queued up during a stall of this node', () => {
-      const node = owner().says({ vip: 'running*' }, oneWay).pass(600);
-      for (let queued = 0; queued < 6; queued++) node.says({ vip: 'running*' }, oneWay);
+      const node = owner().peerReports({ vip: 'running*' }, oneWay).pass(600);
+      for (let queued = 0; queued < 6; queued++) node.peerReports({ vip: 'running*' }, oneWay);
       expect(node.states).toBe('running stopped');
     });
 
     it('is accepted after the deadtime even if all its keepalives come with gaps', () => {
-      const node = owner().says({ vip: 'running*' }, oneWay);
-      for (let count = 0; count < 4; count++) node.pass(500).says({ vip: 'running*' }, oneWay);
+      const node = owner().peerReports({ vip: 'running*' }, oneWay);
+      for (let count = 0; count < 4; count++) node.pass(500).peerReports({ vip: 'running*' }, oneWay);
       expect(node.states).toBe('running stopped');
-      expect(node.pass(500).says({ vip: 'running*' }, oneWay).states).toBe('stopped stopped');
+      expect(node.pass(500).peerReports({ vip: 'running*' }, oneWay).states).toBe('stopped stopped');
     });
 
     it('may be about to yield itself, so this node yields only once the peer knows that it is received', () => {
       const node = LoneNode.settled().silent();
       const readDuringTheSplit = { ack: node.state.reportVersion };
-      expect(node.heard(true).says({ web: 'running' }, readDuringTheSplit).states).toBe('running running');
-      expect(node.says({ web: 'running' }).states).toBe('running stopped');
+      expect(node.heard(true).peerReports({ web: 'running' }, readDuringTheSplit).states).toBe('running running');
+      expect(node.peerReports({ web: 'running' }).states).toBe('running stopped');
     });
   });
 
@@ -213,8 +217,8 @@ describe('a peer behind a one-way link', () => {
 
 describe('after the owner has returned from a split brain', () => {
   it('a group that was given up stays with the keeper until that node goes', () => {
-    const node = tookOverWeb().says({ web: 'running' });
-    node.says().pass(1000);
+    const node = tookOverWeb().peerReports({ web: 'running' });
+    node.peerReports().pass(1000);
     expect(node.states).toBe('running stopped');
     expect(node.silent().states).toBe('running running');
   });

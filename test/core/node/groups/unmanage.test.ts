@@ -82,7 +82,7 @@ describe('the end of unmanage', () => {
 
   it('a node that stops hands the group over like any other', () => {
     const node = unmanaged().forget();
-    node.give({ type: 'stopRequested' });
+    node.dispatch({ type: 'stopRequested' });
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#0']);
     expect(node.logged).toContain('unmanage-over');
     expect(node.states).toBe('offered offered');
@@ -90,7 +90,7 @@ describe('the end of unmanage', () => {
 
   it('a stall releases the group although it is unmanaged, because the peer may have taken it', () => {
     const node = unmanaged().forget();
-    node.give({ type: 'ownPause', gapUs: ms(1000) });
+    node.dispatch({ type: 'ownPause', gapUs: ms(1000) });
     expect(node.states.split(' ')[0]).toBe('stopped');
     expect(node.state.groups[0]!.unmanaged).toBeUndefined();
   });
@@ -102,7 +102,7 @@ describe('the request', () => {
     node.command({ verb: 'unmanage', group: 'web', at }, 1).command({ verb: 'unmanage', group: 'nothing', at }, 2);
     node.command({ verb: 'manage', group: 'vip' }, 3);
     expect(node.replies).toEqual(['1 unmanage-at-peer final', '2 no-such-group final', '3 not-unmanaged final']);
-    node.says({ web: 'stopped' }).command({ verb: 'unmanage', group: 'web', at }, 4);
+    node.peerReports({ web: 'stopped' }).command({ verb: 'unmanage', group: 'web', at }, 4);
     expect(node.replies.at(-1)).toBe('4 unmanage-not-running final');
   });
 

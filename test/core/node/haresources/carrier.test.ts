@@ -5,7 +5,7 @@ import type { NetworkReachability } from '../../../../src/core/network/reachabil
 import { peerStatus } from '../../../../src/core/node/cluster-events.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
 
-const outlook = (cable: Cable | 'unknown', missing: number[] = []): NetworkReachability => ({
+const reachability = (cable: Cable | 'unknown', missing: number[] = []): NetworkReachability => ({
   groups: [{ key: 'vip', device: 'eth0', cable, missing }],
   cutOff: [],
 });
@@ -17,7 +17,7 @@ function settled(autoFailback = true): TwoNodes {
 }
 
 const see = (pair: TwoNodes, name: Name, cable: Cable | 'unknown'): TwoNodes =>
-  pair.tell(name, { type: 'network', outlook: outlook(cable) });
+  pair.sendEvent(name, { type: 'network', outlook: reachability(cable) });
 
 const alarms = (pair: TwoNodes, name: Name): string[] =>
   [...pair.members[name].engine.node.alarms.values()].map(({ problem }) => problem.code);
@@ -38,7 +38,7 @@ describe('a group whose device has lost its carrier', () => {
       see(pair, 'node1', 'lost').run(1500);
       see(pair, 'node1', 'connected').run(100);
     }
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('fails back once the carrier has been stable, and only with auto_failback', () => {
@@ -58,7 +58,7 @@ describe('a group whose device has lost its carrier', () => {
 
   it('stays when both nodes have lost their carrier, with an alarm that it is unreachable', () => {
     const pair = see(see(settled(), 'node2', 'lost'), 'node1', 'lost').run(10_000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
     expect(alarms(pair, 'node1')).toEqual(['address-unreachable']);
     see(pair, 'node2', 'connected').run(1900);
     expect(pair.states).toBe('running stopped | stopped running');
@@ -69,7 +69,7 @@ describe('a group whose device has lost its carrier', () => {
 
   it('stays unless the peer reports that clients can reach it there', () => {
     const pair = see(see(settled(), 'node2', 'unknown'), 'node1', 'lost').run(10_000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('is not returned to a node whose own cable is disconnected', () => {
@@ -84,17 +84,17 @@ describe('a group whose device has lost its carrier', () => {
 
 describe('a node without any carrier', () => {
   const cutOff = (devices: string[]): NetworkReachability => ({
-    ...outlook(devices.length > 0 ? 'lost' : 'connected'),
+    ...reachability(devices.length > 0 ? 'lost' : 'connected'),
     cutOff: devices,
   });
 
   it('takes nothing over, and after a return only once the peer has had time to be heard', () => {
-    const pair = settled().tell('node2', { type: 'network', outlook: cutOff(['eth0', 'eth1']) });
+    const pair = settled().sendEvent('node2', { type: 'network', outlook: cutOff(['eth0', 'eth1']) });
     pair.crash('node1').run(20_000);
     expect(peerStatus(pair.members.node2.engine.node)).toBe('dead');
     expect(pair.states.split(' | ')[1]).toBe('stopped running');
     expect(alarms(pair, 'node2')).toContain('no-carrier');
-    pair.tell('node2', { type: 'network', outlook: cutOff([]) }).run(500);
+    pair.sendEvent('node2', { type: 'network', outlook: cutOff([]) }).run(500);
     expect(pair.states.split(' | ')[1]).toBe('stopped running');
     pair.run(200);
     expect(pair.states.split(' | ')[1]).toBe('running running');
@@ -103,17 +103,17 @@ describe('a node without any carrier', () => {
 });
 
 describe('an address that somebody removed', () => {
-  const gone = { type: 'network', outlook: outlook('connected', [0]) } as const;
+  const gone = { type: 'network', outlook: reachability('connected', [0]) } as const;
 
   it('is restarted in place, and the later resources of its group keep running', () => {
     const pair = settled();
     pair.members.node1.running.delete('vip#0');
-    pair.tell('node1', gone).run(500);
-    expect(pair.deeds).toEqual(['node1 stop vip#0', 'node1 start vip#0']);
+    pair.sendEvent('node1', gone).run(500);
+    expect(pair.operations).toEqual(['node1 stop vip#0', 'node1 start vip#0']);
     expect(pair.states).toBe('running stopped | stopped running');
   });
 
   it('is checked first, and not restarted if it is present', () => {
-    expect(settled().tell('node1', gone).run(500).deeds).toEqual([]);
+    expect(settled().sendEvent('node1', gone).run(500).operations).toEqual([]);
   });
 });

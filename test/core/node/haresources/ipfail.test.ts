@@ -49,7 +49,7 @@ describe('ipfail', () => {
     const pair = loses(settled(), 'node1').run(1200);
     expect(pair.states).toBe('stopped stopped | running running');
     expect(pair.ranTwice).toEqual(new Set());
-    const stopMs = Number(pair.story.find((line) => line.includes('node1 stop'))!.split(' ')[0]);
+    const stopMs = Number(pair.timeline.find((line) => line.includes('node1 stop'))!.split(' ')[0]);
     // It lost them at 10,500 ms; the last answer came up to a keepalive earlier.
     expect(stopMs - 10_500).toBeGreaterThanOrEqual(300 - 100 + 200);
     expect(stopMs - 10_500).toBeLessThan(300 + 200 + 100);
@@ -75,7 +75,7 @@ describe('ipfail', () => {
     loses(pair, 'node1', 'node2').run(3000);
     expect(counts(pair)).toEqual([0, 0]);
     expect(pair.states).toBe('running stopped | stopped running');
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('does not fail back while neither node reaches a ping node', () => {
@@ -90,38 +90,38 @@ describe('ipfail', () => {
       loses(pair, 'node1').run(250);
       loses(pair).run(150);
     }
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('moves once, and does not follow a ping node that answers now and then', () => {
     const pair = loses(settled(), 'node1').run(1200);
     expect(pair.states).toBe('stopped stopped | running running');
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     for (let round = 0; round < 10; round++) {
       loses(pair).run(110);
       loses(pair, 'node1').run(700);
     }
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('moves nothing if the counts are equal again within two keepalives', () => {
     const pair = loses(settled(), 'node1').run(330);
     expect(counts(pair)).toEqual([0, 2]);
     loses(pair).run(2000);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('does nothing without its respawn line', () => {
     const pair = loses(settled({ ipfail: false }), 'node1').run(3000);
     expect(counts(pair)).toEqual([0, 2]);
-    expect(pair.deeds).toEqual([]);
+    expect(pair.operations).toEqual([]);
   });
 
   it('does not ask a peer that does not hear this node', () => {
     const pair = settled();
     pair.network = (from) => from === 'node2';
     loses(pair, 'node1').run(250);
-    expect(pair.deeds.filter((deed) => deed.startsWith('node1'))).toEqual([]);
+    expect(pair.operations.filter((deed) => deed.startsWith('node1'))).toEqual([]);
   });
 
   it('does not fail back to a returned node until it reaches a ping node', () => {
@@ -138,7 +138,7 @@ describe('ipfail', () => {
     pair.outcome = (name, { action }) =>
       action === 'status' ? 'not-running' : action === 'start' && name === 'node2' ? 'failed' : 'done';
     loses(pair, 'node1').run(15_000);
-    const stops = pair.deeds.filter((deed) => deed.startsWith('node1 stop'));
+    const stops = pair.operations.filter((deed) => deed.startsWith('node1 stop'));
     expect(stops.length).toBeLessThanOrEqual(4);
     expect(pair.states.startsWith('running')).toBe(true);
   });
@@ -166,7 +166,9 @@ describe('a healed split brain', () => {
     expect(apart.states).toBe(
       keeper === 'node1' ? 'running running | stopped stopped' : 'stopped stopped | running running',
     );
-    const stops = apart.deeds.filter((deed) => deed.startsWith(`${keeper} stop`) || deed.startsWith(`${keeper} rel`));
+    const stops = apart.operations.filter(
+      (deed) => deed.startsWith(`${keeper} stop`) || deed.startsWith(`${keeper} rel`),
+    );
     expect(stops).toEqual([]);
     void pair;
   });

@@ -68,7 +68,7 @@ describe('a peer that differs', () => {
 
   it('is asked only if it advertises the capability, which Heartbeat 3 and older releases do not', () => {
     const node = LoneNode.settled(ours);
-    for (const fields of [{ pbdig: able.pbdig }, { ...able, pbcaps: 'groups' }]) node.says({}, { fields });
+    for (const fields of [{ pbdig: able.pbdig }, { ...able, pbcaps: 'groups' }]) node.peerReports({}, { fields });
     expect(asked(node)).toEqual([]);
     expect(alarmsOf(node)).toContain('configuration-differs');
   });
@@ -79,7 +79,7 @@ describe('a peer that differs', () => {
       node.forget();
       for (let tenths = 0; tenths < seconds * 10; tenths++) {
         node.nowUs += ms(100);
-        node.says({}, { fields: able });
+        node.peerReports({}, { fields: able });
       }
       return asked(node).length;
     };
@@ -88,7 +88,7 @@ describe('a peer that differs', () => {
   });
 
   it('that sends invalid parts changes nothing and gets no further requests', () => {
-    const node = LoneNode.settled(ours).says({}, { fields: able });
+    const node = LoneNode.settled(ours).peerReports({}, { fields: able });
     const digest = able.pbdig;
     expect(asked(node)).toHaveLength(1);
     const good = { digest, part: '1', parts: '1', sum: '0', lines: 'keepalive 9s' };
@@ -111,7 +111,7 @@ describe('a peer that differs', () => {
   });
 
   it('cannot make this node remember more than one configuration, nor ask without end', () => {
-    const node = LoneNode.settled(ours).says({}, { fields: able });
+    const node = LoneNode.settled(ours).peerReports({}, { fields: able });
     node.forget();
     for (let part = 1; part <= 1000; part++)
       reply(node, {
@@ -147,7 +147,7 @@ describe('a peer that differs', () => {
   });
 
   it('causes no hook events with these messages', () => {
-    const node = LoneNode.settled(ours).says({}, { fields: able });
+    const node = LoneNode.settled(ours).peerReports({}, { fields: able });
     node.message(messageOf('pbask', { digest: 'aaaaaaaaaaaaaaaa', part: '1' }));
     const told = node.effects.flatMap((effect) => (effect.type === 'clusterEvent' ? [effect.event.fields['t']] : []));
     expect(told.filter((type) => type?.startsWith('pb'))).toEqual([]);

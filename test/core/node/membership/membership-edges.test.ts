@@ -12,18 +12,18 @@ describe('a report of the peer', () => {
     const node = LoneNode.settled();
     expect(node.state.peer.report).toBeDefined();
     const event = { type: 'peerHeard', node: node2, generation: node.peerGeneration, returning: false } as const;
-    node.give({ ...event, uuid: uuids.node1, linkViewVersion: 9 });
+    node.dispatch({ ...event, uuid: uuids.node1, linkViewVersion: 9 });
     expect(node.state.peer.report).toBeUndefined();
   });
 
   it('is ignored while the peer is silent, or after it has left', () => {
     const silent = LoneNode.settled().silent();
     const { report } = silent.state.peer;
-    expect(silent.says({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'silent', report });
+    expect(silent.peerReports({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'silent', report });
     expect(silent.states).toBe('running running');
     const left = LoneNode.settled().message(goodbye).forget();
     const { report: last } = left.state.peer;
-    expect(left.says({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'left', report: last });
+    expect(left.peerReports({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'left', report: last });
     expect(left.states).toBe('running running');
     left.message(goodbye);
     expect(left.logged).not.toContain('peer-left');
@@ -48,19 +48,19 @@ describe('a status', () => {
   it('is stored, and one without a value changes nothing', () => {
     const node = LoneNode.settled();
     expect(node.state.peer.status).toBe('active');
-    node.says({}, { fields: { st: 'up' } });
+    node.peerReports({}, { fields: { st: 'up' } });
     expect(node.state.peer.status).toBe('up');
     node.message(messageOf('status', { dt: '12c', pbver: '1' }));
     expect(node.state.peer.status).toBe('up');
   });
 
   it('without a digest keeps that of a Pairbeat peer, and a Heartbeat 3 peer has none', () => {
-    const node = LoneNode.settled().says({}, { fields: { pbdig: '0123' } });
-    expect(node.says().state.peer.configurationDigest).toBe('0123');
+    const node = LoneNode.settled().peerReports({}, { fields: { pbdig: '0123' } });
+    expect(node.peerReports().state.peer.configurationDigest).toBe('0123');
     node.forget().message(messageOf('status', { st: 'active', dt: '12c' }));
     expect(node.state.peer.configurationDigest).toBeUndefined();
     expect(node.logged).toContain('peer-is-heartbeat');
-    node.forget().says();
+    node.forget().peerReports();
     expect(node.state.peer.product).toBe('pairbeat');
     expect(node.logged).not.toContain('peer-is-heartbeat');
   });
@@ -69,18 +69,18 @@ describe('a status', () => {
 describe('a node that waits', () => {
   it('does not have its wait shortened by a peer that does not receive its packets', () => {
     const node = new LoneNode({ initdeadMs: 10_000 }).boot();
-    node.give({ type: 'peerDoesNotHearUs', node: node2 });
+    node.dispatch({ type: 'peerDoesNotHearUs', node: node2 });
     expect(node.pass(9_999).stage).toBe('joining');
     expect(node.pass(1).stage).toBe('member');
   });
 
   it('does not join while there is no agent host', () => {
     const node = boot();
-    node.give({ type: 'hostLost', reason: 'killed' });
-    expect(node.heard().says().pass(2000).stage).toBe('joining');
+    node.dispatch({ type: 'hostLost', reason: 'killed' });
+    expect(node.heard().peerReports().pass(2000).stage).toBe('joining');
     const hello = { hostPid: 2, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
-    node.give({ type: 'hostReady', hello });
-    expect(node.says().stage).toBe('member');
+    node.dispatch({ type: 'hostReady', hello });
+    expect(node.peerReports().stage).toBe('member');
   });
 });
 

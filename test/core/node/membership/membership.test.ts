@@ -7,10 +7,10 @@ describe('joining', () => {
   it('waits for a fresh report of a peer that is heard, however long it takes', () => {
     const node = boot().heard().pass(5000);
     expect(node.stage).toBe('joining');
-    node.says({}, { pbto: 99 });
-    node.says({}, { ackGeneration: 99 });
+    node.peerReports({}, { pbto: 99 });
+    node.peerReports({}, { ackGeneration: 99 });
     expect(node.stage).toBe('joining');
-    expect(node.says().stage).toBe('member');
+    expect(node.peerReports().stage).toBe('member');
     expect(node.logged).toContain('joined');
     expect(node.evidence).toEqual(['vip#0 peerConfirmedStopped', 'vip#1 peerConfirmedStopped']);
     expect(node.states).toBe('running stopped');
@@ -28,7 +28,7 @@ describe('joining', () => {
   it('keeps waiting, with an alarm, while a live peer does not receive our packets', () => {
     const node = boot();
     for (let passed = 0; passed < 2000; passed += 100) {
-      node.give({ type: 'peerDoesNotHearUs', node: node2 });
+      node.dispatch({ type: 'peerDoesNotHearUs', node: node2 });
       node.pass(100);
     }
     expect(node.stage).toBe('joining');
@@ -41,16 +41,16 @@ describe('joining', () => {
   it('ends that wait whatever microsecond the last such keepalive arrived in', () => {
     for (let atUs = 424_001; atUs < 424_050; atUs++) {
       const node = boot().pass(atUs / 1000);
-      node.give({ type: 'peerDoesNotHearUs', node: node2 });
+      node.dispatch({ type: 'peerDoesNotHearUs', node: node2 });
       expect(node.pass(1000).states, `at ${atUs}`).toBe('running running');
     }
   });
 
   it('forgets that alarm once the peer is heard, and is not made to wait by a peer that is known', () => {
     const node = boot();
-    node.give({ type: 'peerDoesNotHearUs', node: node2 });
+    node.dispatch({ type: 'peerDoesNotHearUs', node: node2 });
     expect(node.heard().alarms).not.toContain('peer-does-not-hear-us');
-    node.give({ type: 'peerDoesNotHearUs', node: node2 });
+    node.dispatch({ type: 'peerDoesNotHearUs', node: node2 });
     expect(node.alarms).not.toContain('peer-does-not-hear-us');
   });
 
@@ -78,7 +78,7 @@ describe('silence', () => {
 
   it('declared with an outdated link view version is ignored', () => {
     const node = LoneNode.settled();
-    node.give({
+    node.dispatch({
       type: 'peerSilent',
       node: node2,
       lastHeardUs: node.nowUs,
@@ -98,7 +98,7 @@ describe('silence', () => {
 
   it("makes the node ignore the peer's messages until it is heard again", () => {
     const node = LoneNode.settled().silent().forget();
-    node.says({ web: 'running' });
+    node.peerReports({ web: 'running' });
     expect(node.state.peer.presence).toBe('silent');
     expect(node.logged).toEqual([]);
   });
@@ -111,7 +111,7 @@ describe('a peer that is heard again', () => {
     expect(node.state.peer.fresh).toBe(false);
     expect(node.logged).toContain('peer-returned');
     expect(node.operations).toEqual(['announce vip#0']);
-    node.says();
+    node.peerReports();
     expect(node.state.peer.fresh).toBe(true);
   });
 
@@ -121,7 +121,7 @@ describe('a peer that is heard again', () => {
     expect(node.logged).toContain('peer-heard');
     // A delayed message of its earlier incarnation.
     node.peerGeneration--;
-    node.says({ web: 'offered' });
+    node.peerReports({ web: 'offered' });
     expect(node.state.peer.report).toBeUndefined();
   });
 });
@@ -130,49 +130,49 @@ describe('reports', () => {
   it('that arrive out of order are ignored, by version and by acknowledgement', () => {
     const node = LoneNode.settled();
     const { version, ack } = node.state.peer.report!;
-    node.says({ web: 'offered' }, { version: version - 1 });
-    node.says({ web: 'offered' }, { ack: ack - 1 });
+    node.peerReports({ web: 'offered' }, { version: version - 1 });
+    node.peerReports({ web: 'offered' }, { ack: ack - 1 });
     expect(node.states).toBe('running stopped');
-    expect(node.says({ web: 'offered' }).states).toBe('running running');
+    expect(node.peerReports({ web: 'offered' }).states).toBe('running running');
   });
 
   it('log once that the peer is leaving', () => {
-    const node = LoneNode.settled().says({}, { stage: 'leaving' }).says({}, { stage: 'leaving' });
+    const node = LoneNode.settled().peerReports({}, { stage: 'leaving' }).peerReports({}, { stage: 'leaving' });
     expect(node.logged.filter((code) => code === 'peer-leaving')).toHaveLength(1);
     expect(node.ofType('record').map(({ record }) => record.kind)).toEqual(['handoverRequested']);
   });
 
   it('log that once also for a peer that released everything before it could report leaving', () => {
     const left = { stage: 'left' } as const;
-    const node = LoneNode.settled().says({ web: 'offered' }, left).says({}, left);
+    const node = LoneNode.settled().peerReports({ web: 'offered' }, left).peerReports({}, left);
     expect(node.logged.filter((code) => code === 'peer-leaving')).toHaveLength(1);
   });
 
   it('carry the deadtime and the configuration that the peer has', () => {
-    const node = LoneNode.settled().says({}, { fields: { dt: '7d0', pbdig: 'abc' } });
+    const node = LoneNode.settled().peerReports({}, { fields: { dt: '7d0', pbdig: 'abc' } });
     expect(node.state.peer.deadtimeMs).toBe(2000);
     expect(node.state.peer.configurationDigest).toBe('abc');
-    expect(node.says({}, { fields: { dt: '0' } }).state.peer.deadtimeMs).toBe(2000);
+    expect(node.peerReports({}, { fields: { dt: '0' } }).state.peer.deadtimeMs).toBe(2000);
   });
 });
 
 describe('a peer with another configuration', () => {
   it('is an alarm as long as it lasts, logged once', () => {
     const other = { fields: { pbdig: 'ffff' } };
-    const node = LoneNode.settled().says({}, other).says({}, other).says({}, other);
+    const node = LoneNode.settled().peerReports({}, other).peerReports({}, other).peerReports({}, other);
     expect(node.logged.filter((code) => code === 'configuration-differs')).toHaveLength(1);
     expect(node.alarms).toEqual(['configuration-differs']);
     const same = { fields: { pbdig: '0123456789abcdef' } };
-    expect(node.says({}, same).says({}, same).alarms).toEqual([]);
+    expect(node.peerReports({}, same).peerReports({}, same).alarms).toEqual([]);
   });
 });
 
 describe('links', () => {
   it('are logged when they die and when they come back; a late keepalive is the transport’s to log', () => {
     const node = LoneNode.settled();
-    node.give({ type: 'linkState', node: node2, link: eth0, up: false });
-    node.give({ type: 'linkState', node: node2, link: eth0, up: true });
-    node.give({ type: 'lateHeartbeat', node: node2, intervalMs: 250 });
+    node.dispatch({ type: 'linkState', node: node2, link: eth0, up: false });
+    node.dispatch({ type: 'linkState', node: node2, link: eth0, up: true });
+    node.dispatch({ type: 'lateHeartbeat', node: node2, intervalMs: 250 });
     expect(node.logged).toEqual(['link-dead', 'link-up']);
   });
 });
@@ -181,6 +181,6 @@ describe('the node machine', () => {
   it('asserts that time does not run backwards', () => {
     const node = LoneNode.settled();
     node.nowUs -= 1;
-    expect(() => node.pass(0).says()).toThrow('time must not run backwards');
+    expect(() => node.pass(0).peerReports()).toThrow('time must not run backwards');
   });
 });

@@ -11,7 +11,7 @@ describe('a node with a state directory from a backup', () => {
   function pairOfDays(): TwoNodes {
     const pair = TwoNodes.settled();
     for (let restart = 0; restart < 3; restart++) pair.restartDaemon('node1').run(500);
-    pair.story.length = 0;
+    pair.timeline.length = 0;
     return pair;
   }
 
@@ -32,7 +32,7 @@ describe('a node with a state directory from a backup', () => {
     pair.crash('node1').run(100).restore('node1', 101).run(250);
     // The accepted incarnation is silent, and a rejected one is alive.
     expect(pair.members.node2.log).toContain('peer-silent');
-    expect(pair.deeds.filter((deed) => deed.startsWith('node2 start'))).toEqual([]);
+    expect(pair.operations.filter((deed) => deed.startsWith('node2 start'))).toEqual([]);
     pair.run(3000);
     expect(pair.states).toBe('running stopped | stopped running');
   });
@@ -66,14 +66,14 @@ describe('a node with a state directory from a backup', () => {
 
 describe('a node that is invited to a newer generation', () => {
   const invite = (node: LoneNode): LoneNode => {
-    node.give({ type: 'refusedHere', node: node2, twin: false, invited: 200 });
+    node.dispatch({ type: 'refusedHere', node: node2, twin: false, invited: 200 });
     return node;
   };
 
   it('waits while something starts', () => {
     const node = LoneNode.settled();
     node.answer = () => 'hold';
-    expect(invite(node.says({ web: 'offered' })).ofType('rejoin')).toEqual([]);
+    expect(invite(node.peerReports({ web: 'offered' })).ofType('rejoin')).toEqual([]);
     node.result(node.held[0]!, 'done');
     expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
   });
@@ -84,8 +84,8 @@ describe('a node that is invited to a newer generation', () => {
     node.boot({}, { firstStart: true, peerNeverHeard: true }).heard().pass(60_000);
     expect(node.states).toBe('unknown stopped');
     expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
-    node.forget().give({ type: 'rejoined', generation: 200 });
-    expect(node.heard().says().says().states).toBe('running stopped');
+    node.forget().dispatch({ type: 'rejoined', generation: 200 });
+    expect(node.heard().peerReports().peerReports().states).toBe('running stopped');
     expect(node.changes.filter((change) => change.startsWith('stop'))).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import { LoneNode } from '../lone-node.ts';
 
 /** Delivers a report of the guardian of node1, whose daemon has died. */
 function guardianReports(node: LoneNode, holds: readonly GuardianHold[], certain = true): LoneNode {
-  node.give({
+  node.dispatch({
     type: 'guardianSaid',
     node: node.state.options.peer,
     generation: node.peerGeneration,
@@ -18,7 +18,7 @@ function guardianReports(node: LoneNode, holds: readonly GuardianHold[], certain
 }
 
 const standby = (): LoneNode => {
-  const node = LoneNode.settled({}, 'node2').says({ vip: 'running' }).forget();
+  const node = LoneNode.settled({}, 'node2').peerReports({ vip: 'running' }).forget();
   return node;
 };
 const stopping: GuardianHold = holdOf('vip', 'stopping');
@@ -67,7 +67,7 @@ describe('a node that receives reports from the guardian of its peer', () => {
   it('discards them when it accepts a newer incarnation', () => {
     const node = guardianReports(standby(), [stopping]).silent();
     node.peerGeneration++;
-    node.heard().says({ vip: 'stopped' });
+    node.heard().peerReports({ vip: 'stopped' });
     expect(node.state.peer.guardian).toBeUndefined();
   });
 });

@@ -38,11 +38,11 @@ describe('hooks', () => {
       for (const effect of node.effects) if (effect.type === 'clusterEvent') told.push(effect.event);
       node.forget();
     };
-    node.give({ type: 'pingAnswer', address });
+    node.dispatch({ type: 'pingAnswer', address });
     hear();
     node.pass(500);
     hear();
-    node.give({ type: 'pingAnswer', address });
+    node.dispatch({ type: 'pingAnswer', address });
     hear();
     const ours = told.map(({ fields }) => ({ ...fields })).filter(ofAddress);
     const theirs = recorded.hooks.map(fieldsOf).filter(ofAddress).slice(0, ours.length);

@@ -27,10 +27,10 @@ describe('the condition', () => {
         ownership: key === 'web' ? (self === 'node1' ? ('running' as const) : ('stopped' as const)) : ownership,
       }));
     const says = () =>
-      node.says({}, { groups: there(self === 'node1' ? 'stopped' : 'running'), lists: '0123456789abcdef' });
+      node.peerReports({}, { groups: there(self === 'node1' ? 'stopped' : 'running'), lists: '0123456789abcdef' });
     says();
     const groups = [{ ...vip, key: groupKey('10.0.0.1/24') }, web];
-    node.give({ type: 'reconfigure', settings: nodeOptions(self, { groups }) });
+    node.dispatch({ type: 'reconfigure', settings: nodeOptions(self, { groups }) });
     says();
     expect(say(node)).toEqual(['degraded condition-other-name']);
     expect(conditionProblems(node.state)[0]!.problem.fields).toEqual({ group: '10.0.0.1/24', former: 'vip' });
@@ -48,8 +48,8 @@ describe('the condition', () => {
     node.pass(1000);
     expect(say(node)).toEqual(['down condition-stop-failed']);
     const peer = LoneNode.settled({}, 'node2');
-    expect(say(peer.says({ vip: 'stopping' }))).toEqual(['down condition-stopping']);
-    expect(say(peer.says({ vip: 'stopFailed' }))).toEqual(['down condition-stop-failed']);
+    expect(say(peer.peerReports({ vip: 'stopping' }))).toEqual(['down condition-stopping']);
+    expect(say(peer.peerReports({ vip: 'stopFailed' }))).toEqual(['down condition-stop-failed']);
   });
 
   it('gives one line with the reason for a resource of crm mode that runs nowhere, whatever role it should have', () => {
@@ -59,7 +59,7 @@ describe('the condition', () => {
       ...{ id, agent: '', call: id, startTimeoutMs: 1000, stopTimeoutMs: 1000 },
     }));
     const crm = { digest: '0123456789abcdef', resources, requiresFencing: false, isStartFailureFatal: true };
-    const node = new LoneNode({ crm, groups: [instance, role] }).boot().heard().says();
+    const node = new LoneNode({ crm, groups: [instance, role] }).boot().heard().peerReports();
     const asking = { code: 'condition-nowhere', fields: { group: 'db', reason: '', toExplain: 'db' } };
     expect(conditionProblems(node.state).map(({ problem }) => problem)).toEqual([asking]);
     expect(describeProblem(asking).advice).toContain('"crm explain db"');
@@ -74,7 +74,7 @@ describe('the condition', () => {
     const conditionOf = (more: { readonly isSwitchedOff?: true }): string[] => {
       const resources = [{ ...resource, ...more }];
       const crm = { digest: '0123456789abcdef', resources, requiresFencing: false, isStartFailureFatal: true };
-      return say(new LoneNode({ crm, groups: [{ ...vip, key: groupKey('web') }] }).boot().heard().says());
+      return say(new LoneNode({ crm, groups: [{ ...vip, key: groupKey('web') }] }).boot().heard().peerReports());
     };
     expect(conditionOf({})).toEqual(['down condition-nowhere']);
     expect(conditionOf({ isSwitchedOff: true })).toEqual([]);
@@ -83,7 +83,7 @@ describe('the condition', () => {
   it('is "down" when a group has failed on both nodes, and when it is unreachable', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
-    expect(say(node.says({ web: 'startFailed' }))).toEqual(['down condition-nowhere']);
+    expect(say(node.peerReports({ web: 'startFailed' }))).toEqual(['down condition-nowhere']);
     const advice = () => describeProblem(conditionProblems(node.state)[0]!.problem).advice;
     expect(advice()).toBe('Fix the cause, then run "pairbeat cleanup web".');
     node.state.groups.find(({ key }) => key === 'web')!.lastFailure = undefined;

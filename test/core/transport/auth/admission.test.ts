@@ -134,15 +134,15 @@ describe('a flood of replayed genuine packets', () => {
     expect(pair.heard('node2', 'lateHeartbeat')).toEqual([]);
     return transportView(state).counters['rate-limited'] ?? 0;
   };
-  const sealing = { authentication: keys('aes256gcm', 'a key that nobody can guess') };
+  const encrypting = { authentication: keys('aes256gcm', 'a key that nobody can guess') };
 
   it.each([
     ['signed', 'the address of the peer', 'node1:694', {}],
     ['signed', 'an address of its own', '10.9.9.9:1', {}],
     ['classic', 'the address of the peer', 'node1:694', { messageFormat: 'classic' }],
     ['classic', 'an address of its own', '10.9.9.9:1', { messageFormat: 'classic' }],
-    ['sealed', 'the address of the peer', 'node1:694', sealing],
-    ['sealed', 'an address of its own', '10.9.9.9:1', sealing],
+    ['sealed', 'the address of the peer', 'node1:694', encrypting],
+    ['sealed', 'an address of its own', '10.9.9.9:1', encrypting],
   ] as const)(
     '%s, from %s, is not verified beyond the budget and does not hide the peer',
     (_form, _from, source, options) => {
@@ -175,7 +175,7 @@ describe('a flood of replayed genuine packets', () => {
 });
 
 describe('a peer whose keepalives are large', () => {
-  const sealing = { authentication: keys('aes256gcm', 'a key that nobody can guess') };
+  const encrypting = { authentication: keys('aes256gcm', 'a key that nobody can guess') };
   const classic = { messageFormat: 'classic' } as const;
   const compressed = {
     zlib: nodeZlib,
@@ -220,8 +220,8 @@ describe('a peer whose keepalives are large', () => {
   it.each([
     ['netstrings', 2_200, {}],
     ['netstrings', 56_000, {}],
-    ['sealed', 2_200, sealing],
-    ['sealed', 56_000, sealing],
+    ['sealed', 2_200, encrypting],
+    ['sealed', 56_000, encrypting],
     ['classic', 200, classic],
     ['classic', 5_000, classic],
     ['compressed', 8_000, compressed],

@@ -83,8 +83,8 @@ describe.each(methods)('%s', (method) => {
 
   it('connects a pair without exposing a name or field, or repeating a counter', () => {
     const pair = new Pair({ authentication }).start('node1', 'node2').run(ms(300));
-    let turn = 0;
-    pair.network = () => (turn++ % 4 === 0 ? [] : [100]);
+    let context = 0;
+    pair.network = () => (context++ % 4 === 0 ? [] : [100]);
     for (let number = 0; number < 20; number++) {
       pair.send('node1', messageOf('resource', { n: String(number) }));
       pair.run(ms(60));

@@ -152,7 +152,7 @@ describe('a change of authkeys', () => {
 
 describe('a Heartbeat 3 peer', () => {
   /** Returns a status without any Pairbeat field. */
-  function heartbeatSays(sequence: number, key: AuthenticationKey): Uint8Array {
+  function heartbeatStatus(sequence: number, key: AuthenticationKey): Uint8Array {
     const message: Message = {
       fields: [
         ...Object.entries({ t: 'status', st: 'active', dt: '7530', protocol: '1', src: 'node1' }).map(
@@ -180,7 +180,7 @@ describe('a Heartbeat 3 peer', () => {
         type: 'datagram',
         nowUs: ms(1000 + sequence),
         link: linkA,
-        bytes: heartbeatSays(sequence, key),
+        bytes: heartbeatStatus(sequence, key),
         source: 'a',
       });
     hear(1);

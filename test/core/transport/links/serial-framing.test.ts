@@ -88,15 +88,15 @@ it('sends the same message in the serial format when there are other links too',
 
 it('sends an encrypted packet as text', () => {
   const tty = linkId('serial/dev/ttyS0');
-  const sealing = keys('aes256gcm', '0123456789abcdef0123456789abcdef');
-  const pair = new Pair({ links: [tty], serialLinks: [tty], authentication: sealing });
+  const encrypting = keys('aes256gcm', '0123456789abcdef0123456789abcdef');
+  const pair = new Pair({ links: [tty], serialLinks: [tty], authentication: encrypting });
   pair.start('node1').run(ms(150));
   const reader = createSerialReader();
   for (const { bytes } of pair.recorded) {
     expect(bytes.every((byte) => byte < 0x80)).toBe(true);
     const packets = readSerial(reader, bytes);
     expect(packets).toHaveLength(1);
-    expect(messageIn(packets[0]!, sealing).fields[0]).toEqual({ name: 't', value: 'status' });
+    expect(messageIn(packets[0]!, encrypting).fields[0]).toEqual({ name: 't', value: 'status' });
   }
   expect(read('>>>\npbsealed=!!\n<<<\n')).toEqual(['>>>\npbsealed=!!\n<<<\n']);
 });

@@ -13,8 +13,8 @@ describe('an ordinary start', () => {
     fc.assert(
       fc.property(delays, fc.integer({ min: 0, max: 400 }), (delaysUs, laterMs) => {
         const pair = new Pair({ links: [linkA, linkB] });
-        let turn = 0;
-        pair.network = () => [delaysUs[turn++ % delaysUs.length]!];
+        let context = 0;
+        pair.network = () => [delaysUs[context++ % delaysUs.length]!];
         pair.start('node1').run(ms(laterMs)).start('node2');
         for (let step = 0; step < 12; step++) {
           for (const name of names) pair.send(name, messageOf('resource', { n: String(step) }));

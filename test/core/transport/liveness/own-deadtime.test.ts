@@ -16,55 +16,55 @@ interface Own {
 
 function running(started = true): { readonly turn: StepContext; readonly own: Own; readonly told: () => number[] } {
   const own: Own = { started, sequence: 10, ownDeadtime: { deadtimeMs: 1000, longer: undefined } };
-  const turn = { state: own, effects: [] } as unknown as StepContext;
+  const context = { state: own, effects: [] } as unknown as StepContext;
   const told = (): number[] =>
-    turn.effects.flatMap((effect) => (effect.type === 'ownDeadtime' ? [effect.deadtimeMs] : []));
-  return { turn, own, told };
+    context.effects.flatMap((effect) => (effect.type === 'ownDeadtime' ? [effect.deadtimeMs] : []));
+  return { turn: context, own, told };
 }
 
 /** The peer acknowledges everything up to this message. */
-const acknowledges = (turn: StepContext, acknowledged: number): void =>
-  applyAcknowledgedDeadtime(turn, { acknowledged } as unknown as TransportPeer);
+const acknowledges = (context: StepContext, acknowledged: number): void =>
+  applyAcknowledgedDeadtime(context, { acknowledged } as unknown as TransportPeer);
 
 it('a shorter deadtime applies before it is advertised', () => {
-  const { turn, own, told } = running();
-  advertiseDeadtime(turn, 500);
+  const { turn: context, own, told } = running();
+  advertiseDeadtime(context, 500);
   expect(own.ownDeadtime.deadtimeMs).toBe(500);
   expect(told()).toEqual([500]);
 });
 
 it('a longer deadtime applies once the peer has acknowledged a keepalive that carried it', () => {
-  const { turn, own, told } = running();
-  advertiseDeadtime(turn, 3000);
-  acknowledges(turn, 10);
+  const { turn: context, own, told } = running();
+  advertiseDeadtime(context, 3000);
+  acknowledges(context, 10);
   own.sequence = 11;
-  noteDeadtimeSent(turn);
-  acknowledges(turn, 10);
+  noteDeadtimeSent(context);
+  acknowledges(context, 10);
   own.sequence = 12;
-  advertiseDeadtime(turn, 3000);
-  noteDeadtimeSent(turn);
+  advertiseDeadtime(context, 3000);
+  noteDeadtimeSent(context);
   expect(own.ownDeadtime.deadtimeMs).toBe(1000);
   expect(told()).toEqual([]);
-  acknowledges(turn, 11);
+  acknowledges(context, 11);
   expect(own.ownDeadtime.deadtimeMs).toBe(3000);
   expect(told()).toEqual([3000]);
 });
 
 it('an acknowledgement to an earlier incarnation does not count', () => {
-  const { turn, own } = running();
-  advertiseDeadtime(turn, 3000);
-  noteDeadtimeSent(turn);
-  resetPendingDeadtime(turn);
-  acknowledges(turn, 99);
+  const { turn: context, own } = running();
+  advertiseDeadtime(context, 3000);
+  noteDeadtimeSent(context);
+  resetPendingDeadtime(context);
+  acknowledges(context, 99);
   expect(own.ownDeadtime.deadtimeMs).toBe(1000);
   own.sequence = 1;
-  noteDeadtimeSent(turn);
-  acknowledges(turn, 1);
+  noteDeadtimeSent(context);
+  acknowledges(context, 1);
   expect(own.ownDeadtime.deadtimeMs).toBe(3000);
 });
 
 it('any deadtime applies at once before the first keepalive', () => {
-  const { turn, own } = running(false);
-  advertiseDeadtime(turn, 3000);
+  const { turn: context, own } = running(false);
+  advertiseDeadtime(context, 3000);
   expect(own.ownDeadtime.deadtimeMs).toBe(3000);
 });

@@ -56,12 +56,12 @@ function stageOfPeer({ peer, options }: NodeState): ReportStage {
 }
 
 function classicOwnership(state: NodeState, group: GroupState): OwnershipState {
-  const { held, handed, offered, releasing: lettingGo, stable } = state.peer.heartbeat3;
+  const { held, handed, offered, releasing, stable } = state.peer.heartbeat3;
   const own = classOf(state, group);
   if (handed[own]) return 'starting';
   if (offered[own]) return 'offered';
   if (held[own]) return 'running';
-  if (lettingGo[own]) return 'stopping';
+  if (releasing[own]) return 'stopping';
   if (!stable && !startsKnowingUs(state)) return 'unknown';
   return own === 'theirs' && isHeldHere(state) ? 'offered' : 'stopped';
 }

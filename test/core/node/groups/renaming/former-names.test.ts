@@ -9,7 +9,7 @@ function withRenamedGroupAtPeer(ownership: 'stopFailed' | 'stopping'): LoneNode 
   const node = LoneNode.settled();
   const resources = web.resources.map((resource) => ({ id: resourceId(resource), reserved: false }));
   const former = { key: groupKey('former'), ownership, takenUnfenced: false, owner: node2, resources };
-  return node.says({}, { groups: [former] }).forget();
+  return node.peerReports({}, { groups: [former] }).forget();
 }
 
 describe('a resource that the peer has under a former name', () => {
@@ -21,10 +21,10 @@ describe('a resource that the peer has under a former name', () => {
   it.each(['stopping', 'stopFailed'] as const)('waits while the guardian of the peer reports it as %s', (ownership) => {
     const node = withRenamedGroupAtPeer('stopping');
     const said = { node: node2, generation: node.peerGeneration, incarnation: 'a', number: 1, certain: true };
-    node.give({ type: 'guardianSaid', ...said, holds: [holdOf('former', ownership)] });
+    node.dispatch({ type: 'guardianSaid', ...said, holds: [holdOf('former', ownership)] });
     node.silent();
     expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual([]);
-    node.give({ type: 'guardianSaid', ...said, number: 2, holds: [] });
+    node.dispatch({ type: 'guardianSaid', ...said, number: 2, holds: [] });
     expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual(['start web#0']);
   });
 });

@@ -97,7 +97,7 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
   const statesOf = ({ state }: LoneNode): string[] => state.groups.map(({ key, ownership }) => `${key} ${ownership}`);
 
   it('keeps a resource that the inventory has under the former name', () => {
-    const node = bootWith(inventory).heard().says().says();
+    const node = bootWith(inventory).heard().peerReports().peerReports();
     expect(statesOf(node)).toEqual(['present running']);
     // Keeping a probed resource is a start like any other, which succeeds because it already runs.
     expect(node.changes).toEqual(['start present#0']);
@@ -105,7 +105,7 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
   });
 
   it('stops a removed resource if the only identical one runs on the peer', () => {
-    const node = bootWith(inventory).heard().says({ present: 'running' }).says();
+    const node = bootWith(inventory).heard().peerReports({ present: 'running' }).peerReports();
     expect(node.changes).toEqual(['stop present#0']);
     expect(node.ofType('operation').at(-1)?.operation.resource.written).toBe('former');
     expect(statesOf(node)).toEqual(['present stopped']);
@@ -117,7 +117,7 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
     const node = bootWith(
       two.map(({ key, resources }) => ({ group: key, index: 0, resource: resources[0]!, state: 'running' })),
     );
-    node.heard().says().says();
+    node.heard().peerReports().peerReports();
     expect(node.changes.filter((each) => each.startsWith('stop'))).toEqual(['stop one#0', 'stop two#0']);
   });
 
@@ -136,7 +136,7 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
       state: 'running' as const,
     }));
     const node = bootWith(running, promotable('present'));
-    node.heard().says().says();
+    node.heard().peerReports().peerReports();
     expect(statesOf(node)).toEqual(['present running', 'present#promoted running']);
     expect(node.changes.filter((each) => each.startsWith('stop'))).toEqual([]);
   });
@@ -144,7 +144,7 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
   it('keeps an unmanaged resource unmanaged', () => {
     const node = new LoneNode(present.node1.state.options);
     const unmanaged = [{ group: group!.key, who: 'root', at: 'now' }];
-    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }, { unmanaged }).heard().says().says();
+    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }, { unmanaged }).heard().peerReports().peerReports();
     expect(statesOf(node)).toEqual(['present running']);
     expect(node.state.groups[0]?.unmanaged).toMatchObject({ who: 'root' });
     expect(node.operations).toEqual([]);
@@ -166,8 +166,8 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
     const renamed = cibOf(service('present'));
     pair.reload('node1', renamed).reload('node2', renamed).rounds(6);
     const node = pair.nodes[home].forget();
-    node.give({ type: 'hostLost', reason: 'killed' });
-    node.give({
+    node.dispatch({ type: 'hostLost', reason: 'killed' });
+    node.dispatch({
       type: 'hostReady',
       hello: { hostPid: 2, adopted: false, inventory, guardianActed: false, lastBeatUs: 0 },
     });
@@ -182,11 +182,11 @@ it('keeps it running if the agent host ended just before the rename', () => {
   const node = pair.nodes[home].forget();
   const { key, resources } = node.state.options.groups[0]!;
   const inventory: InventoryEntry[] = [{ group: key, index: 0, resource: resources[0]!, state: 'running' }];
-  node.give({ type: 'hostLost', reason: 'killed' });
+  node.dispatch({ type: 'hostLost', reason: 'killed' });
   const renamed = cibOf(service('present'));
   pair.reload(home, renamed).reload(other(home), renamed);
   const hello = { hostPid: 2, adopted: false, inventory, guardianActed: false, lastBeatUs: 0 };
-  node.give({ type: 'hostReady', hello });
+  node.dispatch({ type: 'hostReady', hello });
   pair.rounds(12);
   expect(changesOf(pair).filter((each) => each.includes('stop'))).toEqual([]);
   expect(pair.held[home]).toEqual(['present']);
@@ -197,7 +197,7 @@ it('moves its alarms to the new name, so that a cleanup finds them', () => {
   const home = homeOf(pair, 'former');
   const node = pair.nodes[home];
   const { key: group, resources } = node.state.options.groups[0]!;
-  node.give({
+  node.dispatch({
     type: 'addressConflict',
     conflict: { operationId: 1, group, resource: resources[0]!, hardwareAddress: '02:00:00:00:00:01' },
   });
@@ -373,7 +373,7 @@ describe('a resource that is renamed after the daemon on its node has died', () 
       number += 1;
       const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
       const holds = keys.map((key) => holdOf(key, 'stopping'));
-      left.give({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
+      left.dispatch({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
       pair.rounds(6);
     };
     const starts = (): string[] =>
@@ -418,7 +418,7 @@ describe('a resource that is renamed after the daemon on its node has died', () 
     const pair = new Pair(cibOf(service('former')));
     const home = homeOf(pair, 'former');
     const left = pair.nodes[other(home)].forget();
-    left.says({ former: 'stopFailed' }, { version: 1_000_000 });
+    left.peerReports({ former: 'stopFailed' }, { version: 1_000_000 });
     pair.off.add(home);
     left.silent();
     pair.reload(other(home), cibOf(service('present'))).rounds(20);
@@ -437,7 +437,7 @@ describe('a probed resource that the peer has under another name, in a configura
     node.peerGeneration = 100;
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const report = { ...peer.state.published.report!, version: 1000, ackGeneration: node.state.generation };
-    return node.boot().heard().says({}, report).pass(10_000);
+    return node.boot().heard().peerReports({}, report).pass(10_000);
   }
   const alone = (resources: string): Pair => new Pair(cibOf(resources)).cutPower('node2').rounds(20);
 

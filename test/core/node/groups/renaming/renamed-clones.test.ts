@@ -142,9 +142,9 @@ it('a probed resource is judged under its new name', () => {
   node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
   const inventory = groups.flatMap((group) => inventoryOf(group, 'unknown'));
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) });
-  node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: next!, groups: present } });
+  node.dispatch({ type: 'reconfigure', settings: { ...node.state.options, crm: next!, groups: present } });
   // The peer has promoted its own instance meanwhile.
-  node.heard().says({ present: 'running', 'present#promoted': 'running' }).says().says();
+  node.heard().peerReports({ present: 'running', 'present#promoted': 'running' }).peerReports().peerReports();
   expect(node.state.groups.map(({ key }) => key)).toEqual(['present', 'present#promoted']);
   expect(node.changes).toEqual(['stop present#promoted#0']);
 });
@@ -156,8 +156,8 @@ it('a probed resource is stopped if it is no longer configured', () => {
   const [gone] = nodes.node1.state.options.groups;
   node.boot({ inventory: inventoryOf(gone!, 'unknown').map((entry) => ({ ...entry, wasRunning: true })) });
   const { crm, groups } = new Pair(cibOf(dummy('beside', '<operations/>'))).nodes.node1.state.options;
-  node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups } });
-  node.heard().says().says();
+  node.dispatch({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups } });
+  node.heard().peerReports().peerReports();
   expect(node.changes).toEqual(['stop gone#0']);
   expect(node.state.groups.map(({ key }) => key)).toEqual(['beside']);
 });

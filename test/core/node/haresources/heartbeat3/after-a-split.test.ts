@@ -24,7 +24,7 @@ describe('a member that hears a Heartbeat 3 peer again', () => {
     say('stonith', { node: node1, result: 'unneeded' });
     say('repnodes', { dest: node1, nodelist: 'node1 node2 ', delnodelist: ' ' });
     node.pass(3900);
-    expect(node.said).not.toContain('starting');
+    expect(node.sentMessages).not.toContain('starting');
     expect(node.states).toBe('running running');
   });
 });

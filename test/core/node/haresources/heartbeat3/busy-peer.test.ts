@@ -27,7 +27,7 @@ function givesBack(say: Say): void {
 }
 
 const isStableAgain = (say: Say): void => say('resource', { rsc_hold: 'local', rtype: 'full', isstable: '1' });
-const handshake = (node: LoneNode): string[] => node.said.filter((words) => words.startsWith('ask_resources'));
+const handshake = (node: LoneNode): string[] => node.sentMessages.filter((words) => words.startsWith('ask_resources'));
 const finalReplies = (node: LoneNode) => node.ofType('reply').filter(({ final }) => final);
 
 describe('a Heartbeat that gives back what already runs here', () => {

@@ -32,11 +32,11 @@ describe('a node that owns no group, with a Heartbeat 3 peer that has taken over
     const { node, say } = joiningOneThatHoldsAll();
     node.forget();
     say('ask_resources', { rsc_hold: 'foreign', info: 'me' });
-    expect(node.said).toEqual(['ask_resources other']);
+    expect(node.sentMessages).toEqual(['ask_resources other']);
     say('resource', { rsc_hold: 'local', rtype: 'full', isstable: '0', info: 'standby' });
-    expect(node.said).toEqual(['ask_resources other']);
+    expect(node.sentMessages).toEqual(['ask_resources other']);
     say('ask_resources', { rsc_hold: 'foreign', info: 'done' });
-    expect(node.said).toEqual(['ask_resources other', 'ask_resources done']);
+    expect(node.sentMessages).toEqual(['ask_resources other', 'ask_resources done']);
     expect(claims(node).at(-1)).toBe('local 1');
     expect(node.operations).toEqual([]);
   });

@@ -10,7 +10,7 @@ export type Hold = 'none' | 'local' | 'foreign' | 'all';
 export type Kind = 'local' | 'foreign';
 
 /** The fake's interface to the test world. `own` groups are its `local` ones. */
-export interface TwinPorts {
+export interface FakeHeartbeatPorts {
   nowMs(): number;
   /** Calls back after the delay, unless the fake has died. */
   after(delayMs: number, act: () => void): void;
@@ -25,9 +25,9 @@ export interface TwinPorts {
 const scriptMs = 300;
 const requestDelayMs = 10_000;
 
-export class HeartbeatTwin {
+export class FakeHeartbeat {
   declaredDead = false;
-  private readonly ports: TwinPorts;
+  private readonly ports: FakeHeartbeatPorts;
   private readonly failback: 'on' | 'off';
   private readonly held = new Set<Kind>();
   private stable = false;
@@ -39,7 +39,7 @@ export class HeartbeatTwin {
   private standby: { readonly role: 'asking' | 'giving' | 'handing' | 'taking'; readonly scope: string } | undefined;
   private ending = false;
 
-  constructor(ports: TwinPorts, failback: 'on' | 'off') {
+  constructor(ports: FakeHeartbeatPorts, failback: 'on' | 'off') {
     this.ports = ports;
     this.failback = failback;
   }

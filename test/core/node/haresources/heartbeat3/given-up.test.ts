@@ -14,7 +14,7 @@ it('a handover that Heartbeat 3 has abandoned ends, and the next one is answered
   say('resource', { rsc_hold: 'foreign', info: 'mach_down' });
   expect(node.stage).toBe('member');
   say('ask_resources', { rsc_hold: 'foreign', info: 'me' });
-  expect(node.said.at(-1)).toBe('ask_resources other');
+  expect(node.sentMessages.at(-1)).toBe('ask_resources other');
   say('resource', { rsc_hold: 'all', rtype: 'full', isstable: '0', info: 'standby' });
   // Its scripts take their time.
   node.pass(60_000);
@@ -27,5 +27,5 @@ it('a handover that Heartbeat 3 has abandoned ends, and the next one is answered
   expect(node.states).toBe('stopped stopped');
   node.forget();
   say('ask_resources', { rsc_hold: 'foreign', info: 'me' });
-  expect(node.said).toEqual(['ask_resources other']);
+  expect(node.sentMessages).toEqual(['ask_resources other']);
 });

@@ -23,7 +23,7 @@ import type { TransportState } from '../../../../../src/core/transport/state.ts'
 import { linkA, optionsFor } from '../../../transport/harness.ts';
 import { hashes, keys } from '../../../transport/support.ts';
 import { emptyHello, ms, nodeOptions } from '../../lone-node.ts';
-import { HeartbeatTwin, type Kind } from './fake-heartbeat.ts';
+import { FakeHeartbeat, type Kind } from './fake-heartbeat.ts';
 
 export type Side = 'pairbeat' | 'heartbeat';
 const timing = { keepaliveMs: 200, deadtimeMs: 1000, warntimeMs: 500, initdeadMs: 3000, deadpingMs: 1000 };
@@ -40,7 +40,7 @@ export class MixedPair {
   readonly violations: string[] = [];
   readonly story: string[] = [];
   engine: Engine | undefined;
-  twin: HeartbeatTwin | undefined;
+  twin: FakeHeartbeat | undefined;
   private twinTransport: TransportState | undefined;
   private readonly generations = { pairbeat: 100, heartbeat: 200 };
   private readonly peersOnDisk: Record<Side, Map<string, PersistedPeer>> = {
@@ -80,7 +80,7 @@ export class MixedPair {
     this.twinTransport = transport;
     this.tell('heartbeat boots');
     const alive = (): boolean => this.twinTransport === transport;
-    const twin = new HeartbeatTwin(
+    const twin = new FakeHeartbeat(
       {
         nowMs: () => this.nowUs / 1000,
         after: (delayMs, act) =>

@@ -26,11 +26,11 @@ it('does not report itself as stable, and takes nothing, before the peer has fin
   expect(claims(node).at(-1)).toBe('none 0');
   node.forget();
   say('ask_resources', { rsc_hold: 'foreign', info: 'me' });
-  expect(node.said).toEqual([]);
+  expect(node.sentMessages).toEqual([]);
   say('resource', { rsc_hold: 'foreign', info: 'mach_down' });
   expect(claims(node)).toEqual(['none 1']);
   say('ask_resources', { rsc_hold: 'foreign', info: 'me' });
-  expect(node.said).toContain('ask_resources other');
+  expect(node.sentMessages).toContain('ask_resources other');
 });
 
 it('does not wait forever for a mach_down that was sent before it returned', () => {
