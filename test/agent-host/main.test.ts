@@ -328,7 +328,6 @@ it('logs a fault of its own, stops everything before it ends, and is replaced', 
   const hand = await daemon();
   await hand.run('start', script('web'));
   hand.host.dismiss(true);
-  // A message that its own daemon never sends: nothing but a fault makes the host fail.
   const settings = {
     haDir: harness.haDir,
     initDir: '/nonexistent',
@@ -341,7 +340,9 @@ it('logs a fault of its own, stops everything before it ends, and is replaced', 
   const socket = connect(join(harness.runDir, 'host.sock'));
   socket.on('error', () => undefined);
   socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: patient, settings }));
-  socket.write(encodeLine({ type: 'run' } as never));
+  // The host does not expect that it cannot create this directory, so the error is not caught.
+  const broken = { ...settings, agentStateDir: '/dev/null/agents' };
+  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: patient, settings: broken }));
   await until(() => !isAlive(hand.hello.hostPid));
   expect(harness.runs(script('web'))).toBe(false);
   const codes = noted('run/guardian.log').map((line) => JSON.parse(line).code);

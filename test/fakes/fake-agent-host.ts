@@ -156,7 +156,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
     for (const operation of operations) {
       const key = keyOf(operation);
       for (const waiting of host.lanes.get(key) ?? [])
-        answer(waiting, 'failed', time.nowUs(), { reason: 'overtaken by a release' });
+        answer(waiting, 'failed', time.nowUs(), { reason: 'cancelled because the address is being released' });
       host.lanes.delete(key);
       const flight = host.flights.get(key);
       flight?.cancel();
@@ -184,7 +184,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
   /** Before the device has acted: it is answered all the same. */
   const endFence = (attempt: number): void => {
     if (!host.attempts.delete(attempt)) return;
-    daemon?.handlers.fenced?.({ attempt, outcome: 'unknown', verified: false, detail: 'nobody wants it any more' });
+    daemon?.handlers.fenced?.({ attempt, outcome: 'unknown', verified: false, detail: 'the attempt was cancelled' });
   };
 
   const probeFence = ({ device, power }: FenceProbe): void => {
@@ -357,8 +357,8 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
 const fenceAnswers: Readonly<Record<FenceBehaviour, Omit<FenceResult, 'attempt'>>> = {
   works: { outcome: 'confirmed', verified: true, detail: '' },
   fails: { outcome: 'failed', verified: false, detail: 'power switch refused' },
-  hangs: { outcome: 'unknown', verified: false, detail: 'no end in time' },
-  lies: { outcome: 'failed', verified: false, detail: 'its status says ON' },
+  hangs: { outcome: 'unknown', verified: false, detail: 'timed out' },
+  lies: { outcome: 'failed', verified: false, detail: 'its status is still ON' },
 };
 
 interface TwinHost {

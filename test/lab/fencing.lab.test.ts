@@ -83,7 +83,7 @@ export const fencingTests: readonly LabTest[] = [
       pair.daemon(node1).kill('SIGSTOP');
       node1.isolate(false);
       const failure = async (): Promise<string> => (await pair.status(node2))?.fencing?.lastFailure ?? '';
-      await eventually('the half success is no success', failure, (words) => words.includes('status says ON'));
+      await eventually('the half success is no success', failure, (words) => words.includes('status is still ON'));
       power.behave('fails');
       await eventually('the next failure', failure, (words) => words.includes('the switch refused'));
       const report = await pair.status(node2);

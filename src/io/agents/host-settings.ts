@@ -1,3 +1,8 @@
+/**
+ * The settings with which agents are run: directories, environment, fence devices, and the agent calls of crm mode. The
+ * daemon sends them to the agent host when it connects and after each reload. Property names are part of that protocol
+ * and must not change, because the host may be of an older release.
+ */
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';

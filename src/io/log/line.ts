@@ -1,3 +1,8 @@
+/**
+ * The text formats of a log line: Heartbeat's two log file formats, the format for journald, and the syslog datagram.
+ * `destinations.ts` picks one for each destination. Scripts and administrators grep for these formats, so they must
+ * stay as they are.
+ */
 import type { LogLevel } from '../../ports/log.ts';
 
 export interface LogLine {

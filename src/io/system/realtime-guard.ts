@@ -1,8 +1,9 @@
 /**
- * Takes real-time priority from a process that stays busy, because such a process starves every ordinary program on the machine.
+ * Takes real-time priority away from the daemon or the agent host if it stays busy, because such a process starves
+ * every ordinary program on the machine. The priority is given back after a quiet period.
  *
- * The daemon and the agent host each run a guard over both processes. So a process whose event loop never reaches its timers is
- * still caught by the other one. The guards exchange no messages: both read the priority from the kernel.
+ * Each of the two processes runs a guard over both. So a process whose event loop never reaches its timers is still
+ * caught by the other's guard. The guards exchange no messages: both read the priority from the kernel.
  */
 import { setNormalPriority, setRealtime } from './realtime.ts';
 import { readScheduling, type Scheduling } from './scheduling.ts';

@@ -64,7 +64,7 @@ it('says how a hook failed, and goes on with the next', async () => {
   submit(hook('well', 'exit 0'));
   await soon(() => expect(codes()).toEqual(['hook-failed', 'hook-failed', 'hook-failed', 'hook-done']));
   expect(logged[0]?.fields).toMatchObject({ how: 'exit code 3', said: 'no such thing' });
-  expect(logged[1]?.fields['how']).toBe('no end within 100 ms, killed');
+  expect(logged[1]?.fields['how']).toBe('timed out after 100 ms and was killed');
   expect(logged[2]?.fields['how']).toBe('it could not be run');
 });
 

@@ -31,7 +31,7 @@ it.each([
 it('says what to type', () => {
   writeFileSync(script, '#!/bin/sh\r\n');
   expect(explainShebangFault(script)).toBe(
-    `${script} was saved with the line ends of Windows. sed -i 's/\\r$//' ${script}`,
+    `${script} has Windows line endings. Run: sed -i 's/\\r$//' ${script}`,
   );
   expect(explainShebangFault(join(directory, 'missing'))).toBeUndefined();
 });

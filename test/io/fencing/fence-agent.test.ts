@@ -119,7 +119,7 @@ describe('a fence agent', () => {
       'Failed: Timed out waiting to power OFF',
     ],
     ['kill -9 $$', 'unknown', 'off: ended by SIGKILL'],
-    ['exec sleep 100', 'unknown', 'off: no end in time, killed'],
+    ['exec sleep 100', 'unknown', 'off: timed out and was killed'],
   ])('off that ends with %j: %s', async (end, outcome, detail) => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}${end}`);
     const timeoutMs = end.includes('sleep') ? 600 : 60_000;

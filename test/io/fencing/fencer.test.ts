@@ -97,7 +97,7 @@ describe('the fencer', () => {
     chmodSync(join(bench.directory, 'stonith/fence_a'), 0o777);
     expect(await bench.fence('off')).toMatchObject({
       outcome: 'failed',
-      detail: expect.stringContaining('others may write'),
+      detail: expect.stringContaining('writable by other users'),
     });
     expect(missingFenceProgram('fence_a', bench.directory)).toMatchObject({ agent: true });
   });

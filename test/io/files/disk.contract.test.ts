@@ -134,7 +134,7 @@ describe.each(implementations)('disk port: $name', ({ setUp }) => {
     'takes no name like "%s"',
     async (name) => {
       const { disk } = await fresh();
-      expect(() => disk.read(name)).toThrow(/name of a durable file/);
+      expect(() => disk.read(name)).toThrow(/name for a durable file/);
     },
   );
 

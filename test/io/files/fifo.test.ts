@@ -68,7 +68,7 @@ describe('the FIFO', () => {
   });
 
   it.each<[string, () => void]>([
-    ['it is no FIFO', () => writeFileSync(path, '')],
+    ['it is not a FIFO', () => writeFileSync(path, '')],
     ['ELOOP', () => symlinkSync('/dev/null', path)],
     ['ENOENT', () => rmSync(directory, { recursive: true })],
   ])('cannot be used: %s', (error, prepare) => {

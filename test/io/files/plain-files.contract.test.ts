@@ -87,7 +87,7 @@ describe.each(implementations)('plain files: $name', ({ setUp }) => {
 
   it.each(['../outside', '/absolute', '.hidden', '', 'cib.xml.new'])('take no name like "%s"', async (name) => {
     const { files } = await fresh();
-    expect(() => files.replace(name, text(''))).toThrow(/name of a plain file/);
+    expect(() => files.replace(name, text(''))).toThrow(/name for a plain file/);
   });
 });
 
