@@ -25,24 +25,27 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it.each(['uncaughtException', 'unhandledRejection'])('logs an %s and lets go before it ends', (event) => {
-  let done: () => void = () => undefined;
-  letGo = (whenDone) => {
-    done = whenDone;
-  };
-  source.emit(event, new Error('broken'));
-  expect(deeds).toEqual(['critical host-fault: Error: broken ', 'let go']);
-  done();
-  expect(deeds.at(-1)).toBe('exit 70');
-});
+it.each(['uncaughtException', 'unhandledRejection'])(
+  'logs an %s and releases the resources before it exits',
+  (event) => {
+    let done: () => void = () => undefined;
+    letGo = (whenDone) => {
+      done = whenDone;
+    };
+    source.emit(event, new Error('broken'));
+    expect(deeds).toEqual(['critical host-fault: Error: broken ', 'let go']);
+    done();
+    expect(deeds.at(-1)).toBe('exit 70');
+  },
+);
 
-it('ends when letting go does not come to its end', () => {
+it('exits if the release never finishes', () => {
   source.emit('unhandledRejection', 'stuck');
   vi.advanceTimersByTime(1001);
   expect(deeds).toEqual(['critical host-fault: stuck', 'let go', 'exit 70']);
 });
 
-it('lets go once, whatever else breaks on the way, and not without end', () => {
+it('releases only once despite further errors, and exits if they do not stop', () => {
   letGo = () => {
     throw new Error('second');
   };

@@ -1,4 +1,4 @@
-/** The first moments between a daemon and its agent host. Runs from dist. */
+/** Tests how a daemon starts an agent host and exchanges the hello with it. The host runs from dist. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -40,7 +40,10 @@ function connect(hostEntry = '/nonexistent', deadtimeMs = terms.deadtimeMs) {
   return host.connect({ ...terms, deadtimeMs }, handlers);
 }
 
-/** Answers every daemon with these messages in one piece, after `first`. Returns what they have said, one text each. */
+/**
+ * A fake host that answers every daemon with these messages in one write, after `first`. Returns the text that each
+ * daemon has sent.
+ */
 async function playHost(messages: object[], first: () => void = nothing): Promise<string[]> {
   const heard: string[] = [];
   const server = createServer((socket) => {
@@ -69,13 +72,13 @@ const hostThatHangs = (condition: string) => `import { appendFileSync, existsSyn
   }
   await import('${builtHostEntry}');`;
 
-test('a guardian whose word comes with the greeting is told that the daemon knows', async () => {
+test('the daemon acknowledges a guardian action that arrives together with the hello', async () => {
   const heard = await playHost([greeting, { type: 'guardianActed', inventory: [] }]);
   await connect();
   await soon(() => expect(heard[0]).toContain('"guardianSeen"'));
 });
 
-test('a daemon that stood still while it waited for the greeting does not blame the host', async () => {
+test('a daemon that stalled while it waited for the hello does not kill the host', async () => {
   const heard = await playHost(
     [greeting],
     () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1100),
@@ -84,7 +87,7 @@ test('a daemon that stood still while it waited for the greeting does not blame 
   expect(heard).toHaveLength(1);
 });
 
-test('hosts that all hang before they greet are not launched without end', async () => {
+test('the daemon stops launching hosts if all of them hang before their hello', async () => {
   const [entry, launches] = [join(directory, 'entry.mjs'), join(directory, 'launches')];
   writeFileSync(launches, '');
   writeFileSync(entry, hostThatHangs(`appendFileSync('${launches}', 'x') ?? true`));
@@ -92,7 +95,7 @@ test('hosts that all hang before they greet are not launched without end', async
   expect(readFileSync(launches, 'utf8').length).toBeLessThanOrEqual(2);
 });
 
-test('a host that is slow to start and slow to greet is waited for', async () => {
+test('the daemon waits for a host that is slow to start and slow to answer', async () => {
   const [entry, launches] = [join(directory, 'entry.mjs'), join(directory, 'launches')];
   writeFileSync(
     entry,
@@ -128,7 +131,7 @@ test('a host that exits at its start is tried twice, and the error gives its exi
   expect(readFileSync(launches, 'utf8')).toBe('xx');
 });
 
-test('a new host that hangs before it greets is replaced', async () => {
+test('a new host that hangs before its hello is replaced', async () => {
   const [entry, once] = [join(directory, 'entry.mjs'), join(directory, 'once')];
   writeFileSync(entry, hostThatHangs(`!existsSync('${once}') && (appendFileSync('${once}', '') ?? true)`));
   expect(await connect(entry)).toMatchObject({ adopted: false });

@@ -1,4 +1,4 @@
-/** What only the real agent host can show: processes, signals, files, sockets. */
+/** Tests of the real agent host process, for behaviour that involves processes, signals, files and sockets. */
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
@@ -40,7 +40,7 @@ beforeEach(async () => {
 });
 afterEach(() => harness.close());
 
-/** Long enough that a busy machine does not make the guardian act when it is not asked to. */
+/** The deadtime is long enough that a busy machine does not trigger the guardian. */
 const patient: GuardianSettings = { deadtimeMs: 60_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
 const impatient: GuardianSettings = { ...patient, deadtimeMs: 300, marginMs: 30 };
 
@@ -84,7 +84,7 @@ async function daemon(deadtimeMs = patient.deadtimeMs): Promise<Hand> {
 }
 
 const noted = (name: string): string[] => readFileSync(join(harness.directory, name), 'utf8').trim().split('\n');
-/** What the scripts have noted of one action. */
+/** Returns the calls of one action that the scripts have recorded. */
 const calls = (action: string): string[] =>
   existsSync(join(harness.directory, 'calls')) ? noted('calls').filter((line) => line.endsWith(action)) : [];
 
@@ -134,7 +134,7 @@ it('calls an OCF agent with its parameters in a clean environment', async () => 
   expect(environment.some((line) => line.startsWith('VITEST') || line.startsWith('HOME='))).toBe(false);
 });
 
-it('lets go on what has another name, and stops what has other parameters by now with those of its start', async () => {
+it('keeps a renamed resource running, and stops a resource with the parameters of its start', async () => {
   const file = join(harness.directory, 'ocf/resource.d/heartbeat', 'Thing');
   const says = '$1 $OCF_RESOURCE_INSTANCE $OCF_RESKEY_port';
   writeFileSync(file, `#!/bin/sh\necho "${says}" >> ${harness.directory}/calls\nexit 0\n`, { mode: 0o755 });
@@ -156,7 +156,7 @@ it('lets go on what has another name, and stops what has other parameters by now
   expect(noted('calls')).toEqual(['start former 80', 'stop former 80']);
 });
 
-it('does not know the status of a resource whose script is missing, and names the places', async () => {
+it('reports an unknown status for a missing script, and names the paths searched', async () => {
   const hand = await daemon();
   expect(await hand.run('status', script('nowhere'))).toMatchObject({ outcome: 'unknown' });
   expect(await hand.run('start', script('nowhere'))).toMatchObject({
@@ -165,7 +165,7 @@ it('does not know the status of a resource whose script is missing, and names th
   });
 });
 
-it('ends what a dead host had in flight before it answers a daemon', async () => {
+it('kills the running operations of a dead host before it answers a daemon', async () => {
   harness.behave('web', 'start-hangs');
   const hand = await daemon();
   void hand.run('start', script('web')).catch(() => undefined);
@@ -176,7 +176,7 @@ it('ends what a dead host had in flight before it answers a daemon', async () =>
       .slice(0, -1)
       .map((line) => JSON.parse(line))
       .at(-1)?.process?.pid;
-  // The script may be under way before the host has written it down: until then the last process is its status.
+  // The script may start before the host has recorded it. Until then, the recorded process is that of its status.
   await until(() => notedPid() !== undefined && isAlive(notedPid()!));
   const pid = notedPid()!;
   process.kill(hand.hello.hostPid, 'SIGKILL');
@@ -184,7 +184,7 @@ it('ends what a dead host had in flight before it answers a daemon', async () =>
   expect(isAlive(pid)).toBe(false);
 });
 
-it('reports what a host left that died together with its daemon', async () => {
+it('reports the inventory of a host that died together with its daemon', async () => {
   const hand = await daemon();
   await hand.run('start', script('web'));
   hand.host.dismiss(true);
@@ -199,7 +199,7 @@ it('replaces a host that hangs, and only that very process', async () => {
   const beating = setInterval(() => hand.host.keepaliveSent(harness.nowUs()), 50);
   try {
     process.kill(hand.hello.hostPid, 'SIGSTOP');
-    // The next one gets more time for its answers.
+    // The next host gets a longer deadtime, so that it is not taken for hung.
     hand.host.reconfigure({ guardianSettings: patient });
     await until(() => hand.ready.length > 0);
     expect(hand.lost).toEqual(['the agent host hangs']);
@@ -234,7 +234,7 @@ it('stops a group last resource first, and addresses before everything', async (
   expect(calls('stop')).toEqual(['web stop', 'database stop']);
 });
 
-it('does not stop as guardian what a daemon that knows has started again meanwhile', async () => {
+it('does not let the guardian stop a resource that an informed daemon has started again', async () => {
   for (const name of ['web', 'database'])
     harness.install(
       name,
@@ -249,8 +249,8 @@ it('does not stop as guardian what a daemon that knows has started again meanwhi
   hand.host.reconfigure({ guardianSettings: impatient });
   await until(() => hand.acted.length > 0);
   hand.host.reconfigure({ guardianSettings: patient });
-  // Once the host goes by these terms. A keepalive that it sees before them still told the peer of the former deadtime, and this is
-  // the only one.
+  // This waits until the host has the new deadtime. A keepalive that it saw earlier would count by the old one, and
+  // this is the only keepalive.
   await hand.run('status', script('database'));
   hand.host.keepaliveSent(harness.nowUs());
   expect(await hand.run('start', script('database'))).toMatchObject({ outcome: 'done' });
@@ -260,7 +260,7 @@ it('does not stop as guardian what a daemon that knows has started again meanwhi
   expect(calls('stop')).toEqual(['web stop']);
 });
 
-it('kills a start that is under way when it acts as guardian, and stops that resource too', async () => {
+it('kills a running start when the guardian acts, and stops that resource too', async () => {
   harness.behave('web', 'start-hangs');
   const hand = await daemon();
   const result = hand.run('start', script('web'), 240_000);
@@ -287,7 +287,7 @@ it('ends at once when it is dismissed with nothing held', async () => {
   await until(() => !isAlive(hand.hello.hostPid));
 });
 
-it('keeps trying a stop that fails while no daemon is there, stays, and tells the next one', async () => {
+it('retries a failing stop without a daemon, keeps running, and informs the next daemon', async () => {
   const hand = await daemon();
   await hand.run('start', script('web'));
   harness.behave('web', 'stop-fails');
@@ -307,7 +307,7 @@ it('is reachable for root alone', async () => {
   expect(statSync(join(harness.runDir, 'host-inventory.ndjson')).mode & 0o777).toBe(0o600);
 });
 
-it('closes the door on a stranger who talks nonsense, and serves its daemon on', async () => {
+it('disconnects a client that sends invalid data, and keeps serving its daemon', async () => {
   const hand = await daemon();
   for (const words of ['nonsense\n', '{"type":"run"}\n', '[]\n', `{"type":"hello","version":99}\n`, '\n']) {
     const socket = connect(join(harness.runDir, 'host.sock'));
@@ -324,7 +324,7 @@ it('closes the door on a stranger who talks nonsense, and serves its daemon on',
   expect(hand.lost).toEqual([]);
 });
 
-it('logs a fault of its own, stops everything before it ends, and is replaced', async () => {
+it('logs an internal error, stops everything before it exits, and is replaced', async () => {
   const hand = await daemon();
   await hand.run('start', script('web'));
   hand.host.dismiss(true);
@@ -350,7 +350,7 @@ it('logs a fault of its own, stops everything before it ends, and is replaced', 
   expect((await daemon()).hello).toMatchObject({ adopted: false, inventory: [] });
 });
 
-it('answers the status of a script that lost its interpreter with unknown, a start with failed', async () => {
+it('reports unknown for the status, and failed for the start, of a script whose interpreter is missing', async () => {
   harness.install('odd', '#!/no/such/interpreter\n');
   const hand = await daemon();
   expect(await hand.run('status', script('odd'))).toMatchObject({
@@ -376,7 +376,7 @@ it('keeps the operations of one resource in order and bounds how many wait', asy
 const attempt = (id: number) =>
   ({ attempt: id, device: 'fence_test', action: 'off', target: nodeName('node2'), timeoutMs: 60_000 }) as const;
 
-/** An attempt under way whose device hangs: its process. */
+/** Begins a fencing attempt whose device hangs, and returns its process. */
 async function hangingAttempt(host: AgentHost, id = 1): Promise<number> {
   harness.behaveFence('hangs');
   host.fence(attempt(id));
@@ -384,7 +384,7 @@ async function hangingAttempt(host: AgentHost, id = 1): Promise<number> {
   return harness.hanging().at(-1)!;
 }
 
-it('ends an attempt to fence with the daemon that wanted it, and switches nothing off after that', async () => {
+it('ends a fencing attempt together with its daemon, and powers nothing off afterwards', async () => {
   const gone = await daemon();
   await gone.run('start', script('web'));
   const device = await hangingAttempt(gone.host);
@@ -393,13 +393,13 @@ it('ends an attempt to fence with the daemon that wanted it, and switches nothin
   gone.host.dismiss(true);
   await until(() => !isAlive(device));
   const next = await daemon();
-  // Its turn would have come by now: the device does one thing after the other.
+  // A device does one thing at a time, so a queued attempt would have run before this probe.
   next.host.probeFenceDevice({ device: 'fence_test', target: nodeName('node2'), timeoutMs: 10_000 });
   await until(() => next.probed.length === 1);
   expect(harness.switchedOff()).toEqual([]);
 });
 
-it('ends the attempt of a daemon that falls silent, and of one that another takes the place of', async () => {
+it('ends the attempt of a daemon that falls silent, and of one that is replaced', async () => {
   const silent = await daemon();
   const first = await hangingAttempt(silent.host);
   silent.host.reconfigure({ guardianSettings: impatient });
@@ -413,7 +413,7 @@ it('ends the attempt of a daemon that falls silent, and of one that another take
   await until(() => !isAlive(second));
 });
 
-it('ends, before anything else, the attempt that a daemon made itself and did not live to see the end of', async () => {
+it('first kills an attempt that a dead daemon had run in its own process', async () => {
   const identity = join(harness.runDir, 'host.pid');
   const left = spawn('sleep', ['1000'], { env: { [fenceMarker]: daemonMarker(identity) }, detached: true });
   const others = spawn('sleep', ['1000'], { env: { [fenceMarker]: daemonMarker(`${identity}x`) }, detached: true });
@@ -428,7 +428,7 @@ it('ends, before anything else, the attempt that a daemon made itself and did no
   }
 });
 
-it('ends what a daemon made itself also when a host is there as the daemon goes', async () => {
+it('kills an attempt that a daemon ran itself, also if a host is running when the daemon dies', async () => {
   const gone = await daemon();
   const identity = join(harness.runDir, 'host.pid');
   const left = spawn('sleep', ['1000'], { env: { [fenceMarker]: daemonMarker(identity) }, detached: true });
@@ -437,7 +437,7 @@ it('ends what a daemon made itself also when a host is there as the daemon goes'
   await until(() => !isAlive(left.pid!));
 });
 
-it('gives way when its host has ended and another daemon has started the next one', async () => {
+it('a daemon gives up when its host has ended and another daemon has started a new one', async () => {
   const hand = await daemon();
   const others = spawn('sleep', ['1000']);
   try {
@@ -445,7 +445,7 @@ it('gives way when its host has ended and another daemon has started the next on
     writeFileSync(join(harness.runDir, 'host.pid'), JSON.stringify({ pid: others.pid, startTime }));
     harness.killHost(hand.hello.hostPid);
     await until(() => hand.lost.length > 0);
-    // Were it to take the host back, it would have killed this one first.
+    // To take the host back, the daemon would first have killed this process.
     expect(isAlive(others.pid!)).toBe(true);
     expect(await hand.run('status', script('web'))).toMatchObject({ outcome: 'unknown' });
     expect(hand.ready).toEqual([]);

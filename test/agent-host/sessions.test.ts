@@ -11,7 +11,7 @@ import { until } from '../io/agent-host/real-harness.ts';
 let directory: string;
 let path: string;
 const sockets: Socket[] = [];
-/** What the host did on account of somebody's words. */
+/** The types of the messages that the host has handled. */
 let heard: MessageToHost['type'][];
 let sessions: Session[];
 
@@ -34,7 +34,7 @@ afterEach(() => {
   rmSync(directory, { recursive: true });
 });
 
-/** A daemon as far as its connection goes. It reads nothing until it is told to, as one that is suspended. */
+/** The connection of a fake daemon. Like a suspended daemon, it reads nothing until `read` is called. */
 class Daemon {
   readonly socket = connect(path).on('error', (error) => void this.failures.push(error.message));
   readonly failures: string[] = [];
@@ -73,7 +73,7 @@ async function introduced(): Promise<Daemon> {
 }
 
 describe('a daemon that was replaced', () => {
-  it('learns it even if it was suspended and writes before it reads', async () => {
+  it('is informed, even if it was suspended and writes before it reads', async () => {
     const first = await introduced();
     const second = await introduced();
     first.say('beat');
@@ -91,7 +91,7 @@ describe('a daemon that was replaced', () => {
     expect(heard).toEqual(['hello', 'hello', 'ping']);
   });
 
-  it('is forgotten when there are many', async () => {
+  it('is disconnected when there are too many', async () => {
     const first = await introduced();
     for (let count = 0; count < 9; count += 1) await introduced();
     first.read();
@@ -99,7 +99,7 @@ describe('a daemon that was replaced', () => {
   });
 });
 
-it('whoever does not introduce himself is sent away', async () => {
+it('a client that does not send a hello is disconnected', async () => {
   const stranger = new Daemon();
   stranger.say('beat');
   stranger.read();

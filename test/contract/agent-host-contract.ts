@@ -1,4 +1,4 @@
-/** What every agent host promises, the real one and its twin: one table, run on both. */
+/** The contract of the `AgentHost` port. The same tests run on the real agent host and on the fake. */
 import { afterEach, expect, it } from 'vitest';
 import { groupKey, nodeName } from '../../src/core/base/types.ts';
 import type { ResourceConfiguration } from '../../src/core/config/configuration.ts';
@@ -19,14 +19,14 @@ export type ScriptBehaviour = 'normal' | 'start-fails' | 'start-hangs' | 'stop-f
 export type FenceBehaviour = 'works' | 'fails' | 'hangs' | 'lies';
 
 export interface AgentHostHarness {
-  /** The hand of one daemon; `dismiss(true)` is how it leaves without a word. */
+  /** Creates the client of one daemon. `dismiss(true)` disconnects it and leaves the host running. */
   createHost(): AgentHost;
   behave(type: string, behaviour: ScriptBehaviour): void;
-  /** The fence device `fence_test`. */
+  /** Sets the behaviour of the fence device `fence_test`. */
   behaveFence(behaviour: FenceBehaviour): void;
-  /** Who was switched off in truth. */
+  /** Returns the nodes that were really powered off. */
   switchedOff(): string[];
-  /** The truth about a resource. */
+  /** Returns whether the resource really runs. */
   runs(resource: ResourceConfiguration): boolean;
   killHost(hostPid: number): void;
   nowUs(): number;
@@ -35,7 +35,7 @@ export interface AgentHostHarness {
   close(): Promise<void>;
 }
 
-/** Long enough that a busy test machine does not make the guardian act when it is not asked to. */
+/** The deadtime is long enough that a busy machine does not trigger the guardian. */
 const patientTerms: GuardianSettings = { deadtimeMs: 60_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
 const quickTerms: GuardianSettings = { ...patientTerms, deadtimeMs: 400, marginMs: 40 };
 
@@ -117,7 +117,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     harness = undefined;
   });
 
-  it('starts, tells that it runs, and stops; twice is as good as once', async () => {
+  it('starts a resource, reports it as running, and stops it, all idempotently', async () => {
     const hand = await daemon();
     const web = script('web');
     expect(hand.hello).toMatchObject({ adopted: false, inventory: [], guardianActed: false });
@@ -129,7 +129,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(harness!.runs(web)).toBe(false);
   });
 
-  it('hands on why a start failed, and does not claim that the resource is stopped', async () => {
+  it('reports why a start failed, and does not claim that the resource is stopped', async () => {
     const hand = await daemon();
     harness!.behave('web', 'start-fails');
     expect(await hand.run('start', script('web'))).toMatchObject({
@@ -142,7 +142,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(next.hello?.inventory).toMatchObject([{ state: 'unknown' }]);
   });
 
-  it('gives up a start that hangs', async () => {
+  it('times out a start that hangs', async () => {
     const hand = await daemon();
     harness!.behave('web', 'start-hangs');
     expect(await hand.run('start', script('web'), 0, 300)).toMatchObject({ outcome: 'timeout' });
@@ -150,7 +150,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(harness!.runs(script('web'))).toBe(false);
   });
 
-  it('remembers a failed stop for the next daemon (S9)', async () => {
+  it('remembers a failed stop for the next daemon (S9, a failed stop blocks every start)', async () => {
     const hand = await daemon();
     await hand.run('start', script('web'));
     harness!.behave('web', 'stop-fails');
@@ -183,7 +183,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(second.hello?.adopted).toBe(true);
   });
 
-  it('answers `unknown` when its process dies, and the next one reports what it left', async () => {
+  it('answers `unknown` when its process dies, and the next host reports its inventory', async () => {
     const hand = await daemon();
     await hand.run('start', script('before'));
     harness!.behave('web', 'start-hangs');
@@ -198,7 +198,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(harness!.runs(script('web'))).toBe(false);
   });
 
-  it('stops everything when the daemon falls silent, and tells it', async () => {
+  it('stops everything when the daemon falls silent, and informs it', async () => {
     const hand = await daemon();
     expect(await hand.run('start', script('database'), 0)).toMatchObject({ outcome: 'done' });
     expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
@@ -206,10 +206,10 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     await harness!.until(() => !harness!.runs(script('database')) && !harness!.runs(script('web')));
     await harness!.until(() => hand.acted.length > 0);
     hand.host.reconfigure({ guardianSettings: patientTerms });
-    // Once the host goes by these terms: a keepalive that it sees before them counts by the short deadtime.
+    // This waits until the host has the new deadtime. A keepalive that it saw earlier would count by the short one.
     expect(await hand.run('status', script('web'), 1)).toMatchObject({ outcome: 'not-running' });
     hand.host.keepaliveSent(harness!.nowUs());
-    // The daemon knows, so that its starts are welcome again.
+    // The daemon has acknowledged the action, so its starts are accepted again.
     expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
   });
 
@@ -231,14 +231,14 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(results[2]!.startedUs).toBeGreaterThanOrEqual(results[1]!.finishedUs);
   });
 
-  it('is found out by a probe when an agent lies about its start', async () => {
+  it('reveals by a probe that an agent has falsely reported a successful start', async () => {
     const hand = await daemon();
     harness!.behave('web', 'start-lies');
     expect(await hand.run('start', script('web'))).toMatchObject({ outcome: 'done' });
     expect(await hand.run('status', script('web'))).toMatchObject({ outcome: 'not-running' });
   });
 
-  it('has a node switched off, and says so only when the device has confirmed it', async () => {
+  it('fences a node, and confirms that only when the device has', async () => {
     const hand = await daemon();
     expect(await hand.fenceResult(hand.beginFence())).toMatchObject({ outcome: 'confirmed', verified: true });
     expect(harness!.switchedOff()).toEqual(['node2']);
@@ -254,13 +254,13 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(harness!.switchedOff()).toEqual(['node2']);
   });
 
-  it('does not know what a fence device has done that hangs', async () => {
+  it('reports an unknown outcome for a fence device that hangs', async () => {
     const hand = await daemon();
     harness!.behaveFence('hangs');
     expect(await hand.fenceResult(hand.beginFence(300))).toMatchObject({ outcome: 'unknown', verified: false });
   });
 
-  it('does not know what became of an attempt whose host died, and makes the next one', async () => {
+  it('reports an unknown outcome for an attempt whose host died, and runs the next attempt', async () => {
     const hand = await daemon();
     harness!.behaveFence('hangs');
     const attempt = hand.beginFence();
@@ -270,7 +270,7 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     expect(await hand.fenceResult(hand.beginFence())).toMatchObject({ outcome: 'confirmed' });
   });
 
-  it('asks a fence device whether it could act', async () => {
+  it('probes a fence device', async () => {
     const hand = await daemon();
     const probe = { device: 'fence_test', target: nodeName('node2'), timeoutMs: 10_000 };
     hand.host.probeFenceDevice(probe);

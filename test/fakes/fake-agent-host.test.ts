@@ -3,7 +3,7 @@ import { type AgentHostHarness, agentHostContract } from '../contract/agent-host
 import { createFakeAgentHost } from './fake-agent-host.ts';
 import { createVirtualTime } from './virtual-time.ts';
 
-describe('agent host twin', () => {
+describe('fake agent host', () => {
   agentHostContract(async (): Promise<AgentHostHarness> => {
     const time = createVirtualTime();
     const fake = createFakeAgentHost(time);

@@ -1,7 +1,6 @@
 /**
- * An agent host in memory, with the truth about what runs. Time is virtual and driven from outside, so that a deadline
- * of thirty seconds costs nothing. Behaves as the real host in everything the port promises; the contract in
- * test/contract/agent-host-contract.ts runs on both.
+ * An in-memory agent host that also tracks which resources really run. Its time is virtual, so a deadline of thirty
+ * seconds costs nothing. It passes the same contract as the real host (`test/contract/agent-host-contract.ts`).
  */
 
 import type { Guardian } from '../../src/agent-host/guardian/guardian.ts';
@@ -22,11 +21,11 @@ import { guardianOnVirtualTime } from './virtual-guardian.ts';
 
 export interface VirtualTime {
   nowUs(): number;
-  /** Runs the task when virtual time has passed; the answer takes it back. */
+  /** Runs the task after the virtual delay. The returned function cancels it. */
   after(delayUs: number, task: () => void): () => void;
 }
 
-/** How an agent behaves. `start-lies`: says that it started and did not (F9). */
+/** How an agent behaves. `start-lies` reports success without starting the resource. */
 export type Behaviour =
   | 'normal'
   | 'start-fails'
@@ -37,25 +36,25 @@ export type Behaviour =
   | 'stop-lies';
 
 /**
- * How a fence device behaves. `fails`: says that it failed and did nothing; `hangs`: no answer, and it may have worked;
- * `lies`: says that it switched off, and its status says ON.
+ * How a fence device behaves. `fails` reports a failure and does nothing. `hangs` does not answer, and may have acted.
+ * `lies` acknowledges the power-off while its status stays ON.
  */
 export type FenceBehaviour = 'works' | 'fails' | 'hangs' | 'lies';
 
 export interface FakeAgentHost {
-  /** What one daemon holds in its hand; a second one supersedes it. */
+  /** Creates the client of one daemon. A second one supersedes the first. */
   createHost(): AgentHost;
   behave(type: string, behaviour: Behaviour): void;
-  /** The truth, whatever agents and host say. */
+  /** Returns whether the resource really runs, whatever the agents and the host report. */
   runs(written: string): boolean;
   running(): readonly string[];
-  /** Every fence device behaves so from now on; at first they work. */
+  /** Sets the behaviour of all fence devices. The default is `works`. */
   behaveFence(behaviour: FenceBehaviour): void;
-  /** Who was switched off in truth, in order. */
+  /** Returns the nodes that were really powered off, in order. */
   switchedOff(): readonly string[];
-  /** The host process dies; a connected daemon starts another one. */
+  /** Simulates the death of the host process. A connected daemon starts another. */
   killHost(): void;
-  /** How long one operation takes. */
+  /** Sets how long one operation takes. */
   setDuration(durationUs: number): void;
 }
 
@@ -95,7 +94,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
     else toGuardian(result);
   };
 
-  /** What happens in the world, and what the agent says about it. */
+  /** Applies the operation's effect, and returns the agent's result. */
   const act = (
     operation: Operation,
   ): { readonly outcome: OperationOutcome; readonly exitCode?: number; readonly reason?: string } => {
@@ -120,7 +119,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
   const begin = (operation: Operation): void => {
     const startedUs = time.nowUs();
     if (operation.action === 'start') host.inventory.set(keyOf(operation), entryOf(operation, 'unknown'));
-    // A hanging start may have done its work already: the effect comes at once, the answer at the deadline.
+    // A hanging start may already have done its work. So its effect is immediate, and its result comes at the timeout.
     const result = hangs(operation) ? act(operation) : undefined;
     const cancel = time.after(result === undefined ? durationUs : operation.timeoutMs * 1000, () =>
       finish(operation, result ?? act(operation), startedUs),
@@ -181,7 +180,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
     time.after(behaviour === 'hangs' ? timeoutMs * 1000 : durationUs, () => answer(fenceAnswers[behaviour]));
   };
 
-  /** Before the device has acted: it is answered all the same. */
+  /** Cancels an attempt before the device has acted. It still gets a result. */
   const endFence = (attempt: number): void => {
     if (!host.attempts.delete(attempt)) return;
     daemon?.handlers.fenced?.({ attempt, outcome: 'unknown', verified: false, detail: 'the attempt was cancelled' });
@@ -366,7 +365,7 @@ interface TwinHost {
   readonly inventory: Map<string, InventoryEntry>;
   readonly flights: Map<string, Flight>;
   readonly lanes: Map<string, Operation[]>;
-  /** Attempts to fence that have not been answered. */
+  /** The fencing attempts that have no result yet. */
   readonly attempts: Set<number>;
   readonly guardian: Guardian;
   spokenTo: boolean;

@@ -1,7 +1,7 @@
 /**
- * The file operations in memory, as pessimistic as a real disk may be: after a crash, content that was not synced is
- * the old one, a torn part of the new one, or zeros; and of the names changed since the directory was synced, any
- * subset has survived. `createDurableFiles` on top of it gives the disk port.
+ * In-memory file operations that lose as much in a crash as a real disk may. Content that was not synced becomes the
+ * old content, a torn part of the new one, or zeros. Of the name changes since the last directory sync, any subset
+ * survives. `createDurableFiles` on top of it gives the disk port.
  */
 import { dirname } from 'node:path';
 import { createRandom, type RandomState, randomBetween } from '../../src/core/base/random.ts';
@@ -11,18 +11,18 @@ import type { Disk } from '../../src/ports/disk.ts';
 
 export interface FakeDisk {
   readonly files: FileOperations;
-  /** The disk port over a directory of this twin. */
+  /** Returns the disk port for a directory of this fake. */
   disk(directory: string): Disk;
-  /** The machine stops after this many more steps: that step and all later ones reject. */
+  /** Crashes the machine after this many more steps. That step and all later ones reject. */
   crashAfter(steps: number): void;
-  /** Power is back: what was not durable is decided now, and steps work again. */
+  /** Restores power. It decides which unsynced data has survived, and steps work again. */
   restart(): void;
-  /** Every write fails with this error code (`ENOSPC`); `undefined` mends it. */
+  /** Makes every write fail with this error code, such as `ENOSPC`. Undefined ends the failure. */
   failWrites(code: string | undefined): void;
-  /** Changes a file behind everyone's back. */
+  /** Changes a file's content directly, to simulate damage. */
   tamper(path: string, change: (bytes: Uint8Array) => Uint8Array): void;
   exists(path: string): boolean;
-  /** Steps taken since the twin was made. */
+  /** The number of steps since the fake was created. */
   readonly steps: number;
 }
 
@@ -30,7 +30,7 @@ export class SimulatedCrash extends Error {
   readonly code = 'CRASH';
 }
 
-/** One inode: what a reader sees, and what is sure to survive. */
+/** One inode: the content that a reader sees, and the content that is durable. */
 interface Content {
   seen: Uint8Array;
   durable: Uint8Array;
@@ -42,7 +42,7 @@ export function createFakeDisk(seed = 1): FakeDisk {
   const random = createRandom(seed);
   let names = new Map<string, Content>();
   let durableNames = new Map<string, Content>();
-  /** Not yet synced, per directory, in order. */
+  /** The name changes that are not synced yet, in order. */
   let unsynced: { readonly directory: string; readonly change: NameChange }[] = [];
   let steps = 0;
   let crashAt = Number.POSITIVE_INFINITY;
@@ -76,7 +76,7 @@ export function createFakeDisk(seed = 1): FakeDisk {
       await step();
       const content = names.get(from);
       if (content === undefined) throw Object.assign(new Error(`no such file: ${from}`), { code: 'ENOENT' });
-      // One change: a rename is atomic, the file never loses both names and never keeps both.
+      // A rename is one atomic change: the file never has both names, or neither.
       changeNames(to, (target) => {
         target.delete(from);
         target.set(to, content);

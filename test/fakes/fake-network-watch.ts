@@ -1,4 +1,4 @@
-/** The machine's network in memory: a test plugs devices in, pulls their cables, adds and removes addresses. */
+/** An in-memory network watch port, in which a test sets the machine's devices, addresses and routes. */
 
 import { success } from '../../src/core/base/result.ts';
 import { emptyView, type NetworkView } from '../../src/core/network/view.ts';
@@ -6,7 +6,7 @@ import type { NetworkWatch } from '../../src/ports/network-watch.ts';
 
 export interface FakeNetworkWatch extends NetworkWatch {
   readonly view: NetworkView;
-  /** From now on the machine has this. */
+  /** Changes the machine's network to this state. */
   become(view: Partial<NetworkView>): void;
 }
 

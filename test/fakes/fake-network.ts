@@ -1,7 +1,7 @@
 /**
- * The network port in memory: a cable that several stations plug into. Who receives what follows the same plan as the
- * real adapter (src/io/udp/plan.ts). Datagrams wait in a queue per station, as in a socket, until the event loop turns
- * or the station drains.
+ * An in-memory network port: a cable that several stations plug into. Datagrams are delivered by the same plan as in
+ * the real adapter (`src/io/udp/plan.ts`). As in a socket, they wait in a queue until the next iteration of the event
+ * loop, or until the station drains it.
  */
 import { assert } from '../../src/core/base/assert.ts';
 import { success } from '../../src/core/base/result.ts';
@@ -10,16 +10,16 @@ import type { DatagramLink } from '../../src/core/config/configuration.ts';
 import { linkOfDatagram, planReceivers, type ReceiverPlan } from '../../src/io/udp/plan.ts';
 import type { Network, NetworkHandlers } from '../../src/ports/network.ts';
 
-/** What fits into one UDP datagram over IPv4. */
+/** The largest UDP payload over IPv4. */
 const datagramLimitBytes = 65_507;
 
 export interface Cable {
-  /** `address`: of every device of this station. */
+  /** All devices of the station have `address`. */
   plugIn(address: string, links: readonly DatagramLink[], listenPort?: number): Station;
 }
 
 export interface Station extends Network {
-  /** From now on sending on the link fails with this error; `undefined` mends it. */
+  /** Makes sending on the link fail with this error. Undefined ends the failure. */
   failSending(link: LinkId, error: string | undefined): void;
 }
 

@@ -1,14 +1,14 @@
 /**
- * The ping port in memory: a world of addresses that answer or do not. An answer comes with a later turn of the event
- * loop, or when the test says so.
+ * An in-memory ping port with a set of addresses that reply. A reply arrives in a later iteration of the event loop, or
+ * when the test triggers it.
  */
 import type { PingTarget } from '../../src/core/config/configuration.ts';
 import type { Ping, PingHandlers } from '../../src/ports/ping.ts';
 
 export interface FakePing extends Ping {
-  /** Addresses that answer. */
+  /** The addresses that reply. */
   readonly reachable: Set<string>;
-  /** Every address asked, in order. */
+  /** The target of every request, in order. */
   readonly asked: string[];
 }
 

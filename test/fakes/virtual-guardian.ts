@@ -1,4 +1,4 @@
-/** The product's guardian on virtual time, for the in-memory agent host. It sends no packets and has no watchdog. */
+/** The real guardian on virtual time, for the fake agent host. It sends no packets and has no watchdog. */
 import { createGuardian, type Guardian, type GuardianSystem } from '../../src/agent-host/guardian/guardian.ts';
 import type { VirtualTime } from './fake-agent-host.ts';
 

@@ -1,8 +1,11 @@
-/** Time that passes only when told to: tasks in order of their time, and of their making at the same time. */
+/**
+ * Virtual time that advances only on request. Tasks run in order of their time, and tasks with the same time in order
+ * of creation.
+ */
 import type { VirtualTime } from './fake-agent-host.ts';
 
 export interface DrivenTime extends VirtualTime {
-  /** Jumps to the next task and runs it; false when there is none. */
+  /** Advances to the next task and runs it. Returns false if there is none. */
   step(): boolean;
 }
 

@@ -67,7 +67,7 @@ beforeEach(() => {
 });
 
 describe('the guardian', () => {
-  it('names 300 groups in datagrams that the path carries, and the peer reads all of them', () => {
+  it('reports 300 groups in datagrams that fit the path, and the peer reads all of them', () => {
     const pair = new Pair({ capabilities: ['guardian', 'parts'] }).start('node1', 'node2').run(ms(500));
     const given = pair.members.node1.effects.findLast((effect) => effect.type === 'guardianVoice');
     groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
@@ -79,7 +79,7 @@ describe('the guardian', () => {
     expect(pair.heard('node2', 'guardianSaid')).toMatchObject([{ event: { certain: true, holds: { length: 300 } } }]);
   });
 
-  it('names what is left, at once when it changes, and at last nothing, often enough to arrive', () => {
+  it('reports the remaining groups at each change, and repeats the final empty report', () => {
     const speech = speechOf();
     speech.setCredentials(voice);
     speech.begin();
@@ -104,7 +104,7 @@ describe('the guardian', () => {
     expect(numbers).toEqual([...new Set(numbers)].sort((left, right) => left - right));
   });
 
-  it('says that a stop has failed only when nothing of the group is tried any more', () => {
+  it('reports a failed stop only when no operation of the group is in progress', () => {
     const speech = speechOf();
     speech.setCredentials(voice);
     speech.begin();
@@ -116,18 +116,21 @@ describe('the guardian', () => {
     expect(said).toEqual(['p:db p:web', 'p:db p:web', 'f:db p:web']);
   });
 
-  it.each(['the record of the end', 'the inventory'])('never says that all is stopped without %s', (missing) => {
-    if (missing === 'the inventory') knowsAll = false;
-    else sound = false;
-    const speech = speechOf();
-    speech.setCredentials(voice);
-    speech.begin();
-    groups.clear();
-    tick?.();
-    expect([said, tick]).toEqual([['p:*'], undefined]);
-  });
+  it.each(['the record of the end', 'the inventory'])(
+    'never reports that everything is stopped without %s',
+    (missing) => {
+      if (missing === 'the inventory') knowsAll = false;
+      else sound = false;
+      const speech = speechOf();
+      speech.setCredentials(voice);
+      speech.begin();
+      groups.clear();
+      tick?.();
+      expect([said, tick]).toEqual([['p:*'], undefined]);
+    },
+  );
 
-  it('lets no later host carry out a start of what it has ended, and every start of the next incarnation', () => {
+  it('makes later hosts refuse starts of the ended incarnation, but not of the next one', () => {
     const first = speechOf();
     first.setCredentials(voice);
     expect(first.isIncarnationEnded()).toBe(false);
@@ -139,7 +142,7 @@ describe('the guardian', () => {
     expect(next.isIncarnationEnded()).toBe(false);
   });
 
-  it('is silent where nobody would understand it, and as soon as another incarnation speaks', () => {
+  it('sends nothing to a peer that cannot read reports, and stops when another incarnation takes over', () => {
     const speech = speechOf();
     const { listener: _, ...unheard } = voice;
     speech.setCredentials(unheard);

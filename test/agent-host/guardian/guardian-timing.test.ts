@@ -27,13 +27,13 @@ it.each([
   expect(guardianMarginMs(deadtimeMs)).toBe(marginMs);
 });
 
-it('acts when deadtime less margin has passed since the last keepalive left', () => {
+it('acts when the deadtime minus the margin has passed since the last keepalive', () => {
   expect(guardianDeadlineUs(at(1_000_000))).toBe(1_027_000);
   expect(isDue(at(1_000_000), 1_026_999)).toBe(false);
   expect(isDue(at(1_000_000), 1_027_000)).toBe(true);
 });
 
-it('acts at once where the margin eats the deadtime', () => {
+it('acts at once if the margin is as long as the deadtime', () => {
   expect(guardianDeadlineUs(at(5, 2, 10))).toBe(5);
 });
 
@@ -55,26 +55,26 @@ it('never waits past the deadline, and less than a millisecond short of it', () 
   );
 });
 
-it('gives no time for a keepalive from the future, and takes none back for an old one', () => {
+it('gains no time from a keepalive in the future, and loses none by an old one', () => {
   expect(acceptKeepalive(at(100), 900, 500).lastKeepaliveUs).toBe(500);
   expect(acceptKeepalive(at(100), 50, 500).lastKeepaliveUs).toBe(100);
   expect(acceptKeepalive(at(100), 200, 500).lastKeepaliveUs).toBe(200);
   expect(acceptKeepalive(at(100), Number.NaN, 500).lastKeepaliveUs).toBe(100);
 });
 
-it('lets longer terms of a new daemon count from its first keepalive: until then the peer counts by the old deadtime', () => {
+it('applies a longer deadtime only from the next keepalive, because the peer uses the old one until then', () => {
   const adopted = withNewDeadtime(at(1_000_000), { deadtimeMs: 300, marginMs: 30 });
   expect(guardianDeadlineUs(adopted)).toBe(1_027_000);
   expect(guardianDeadlineUs(acceptKeepalive(adopted, 1_020_000, 1_020_000))).toBe(1_290_000);
 });
 
-it('lets shorter terms count at once', () => {
+it('applies a shorter deadtime at once', () => {
   const adopted = withNewDeadtime(at(1_000_000, 300, 30), { deadtimeMs: 30, marginMs: 3 });
   expect(guardianDeadlineUs(adopted)).toBe(1_027_000);
   expect(guardianDeadlineUs(acceptKeepalive(adopted, 1_020_000, 1_020_000))).toBe(1_047_000);
 });
 
-it('keeps the shortest of several terms that no keepalive followed', () => {
+it('keeps the shortest of several deadtimes that no keepalive has followed', () => {
   const twice = withNewDeadtime(withNewDeadtime(at(1_000_000), { deadtimeMs: 300, marginMs: 30 }), {
     deadtimeMs: 900,
     marginMs: 90,
@@ -82,7 +82,7 @@ it('keeps the shortest of several terms that no keepalive followed', () => {
   expect(guardianDeadlineUs(twice)).toBe(1_027_000);
 });
 
-it('takes a report that is no news as no keepalive under the new terms', () => {
+it('does not count a repeated report as a keepalive under the new deadtime', () => {
   const adopted = withNewDeadtime(at(1_000_000), { deadtimeMs: 300, marginMs: 30 });
   expect(guardianDeadlineUs(acceptKeepalive(adopted, 1_000_000, 1_020_000))).toBe(1_027_000);
   expect(guardianDeadlineUs(acceptKeepalive(adopted, Number.NaN, 1_020_000))).toBe(1_027_000);

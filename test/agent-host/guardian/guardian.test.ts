@@ -9,9 +9,9 @@ let guardian: Guardian;
 let entries: InventoryEntry[];
 let deeds: string[];
 let nowMs = 0;
-/** Types whose stop and release fail. */
+/** The agent types whose stop and release fail. */
 let stuck: ReadonlySet<string>;
-/** In the memory that is shared with the daemon. */
+/** The keepalive timestamp in the memory that is shared with the daemon. */
 let notedUs: number | undefined;
 let chains: StopOrderTable | undefined;
 
@@ -71,7 +71,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-it('waits for a daemon that only notes its keepalives, and counts from the last one', async () => {
+it('counts from the last keepalive in shared memory, also without messages', async () => {
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(800);
@@ -83,7 +83,7 @@ it('waits for a daemon that only notes its keepalives, and counts from the last 
   expect(guardian.lastKeepaliveUs()).toBe(700_000);
 });
 
-it('lets a first keepalive that was noted before any terms count by those that follow', async () => {
+it('applies the first deadtime to a keepalive that was stored before it was set', async () => {
   notedUs = 1000;
   guardian.setDeadtime(1000, 100);
   guardian.startBegins();
@@ -93,7 +93,7 @@ it('lets a first keepalive that was noted before any terms count by those that f
   expect(guardian.hasActed()).toBe(true);
 });
 
-it('takes a keepalive that was noted before a longer deadtime came for one that still said the old', async () => {
+it('applies the old deadtime to a keepalive that was stored before a longer one was set', async () => {
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(500);
@@ -116,7 +116,7 @@ it('acts by the old deadtime when a new daemon with a longer one has sent no kee
   expect(deeds).toEqual(['silent', 'stop IPaddr', 'kill', 'acted', 'stop web']);
 });
 
-it("says that the daemon is silent also where nothing is held: what it had begun is nobody's any more", async () => {
+it('reports the passed deadline even if nothing is held, so that the fencing attempts of the daemon end', async () => {
   entries = [];
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
@@ -126,7 +126,7 @@ it("says that the daemon is silent also where nothing is held: what it had begun
   expect(deeds).toEqual(['silent']);
 });
 
-it('tells every new daemon that it has acted, until one of them has sent a keepalive', async () => {
+it('informs every new daemon that it has acted, until one of them has sent a keepalive', async () => {
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(950);
@@ -148,7 +148,7 @@ it('counts by the longer deadtime from the first keepalive on', async () => {
   expect(guardian.hasActed()).toBe(false);
 });
 
-it('knows no old deadtime as long as no keepalive was ever sent: the peer counts nothing', async () => {
+it('has no old deadtime before the first keepalive', async () => {
   guardian.setDeadtime(1000, 100);
   guardian.startBegins();
   await vi.advanceTimersByTimeAsync(500);
@@ -157,20 +157,20 @@ it('knows no old deadtime as long as no keepalive was ever sent: the peer counts
   expect(guardian.hasActed()).toBe(false);
 });
 
-it('says when everything has been stopped, for a host that wants to end', async () => {
+it('calls back when everything has been stopped, for a host that wants to exit', async () => {
   guardian.act(() => deeds.push('done'));
   expect(deeds).toEqual(['stop IPaddr', 'kill']);
   await vi.advanceTimersByTimeAsync(1);
   expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'stop web', 'done']);
 });
 
-it('says at once that an address could not be released: the peer is about to configure it', async () => {
+it('reports at once that an address could not be released, because the peer is about to configure it', async () => {
   stuck = new Set(['IPaddr']);
   guardian.act();
   expect(deeds).toEqual(['could not let go', 'kill']);
 });
 
-it('says that a resource could not be stopped when it has tried as often as it does', async () => {
+it('reports that a resource could not be stopped after the last retry', async () => {
   stuck = new Set(['web']);
   guardian.act();
   await vi.advanceTimersByTimeAsync(9000);
@@ -179,7 +179,7 @@ it('says that a resource could not be stopped when it has tried as often as it d
   expect(deeds.filter((deed) => deed === 'could not let go')).toEqual(['could not let go']);
 });
 
-it('releases addresses first, then stops each chain from its end, also past what does not stop', async () => {
+it('releases addresses first, then stops each chain from its end, even past a resource that fails to stop', async () => {
   const alone = (type: string): InventoryEntry => ({ ...entry(type, 0), group: groupKey(type) });
   entries = ['disk', 'database', 'IPaddr', 'web'].map(alone);
   const after = (...keys: string[]) => ({ after: keys, timeoutMs: 1000 });
@@ -193,17 +193,17 @@ it('releases addresses first, then stops each chain from its end, also past what
   expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop database', 'stop disk']);
 });
 
-it('acts once when a daemon greets while it reads its socket for the last time', async () => {
+it('acts only once if a daemon connects during the last reading of the socket', async () => {
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   vi.advanceTimersToNextTimer();
   guardian.setDeadtime(1000, 100);
   await vi.advanceTimersByTimeAsync(1000);
-  // A second time it would kill its own stops, and report that they have failed.
+  // Acting twice would kill its own stops, and report them as failed.
   expect(deeds.filter((deed) => deed === 'kill')).toEqual(['kill']);
 });
 
-it('goes on trying a stop after a daemon has greeted that never sends a keepalive', async () => {
+it('keeps retrying a stop after a daemon has connected that never sends a keepalive', async () => {
   stuck = new Set(['web']);
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
@@ -215,7 +215,7 @@ it('goes on trying a stop after a daemon has greeted that never sends a keepaliv
   expect(deeds).toContain('stop web');
 });
 
-it('does not kill its own stops when the deadline passes after it was told to act', async () => {
+it('does not kill its own stops when the deadline passes after an explicit call of act', async () => {
   stuck = new Set(['web']);
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
@@ -237,7 +237,7 @@ it('leaves unmanaged resources running, stops the others, and then lets the watc
   expect(deeds).toEqual(['silent', 'kill', 'acted', 'stop database', 'only unmanaged left']);
 });
 
-it('keeps the watchdog armed while a managed resource beside an unmanaged one cannot be stopped', async () => {
+it('keeps the watchdog armed if a managed resource cannot be stopped while an unmanaged one runs', async () => {
   entries.push({ ...entry('database', 0), group: groupKey('managed') });
   [chains, stuck] = [{ g: unmanaged }, new Set(['database'])];
   guardian.setDeadtime(1000, 100);

@@ -41,7 +41,7 @@ it.each([
       host.dismiss(true);
     },
   ],
-])('ends when its daemon %s, leaves the resource running, and its successor knows of it', async (_, end) => {
+])('exits when its daemon %s, leaves the resource running, and its successor inherits it', async (_, end) => {
   const host = harness.createHost();
   const { hostPid } = await runWeb(host);
   host.reconfigure({ lettingGo });
@@ -53,7 +53,7 @@ it.each([
   expect(inventory).toMatchObject([{ group: 'g', wasRunning: true }]);
 });
 
-it('tells a daemon that knows of no maintenance what was left running', async () => {
+it('reports the resources that were left running to a daemon that has no unmanaged ones', async () => {
   const host = harness.createHost();
   const { hostPid } = await runWeb(host);
   host.reconfigure({ calls: {}, lettingGo });
@@ -71,7 +71,9 @@ it('tells a daemon that knows of no maintenance what was left running', async ()
   }
 });
 
-/** The first process that is launched from it greets like release 0373321f, which knows no maintenance. */
+/**
+ * A host program whose first process sends the hello of release 0373321f, which does not support unmanaged resources.
+ */
 const olderAtFirst = (once: string): string => `import { existsSync, writeFileSync } from 'node:fs';
   import { Socket } from 'node:net';
   if (!existsSync('${once}')) {

@@ -1,4 +1,4 @@
-/** The rules against a stand-in that notes what it is told; the device's own calls against a FIFO. */
+/** Tests the watchdog's rules with a fake device that records its calls, and the real device code with a FIFO. */
 import { execFileSync } from 'node:child_process';
 import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ let deeds: string[];
 let logged: string[];
 let views: (WatchdogView | undefined)[];
 let nowUs: number;
-/** What the stand-in says to an open, and to a timeout. */
+/** Whether the fake device can be opened, and how it answers a new timeout. */
 let opens: boolean;
 let accepts: number | undefined;
 let takes: boolean;
@@ -50,7 +50,7 @@ beforeEach(() => {
 });
 
 describe('the watchdog', () => {
-  it('is opened with the first keepalive and written to with each, and never by itself', async () => {
+  it('is opened at the first keepalive, and fed at each keepalive and never otherwise', async () => {
     watchdog.configure(settings);
     expect(deeds).toEqual([]);
     expect(views.at(-1)).toEqual({ device: '/dev/watchdog', state: 'waiting' });
@@ -82,7 +82,7 @@ describe('the watchdog', () => {
     expect(deeds.slice(-3)).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle']);
   });
 
-  it('that can never be disarmed is announced when it is armed, and when the machine is left to it', () => {
+  it('logs a device that cannot be disarmed, both when it is armed and when it is released', () => {
     noWayOut = true;
     watchdog.configure(settings);
     watchdog.keepaliveSent();
@@ -91,7 +91,7 @@ describe('the watchdog', () => {
     expect(logged.at(-1)).toBe('critical watchdog-goes-on');
   });
 
-  it('gets no sign of life any more, and no V, once something could not be let go', () => {
+  it('is neither fed nor disarmed once a resource could not be stopped', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     watchdog.stopFeeding();
@@ -106,7 +106,7 @@ describe('the watchdog', () => {
     expect(watchdog.view()?.state).toBe('condemned');
   });
 
-  it('is nobody to condemn where there is none', () => {
+  it('ignores stopFeeding if there is no device', () => {
     watchdog.stopFeeding();
     watchdog.configure(settings);
     watchdog.stopFeeding();
@@ -114,7 +114,7 @@ describe('the watchdog', () => {
     expect(watchdog.view()?.state).toBe('armed');
   });
 
-  it('that cannot be opened is one error, and is tried again after a minute', () => {
+  it('logs one error if the device cannot be opened, and retries after a minute', () => {
     opens = false;
     watchdog.configure(settings);
     for (let second = 0; second < 59; second += 2) {
@@ -132,7 +132,7 @@ describe('the watchdog', () => {
     expect(watchdog.view()?.state).toBe('armed');
   });
 
-  it('whose timeout cannot be set is used as it is, unless it would reset a healthy machine', () => {
+  it('uses a device whose timeout cannot be set, unless it would reset a healthy machine', () => {
     accepts = 6;
     watchdog.configure(settings);
     watchdog.keepaliveSent();
@@ -145,7 +145,7 @@ describe('the watchdog', () => {
     expect(deeds.at(-1)).toBe('V, close');
   });
 
-  it('that does not take the sign of life is one error until it does again', () => {
+  it('logs one error while the device cannot be fed', () => {
     watchdog.configure(settings);
     takes = false;
     watchdog.keepaliveSent();
@@ -153,7 +153,7 @@ describe('the watchdog', () => {
     expect(logged.filter((line) => line === 'error watchdog-write').length).toBe(1);
   });
 
-  it('waits longer for a daemon that starts again on purpose, and as before once that is back', () => {
+  it('extends the timeout for a planned restart of the daemon, and restores it afterwards', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     deeds = [];
@@ -163,7 +163,7 @@ describe('the watchdog', () => {
     expect(deeds).toEqual(['timeout 61', 'tickle', 'timeout 31', 'tickle']);
   });
 
-  it('that cannot wait longer is let go for that time', () => {
+  it('disarms a device for the restart if its timeout cannot be extended', () => {
     accepts = 10;
     watchdog.configure(settings);
     watchdog.keepaliveSent();
@@ -183,7 +183,7 @@ describe('the watchdog', () => {
     expect(watchdog.view()).toBeUndefined();
   });
 
-  it('waits as long as that of 3.0.6: deadtime and 10 ms, in whole seconds', () => {
+  it('has the timeout of Heartbeat 3.0.6: the deadtime plus 10 ms, in whole seconds', () => {
     expect([100, 990, 991, 30_000].map(watchdogTimeoutSeconds)).toEqual([1, 1, 2, 31]);
   });
 });
@@ -195,7 +195,7 @@ describe('the device', () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it('gets a zero for each sign of life and V before it is closed; a FIFO has no timeout to set', () => {
+  it('gets a zero byte for each feed and V before it is closed; a FIFO has no timeout to set', () => {
     const path = join(directory, 'watchdog');
     execFileSync('mkfifo', [path]);
     const reader = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
@@ -210,7 +210,7 @@ describe('the device', () => {
     closeSync(reader);
   });
 
-  it('that is not there, or has no driver behind it, is a value and no exception', () => {
+  it('gives a failure, not an exception, if it is missing or has no driver', () => {
     expect(openWatchdogDevice(join(directory, 'none'))).toMatchObject({
       ok: false,
       problem: { code: 'watchdog-unavailable', fields: { reason: 'ENOENT' } },

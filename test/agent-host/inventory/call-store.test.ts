@@ -28,7 +28,7 @@ const runsBy = (call: string): InventoryEntry => ({
   state: 'running',
 });
 
-it('knows the parameters of what runs when neither the daemon nor the host that started it is left', () => {
+it('keeps the parameters of a running resource across a restart of both daemon and host', () => {
   createCallStore(file(), () => [], fail)(settings('first', '80'));
   const next = createCallStore(file(), () => [runsBy('first')], fail);
   expect(next(settings('second', '81')).calls).toMatchObject({
@@ -43,18 +43,18 @@ it('keeps them for a running resource when the next daemon is in haresources mod
   expect(Object.keys(memory(initialHostSettings).calls ?? {})).toEqual(['first']);
 });
 
-it('forgets them once nothing runs by them', () => {
+it('forgets them once no running resource needs them', () => {
   const memory = createCallStore(file(), () => [runsBy('second')], fail);
   memory(settings('first', '80'));
   expect(Object.keys(memory(settings('second', '81')).calls ?? {})).toEqual(['second']);
 });
 
-it('keeps them from everybody else: there are passwords among them', () => {
+it('makes the file private, because it may contain passwords', () => {
   createCallStore(file(), () => [], fail)(settings('first', '80'));
   expect(statSync(file()).mode & 0o777).toBe(0o600);
 });
 
-it('goes on with what it knows where nothing can be written', () => {
+it('continues from memory if the file cannot be written', () => {
   const reasons: string[] = [];
   const memory = createCallStore(
     join(directory, 'missing', 'calls.json'),
@@ -66,7 +66,7 @@ it('goes on with what it knows where nothing can be written', () => {
   expect(reasons).toHaveLength(2);
 });
 
-it('knows in which order that stops which no configuration names any more', () => {
+it('keeps the stop order of resources that are no longer configured', () => {
   const stops = (...after: string[]) => ({ after, timeoutMs: 1000 });
   const chained = { ...settings('first', '80'), lettingGo: { disk: stops('web'), web: stops() } };
   createCallStore(file(), () => [], fail)(chained);

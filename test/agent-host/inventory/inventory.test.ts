@@ -30,7 +30,7 @@ const open = () =>
   );
 const reread = () => currentRecords(readInventoryFile(path)?.records ?? []);
 
-it('writes a start down before it begins, and its process as soon as there is one', () => {
+it('records a start before it begins, and its process as soon as there is one', () => {
   const inventory = open();
   inventory.begin(operation('start'), 'token-1');
   expect(reread()).toMatchObject([{ key: 'g web', token: 'token-1', entry: { state: 'unknown' } }]);
@@ -56,7 +56,7 @@ it.each([
   expect(reread().map((record) => record.entry?.state)).toEqual(state === undefined ? [] : [state]);
 });
 
-it('does not call running what is being stopped, and forgets no failed stop while it is tried again', () => {
+it('does not list a stopping resource as running, and keeps a failed stop during its retry', () => {
   const inventory = open();
   const state = () => inventory.entries().map((entry) => entry.state);
   inventory.begin(operation('start'), 't');
@@ -68,7 +68,7 @@ it('does not call running what is being stopped, and forgets no failed stop whil
   expect(state()).toEqual(['stop-failed']);
 });
 
-it('lets a probe change nothing', () => {
+it('is not changed by a probe', () => {
   const inventory = open();
   inventory.begin(operation('start'), 't');
   inventory.end(operation('start'), 'done', false);
@@ -79,7 +79,7 @@ it('lets a probe change nothing', () => {
   expect(inventory.entries().map((entry) => entry.state)).toEqual(['running']);
 });
 
-it('does not know, after a restart, whether what ran still does; a failed stop stays one', () => {
+it('marks running resources as unknown after a restart, and keeps a failed stop', () => {
   const inventory = open();
   for (const type of ['a', 'b']) inventory.end(operation('start', type), 'done', false);
   inventory.end(operation('stop', 'b'), 'failed', false);
@@ -103,7 +103,7 @@ it('ignores what was written before the machine booted', () => {
   expect(readInventoryFile(path, 'another boot')).toBeUndefined();
 });
 
-it('stays small, and loses neither what runs nor what is in flight when it is written anew', () => {
+it('stays small, and keeps held resources and running operations when the file is rewritten', () => {
   const inventory = open();
   inventory.begin(operation('start', 'slow'), 'in-flight');
   inventory.end(operation('start', 'kept'), 'done', false);
@@ -119,7 +119,7 @@ it('stays small, and loses neither what runs nor what is in flight when it is wr
   ]);
 });
 
-it('goes on when the file cannot be written, and says so', () => {
+it('continues and reports the error if the file cannot be written', () => {
   const problems: string[] = [];
   const file = openInventoryFile(path, [], (reason) => problems.push(reason));
   const circular: Record<string, unknown> = {};
@@ -128,7 +128,7 @@ it('goes on when the file cannot be written, and says so', () => {
   expect(problems).toHaveLength(1);
 });
 
-it('keeps through stops and starts, and for the next host, that a status has said "running"', () => {
+it('remembers that a status has reported "running", through failed stops, starts and a new host', () => {
   const inventory = open();
   const asked = (outcome: 'running' | 'not-running'): void => {
     inventory.begin(operation('status'), 't');
@@ -150,7 +150,7 @@ it('keeps through stops and starts, and for the next host, that a status has sai
   expect(inventory.statusSeenRunning(operation('status'))).toBe(true);
 });
 
-it('holds no failed stop any more when the agent has said that nothing runs', () => {
+it('drops a failed stop once the agent reports that the resource is not running', () => {
   const inventory = open();
   inventory.begin(operation('stop'), 't');
   inventory.end(operation('stop'), 'failed', false);
@@ -160,7 +160,7 @@ it('holds no failed stop any more when the agent has said that nothing runs', ()
   expect(reread()).toEqual([]);
 });
 
-it('knows what goes on under another name, also after its own end', () => {
+it('keeps a renamed resource under its new name, also for the next host', () => {
   const inventory = open();
   inventory.begin(operation('start'), 't');
   inventory.end(operation('start'), 'done', false);

@@ -21,7 +21,7 @@ function sleeper(environment: Record<string, string> = {}): number {
 
 const startTimeOf = (pid: number): number => processRecord(pid)!.startTime;
 
-it('ends the recorded process of an operation in flight', async () => {
+it('kills the recorded process of an operation in progress', async () => {
   const pid = sleeper();
   expect(reap([{ key: 'k', token: 't', process: { pid, startTime: startTimeOf(pid) } }])).toEqual([
     { token: 't', pids: [pid] },
@@ -29,7 +29,7 @@ it('ends the recorded process of an operation in flight', async () => {
   await until(() => !isAlive(pid));
 });
 
-it('never ends another process that got the same id', () => {
+it('never kills another process that has reused the ID', () => {
   const pid = sleeper();
   expect(reap([{ key: 'k', token: 't', process: { pid, startTime: startTimeOf(pid) - 1 } }])).toEqual([
     { token: 't', pids: [] },
@@ -37,7 +37,7 @@ it('never ends another process that got the same id', () => {
   expect(isAlive(pid)).toBe(true);
 });
 
-it('leaves alone what belongs to a finished operation', () => {
+it('does not kill the processes of a finished operation', () => {
   const pid = sleeper();
   expect(reap([{ key: 'k', entry: {} as never }])).toEqual([]);
   expect(isAlive(pid)).toBe(true);
@@ -51,7 +51,7 @@ it('finds a process by its marker when the host died between fork and record', a
   expect(isAlive(other)).toBe(true);
 });
 
-it('ends the children of a recorded leader that has ended itself', () => {
+it('kills the children of a recorded process that has already exited', () => {
   const record = (pid: number, startTime: number, processGroup: number, session: number) => ({
     pid,
     startTime,
@@ -69,7 +69,7 @@ it('ends the children of a recorded leader that has ended itself', () => {
   ]);
 });
 
-it('reads a process line whose name looks like one', () => {
+it('parses /proc/PID/stat if the command name looks like its fields', () => {
   const line = `42 (a) S 1 (b)) R 1 43 44 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 98765 1 2 3`;
   expect(parseStat(line)).toEqual({ pid: 42, state: 'R', processGroup: 43, session: 44, startTime: 98765 });
   expect(parseStat('')).toBeUndefined();

@@ -9,7 +9,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-/** On a machine that cannot be rebooted. */
+/** Begins a reboot on a machine that cannot be rebooted. */
 function begin(hasDaemon: boolean) {
   const failfast = createFailfast({
     requestLogSync: () => hasDaemon,
@@ -34,7 +34,7 @@ it('reboots when the daemon has saved its log, and is pending until that has fai
 it.each([
   ['a daemon that does not answer', true, 2000],
   ['no daemon', false, 200],
-])('waits no longer than it must with %s', async (_, hasDaemon, waitMs) => {
+])('waits no longer than necessary with %s', async (_, hasDaemon, waitMs) => {
   begin(hasDaemon);
   await vi.advanceTimersByTimeAsync(waitMs - 1);
   expect(deeds).toEqual([]);

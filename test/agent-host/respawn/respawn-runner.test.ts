@@ -1,4 +1,4 @@
-/** Real programs, run by the rules of core/node/helpers. The machine under the test is never rebooted: that way is a stand-in. */
+/** Runs real programs through the respawn runner. The reboot is faked. */
 import { spawn } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -70,7 +70,7 @@ const output = (): string => {
 };
 
 describe('a program', () => {
-  it('gets its words as they stand, a session of its own, its user and no terminal', async () => {
+  it('gets its arguments unchanged, its own session, its user and no terminal', async () => {
     const facts = `echo "$#|$1|$2|$USER|$HA_test|$(readlink /proc/$$/fd/0 /proc/$$/fd/1 | tr '\\n' ' ')" > ${directory}/out`;
     createRunner().configure([program('facts', `${facts}\nsleep 100`)]);
     await soon(() => expect(output()).toBe('2|a b|$(id)|somebody|yes|/dev/null /dev/null \n'));
@@ -91,14 +91,14 @@ describe('a program', () => {
     expect(views).toEqual([]);
   });
 
-  it('that stops with 100 is left alone', async () => {
+  it('that exits with 100 is not restarted', async () => {
     createRunner().configure([program('once', 'exit 100')]);
     await soon(() => expect(codes()).toEqual(['service-started', 'service-finished']));
     expect(views).toMatchObject([{ phase: 'finished' }]);
   });
 
-  it('that cannot be run says why', async () => {
-    // The time stands still, or each would be tried again after a second.
+  it('that cannot be run is reported with the reason', async () => {
+    // The clock is frozen. Otherwise each program would be retried after a second.
     const runner = createRunner({}, { nowUs: () => 1, wallSeconds: () => 1 });
     runner.configure([{ kind: 'respawn', user: 'root', file: join(directory, 'none'), args: [] }]);
     await soon(() => expect(logged[0]).toMatchObject({ code: 'service-not-started', fields: { reason: 'ENOENT' } }));
@@ -107,7 +107,7 @@ describe('a program', () => {
     expect(logged.at(-1)?.fields['reason']).toContain('nobody-here');
   });
 
-  it('of failfast that dies asks for the reboot, and says when there was none', async () => {
+  it('of failfast that dies requests a reboot, and a failed reboot is reported', async () => {
     createRunner().configure([program('vital', 'exit 3', 'failfast')]);
     await soon(() => expect(views).toMatchObject([{ phase: 'reboot-failed' }]));
     expect(reboots).toBe(1);
@@ -115,7 +115,7 @@ describe('a program', () => {
   });
 
   it.skipIf(process.geteuid?.() !== 0)(
-    'runs as another user with all groups of that user, and nothing of root is left',
+    'runs as another user with all groups of that user, and keeps no privilege of root',
     async () => {
       const proof = `grep -E '^(Uid|Gid|Groups|CapEff|CapPrm):' /proc/self/status > ${directory}/shared/out`;
       const shared = join(directory, 'shared');
@@ -141,7 +141,7 @@ describe('a program', () => {
 });
 
 describe('a new agent host', () => {
-  it('ends what a dead one left running before it starts the same again', async () => {
+  it('terminates the programs of a dead host before it starts them again', async () => {
     const left = spawn('sleep', ['1000'], { detached: true, stdio: 'ignore' });
     createRespawnRecord(join(directory, 'services.json')).write([left.pid!]);
     createRunner().configure([program('loop', 'exec sleep 1000')]);

@@ -69,7 +69,7 @@ const operation = (id: number, action: AgentAction, ip = '10.0.0.9', careful = f
 const answer = (result: OperationResult): void => void results.push(result);
 const outcomes = (): [number, string][] => results.map(({ id, outcome }) => [id, outcome]);
 
-it('lets a release overtake a start that waits for the network, and everything that waits behind it', async () => {
+it('lets a release preempt a start that waits for the network, and all operations queued behind it', async () => {
   executor.submit(operation(1, 'start', '10.0.0.9', true), answer);
   executor.submit(operation(2, 'start'), answer);
   await soon(() => expect(network.actions).toContain('probe 10.0.0.9 eth0'));
@@ -81,7 +81,7 @@ it('lets a release overtake a start that waits for the network, and everything t
   expect(inventory.isEmpty()).toBe(true);
 });
 
-it('releases every address at once, before anything else gets its turn', async () => {
+it('releases every address at once, before any other operation runs', async () => {
   for (const id of [1, 2, 3]) executor.submit(operation(id, 'start', `10.0.0.${id}`), answer);
   await soon(() => expect(results).toHaveLength(3));
   let turns = 0;
@@ -99,7 +99,7 @@ it('releases every address at once, before anything else gets its turn', async (
   expect(results).toHaveLength(6);
 });
 
-it('says when each operation began and ended, and when the announcement left', async () => {
+it('reports when each operation began and ended, and when the announcement was sent', async () => {
   executor.submit(operation(1, 'start'), answer);
   await soon(() => expect(results).toHaveLength(1));
   const [{ startedUs, announcedUs, finishedUs }] = results as [OperationResult];
@@ -119,7 +119,7 @@ it('keeps the order on one resource', async () => {
   ]);
 });
 
-it('holds what a failed stop left behind', async () => {
+it('keeps a resource in the inventory after a failed stop', async () => {
   executor.submit(operation(1, 'start'), answer);
   await soon(() => expect(results).toHaveLength(1));
   network.refuse('netlink-refused');
@@ -129,7 +129,7 @@ it('holds what a failed stop left behind', async () => {
   expect(inventory.entries()).toMatchObject([{ state: 'stop-failed' }]);
 });
 
-/** One script `web` in resource.d; `body` sees the action in $1. */
+/** Installs one script `web` in resource.d. `body` gets the action as $1. */
 function oneScript(body: string): (id: number, action: AgentAction) => Operation {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-executor-'));
   directories.push(directory);
@@ -151,28 +151,25 @@ function oneScript(body: string): (id: number, action: AgentAction) => Operation
   });
 }
 
-it.each(['stop', 'notify'] as const)(
-  'lets a %s go before a status that is under way, and before one that waits',
-  async (action) => {
-    const web = oneScript('case $1 in status) : > asked; exec sleep 1000 ;; stop) : > stopped ;; esac');
-    inventory.begin(web(1, 'start'), 'earlier');
-    inventory.end(web(1, 'start'), 'done', false);
-    executor.submit(web(2, 'status'), answer);
-    await soon(() => expect(existsSync(join(settings().haDir, 'asked'))).toBe(true));
-    executor.submit(web(3, 'status'), answer);
-    executor.submit(web(4, action), answer);
-    await soon(() => expect(results).toHaveLength(3));
-    expect(outcomes()).toEqual([
-      [3, 'unknown'],
-      [2, 'timeout'],
-      [4, 'done'],
-    ]);
-    // Only agents of OCF know what to do with a notification.
-    expect(existsSync(join(settings().haDir, 'stopped'))).toBe(action === 'stop');
-  },
-);
+it.each(['stop', 'notify'] as const)('lets a %s preempt a running status query and a waiting one', async (action) => {
+  const web = oneScript('case $1 in status) : > asked; exec sleep 1000 ;; stop) : > stopped ;; esac');
+  inventory.begin(web(1, 'start'), 'earlier');
+  inventory.end(web(1, 'start'), 'done', false);
+  executor.submit(web(2, 'status'), answer);
+  await soon(() => expect(existsSync(join(settings().haDir, 'asked'))).toBe(true));
+  executor.submit(web(3, 'status'), answer);
+  executor.submit(web(4, action), answer);
+  await soon(() => expect(results).toHaveLength(3));
+  expect(outcomes()).toEqual([
+    [3, 'unknown'],
+    [2, 'timeout'],
+    [4, 'done'],
+  ]);
+  // Only OCF agents are called for a notification.
+  expect(existsSync(join(settings().haDir, 'stopped'))).toBe(action === 'stop');
+});
 
-it('lets a status decide about a failed stop, but only one that has said "running" while it ran', async () => {
+it('lets the status decide about a failed stop, but only if it has reported "running" before', async () => {
   const web = oneScript('case $1 in status) cat state ;; stop) echo stopped > state; exit 1 ;; esac');
   const state = (words: string): void => writeFileSync(join(settings().haDir, 'state'), `${words}\n`);
   const started = (): void => {
@@ -192,11 +189,11 @@ it('lets a status decide about a failed stop, but only one that has said "runnin
   await soon(() => expect(results).toHaveLength(3));
   executor.submit(web(4, 'stop'), answer);
   await soon(() => expect(results).toHaveLength(4));
-  expect(results[3]).toMatchObject({ outcome: 'done', reason: expect.stringContaining('its stop failed') });
+  expect(results[3]).toMatchObject({ outcome: 'done', reason: expect.stringContaining('its stop action failed') });
   expect(inventory.isEmpty()).toBe(true);
 });
 
-/** `slow` never ends its start, `quick` notes that it was started. More scripts than there are process slots. */
+/** Submits more starts than there are process slots. `slow` never finishes, and `quick` records that it was started. */
 function submitNineStarts(): string {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-executor-'));
   directories.push(directory);
@@ -224,7 +221,7 @@ const scriptStart = (id: number, type: string): Operation => ({
   timeoutMs: 60_000,
 });
 
-it('does not run a start that waited for a process when the guardian acted, and holds nothing of it', async () => {
+it('drops a start that was waiting for a slot when the guardian acted, and does not hold its resource', async () => {
   const directory = submitNineStarts();
   await soon(() => {
     for (let id = 1; id < 9; id += 1) expect(existsSync(join(directory, `started.${id}`))).toBe(true);
@@ -233,12 +230,12 @@ it('does not run a start that waited for a process when the guardian acted, and 
   await soon(() => expect(results).toHaveLength(9));
   expect(existsSync(join(directory, 'started.9'))).toBe(false);
   expect(results.find(({ id }) => id === 9)).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
-  // The eight that were killed have not failed either: a failure would be counted against the resource.
+  // The eight killed starts have not failed either, because a failure would count against the resource.
   expect(new Set(results.map(({ outcome }) => outcome))).toEqual(new Set(['unknown']));
   expect(inventory.entries().map(({ resource }) => resource.type)).toEqual(Array.from({ length: 8 }, () => 'slow'));
 });
 
-it('keeps what was held before when a start of it that waited for a process is dropped', async () => {
+it('keeps a resource that was already held when its waiting start is dropped', async () => {
   inventory.begin(scriptStart(9, 'quick'), 'earlier');
   inventory.end(scriptStart(9, 'quick'), 'timeout', false);
   const directory = submitNineStarts();
@@ -248,7 +245,7 @@ it('keeps what was held before when a start of it that waited for a process is d
   expect(inventory.holds(scriptStart(9, 'quick'))).toBe(true);
 });
 
-it('answers "failed" with the reason when something breaks on the way, and goes on with the next', async () => {
+it('returns "failed" with the reason after an exception, and continues with the next operation', async () => {
   executor.submit(scriptStart(1, 'quick'), answer);
   await soon(() => expect(results).toHaveLength(1));
   expect(results[0]).toMatchObject({ outcome: 'failed', reason: expect.stringContaining('no script is run here') });
@@ -267,7 +264,7 @@ it('answers "failed" with the reason when something breaks on the way, and goes 
   await soon(() => expect(executor.isBusy()).toBe(false));
 });
 
-it('has nothing to stop where no agent could be called to start it, but not where something runs', async () => {
+it('accepts a stop without an agent if the resource never started, but not if it runs', async () => {
   settings = () => ({
     haDir: '/nonexistent',
     initDir: '/nonexistent',
@@ -287,7 +284,7 @@ it('has nothing to stop where no agent could be called to start it, but not wher
   ]);
   expect(inventory.isEmpty()).toBe(true);
 
-  // It was started before its script was taken away: S9.
+  // The resource was started before its script was removed: S9 (a failed stop blocks every start).
   inventory.begin(scriptStart(3, 'missing'), 'earlier');
   inventory.end(scriptStart(3, 'missing'), 'done', false);
   executor.submit({ ...stop(4), resource: scriptStart(3, 'missing').resource }, answer);
@@ -296,7 +293,7 @@ it('has nothing to stop where no agent could be called to start it, but not wher
   expect(inventory.entries()).toMatchObject([{ state: 'stop-failed' }]);
 });
 
-it('has nothing to stop where the agent said at the start that its service is not installed', async () => {
+it('accepts a stop if the agent reported at the start that its service is not installed', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-not-installed-'));
   directories.push(directory);
   mkdirSync(join(directory, 'resource.d', 'heartbeat'), { recursive: true });
@@ -327,7 +324,7 @@ it('has nothing to stop where the agent said at the start that its service is no
   ]);
   expect(inventory.isEmpty()).toBe(true);
 
-  // It has run, and its package is gone: nobody can say that it has stopped (S9).
+  // The resource has run and its package is gone, so its stop cannot be confirmed.
   inventory.begin({ ...operation(3, 'start'), resource }, 'earlier');
   inventory.end({ ...operation(3, 'start'), resource }, 'done', false);
   ask(4, 'stop');
@@ -335,7 +332,7 @@ it('has nothing to stop where the agent said at the start that its service is no
   expect(outcomes()[2]).toEqual([4, 'failed']);
 });
 
-it('does not call a service stopped that another script has started: its own is gone meanwhile (S9)', async () => {
+it('does not let a fallback agent stop a service that a since removed script has started', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-stand-in-'));
   directories.push(directory);
   const script = join(directory, 'resource.d', 'MailTo');
@@ -369,7 +366,10 @@ it('does not call a service stopped that another script has started: its own is 
   writeFileSync(script, '#!/bin/sh\n[ "$2" = status ] && echo stopped\nexit 0\n', { mode: 0o755 });
   expect((await run('start')).outcome).toBe('done');
   rmSync(script);
-  expect(await run('stop')).toMatchObject({ outcome: 'failed', reason: expect.stringContaining('is gone') as string });
+  expect(await run('stop')).toMatchObject({
+    outcome: 'failed',
+    reason: expect.stringContaining('no longer exists') as string,
+  });
   writeFileSync(script, '#!/bin/sh\nexit 0\n', { mode: 0o755 });
   expect((await run('stop')).outcome, 'put back').toBe('done');
   rmSync(script);

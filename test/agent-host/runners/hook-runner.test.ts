@@ -38,7 +38,7 @@ const submit = (file: string, environment: Record<string, string> = {}, timeoutM
   runner.submit({ file, args: ['ifstat'], environment, timeoutMs });
 const codes = () => logged.map((problem) => problem.code);
 
-it('hands over arguments and environment, and nothing of its own environment', async () => {
+it('passes the arguments and the environment, and none of its own variables', async () => {
   process.env['HOOK_TEST_LEAK'] = 'yes';
   const out = join(directory, 'out');
   submit(hook('ifstat', `echo "$1|$HA_st|$HA_ifname|$HA_debug|$HOOK_TEST_LEAK|$HA_DIR" > ${out}`), {
@@ -57,7 +57,7 @@ it('runs one hook at a time, in order', async () => {
   expect(readFileSync(out, 'utf8')).toBe('slow\nquick\n');
 });
 
-it('says how a hook failed, and goes on with the next', async () => {
+it('logs how a hook failed, and continues with the next', async () => {
   submit(hook('failing', 'echo no such thing >&2; exit 3'));
   submit(hook('hanging', 'sleep 1000'), {}, 100);
   submit(join(directory, 'missing'));
@@ -68,7 +68,7 @@ it('says how a hook failed, and goes on with the next', async () => {
   expect(logged[2]?.fields['how']).toBe('it could not be run');
 });
 
-it('keeps a bounded number waiting and says what it drops', async () => {
+it('limits the number of waiting hooks, and logs those that it drops', async () => {
   const file = hook('once', 'sleep 0.01');
   for (let count = 0; count < hooksWaitingMax + 3; count++) submit(file);
   expect(codes()).toEqual(['hook-dropped', 'hook-dropped']);
@@ -76,7 +76,7 @@ it('keeps a bounded number waiting and says what it drops', async () => {
   expect(codes().filter((code) => code === 'hook-done')).toHaveLength(hooksWaitingMax + 1);
 });
 
-it('tells who asked when a hook is over, also one that fails or is never run', async () => {
+it('calls back when a hook has ended, even if it failed or was dropped', async () => {
   const ended: string[] = [];
   const call = (file: string) => ({ file, args: [], environment: {}, timeoutMs: 10_000 });
   runner.submit(call(hook('fails', 'exit 3')), () => void ended.push('fails'));

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { createProcessSlots } from '../../../src/agent-host/runners/process-slots.ts';
 
-/** Takes a turn and notes when it begins. */
+/** Acquires a slot, and records when it is granted. */
 function taking(turns: ReturnType<typeof createProcessSlots>, begun: string[]) {
   return async (name: string, canWait = false) => {
     const end = await turns.acquire(() => canWait);
@@ -10,7 +10,7 @@ function taking(turns: ReturnType<typeof createProcessSlots>, begun: string[]) {
   };
 }
 
-it('lets a few begin, and the next when one of them has ended', async () => {
+it('grants a few slots, and the next when one is released', async () => {
   const begun: string[] = [];
   const take = taking(createProcessSlots(2, 3_600_000), begun);
   const end = await take('a');
@@ -38,7 +38,7 @@ it('lets a status wait until everything else has begun', async () => {
   expect(begun).toEqual(['a', 'start', 'stop', 'status']);
 });
 
-it('does not let a status wait any longer when something else waits for its end', async () => {
+it('serves a waiting status next when another operation waits for its end', async () => {
   const begun: string[] = [];
   const turns = createProcessSlots(1, 3_600_000);
   const take = taking(turns, begun);
@@ -57,7 +57,7 @@ it('does not let a status wait any longer when something else waits for its end'
   expect(begun).toEqual(['a', 'overtaken', 'stop', 'status']);
 });
 
-it('is not held up by agents that wait for something themselves', async () => {
+it('takes the slot away from an agent that runs for long', async () => {
   vi.useFakeTimers();
   try {
     const begun: string[] = [];

@@ -20,22 +20,22 @@ async function run(changed: readonly string[], described: string, exitCode = 0) 
 }
 
 describe('parameters that change while a resource runs', () => {
-  it('are taken in where the meta-data calls all of them reloadable', async () => {
+  it('are reloaded if the metadata marks all of them as reloadable', async () => {
     expect(await run(['level'], able)).toMatchObject({ outcome: 'done', called: ['meta-data', 'reload-agent'] });
     expect(await run(['level'], able, 1)).toMatchObject({ outcome: 'failed' });
   });
 
   it.each([
     ['another one has changed as well', ['level', 'place'], able, /place/],
-    ['the agent does not know the action', ['level'], metaData('<action name="reload"/>'), /no parameters/],
-    ['the agent says nothing of itself', ['level'], '', /no parameters/],
-  ])('call for a restart where %s', async (_, changed, described, reason) => {
+    ['the agent does not know the action', ['level'], metaData('<action name="reload"/>'), /cannot reload parameters/],
+    ['the agent prints no metadata', ['level'], '', /cannot reload parameters/],
+  ])('require a restart if %s', async (_, changed, described, reason) => {
     const answer = await run(changed, described);
     expect(answer).toMatchObject({ outcome: 'failed', called: ['meta-data'] });
     expect(answer.reason).toMatch(reason);
   });
 
-  it('are those whose value differs, comes or goes', () => {
+  it('are those whose value was changed, added or removed', () => {
     const call = (parameters: Record<string, string>) => ({ resource: 'web', class: 'ocf', type: 'web', parameters });
     expect(changedParameters(call({ a: '1', b: '2', c: '3' }), call({ a: '1', b: '3', d: '4' }))).toEqual([
       'b',

@@ -14,7 +14,7 @@ const operation = (action: AgentAction): Operation => ({
   timeoutMs: 1000,
 });
 
-/** An agent that ends with these codes, in this order. */
+/** Runs the action with an agent that exits with these codes, in this order. */
 async function run(action: AgentAction, ...codes: readonly number[]) {
   const called: string[] = [];
   const call = async (name: string): Promise<ProcessResult> => {
@@ -41,12 +41,12 @@ describe('the Promoted role', () => {
     expect(await run('status', code)).toBe(`${outcome} monitor`);
   });
 
-  it('is taken up by promote alone', async () => {
+  it('is started by promote alone', async () => {
     expect(await run('start', 0)).toBe('done promote');
     expect(await run('start', 1)).toBe('failed promote');
   });
 
-  it('is given up when the agent says so, or says afterwards that it is gone', async () => {
+  it('is stopped if demote succeeds, or if the instance is not promoted afterwards', async () => {
     expect(await run('stop', 0)).toBe('done demote');
     expect(await run('stop', 1, 0)).toBe('done demote monitor');
     expect(await run('stop', 7, 7)).toBe('done demote monitor');

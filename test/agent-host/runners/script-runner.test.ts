@@ -35,7 +35,7 @@ function run(action: AgentAction, timeoutMs = 20_000, resource = web): ScriptRun
   return runScript(operation, settings, 'test', false, () => undefined);
 }
 
-it('hands the arguments of a missing script to the agent that stands in for it, under a name that can be a file', async () => {
+it('passes the arguments of a missing script to its fallback agent, with an instance name that is a valid file name', async () => {
   mkdirSync(join(directory, 'ocf/resource.d/heartbeat'), { recursive: true });
   const agent = '#!/bin/sh\necho "$OCF_RESOURCE_INSTANCE $OCF_RESKEY_device $OCF_RESKEY_directory $1" >&2\nexit 7\n';
   writeFileSync(join(directory, 'ocf/resource.d/heartbeat/Filesystem'), agent, { mode: 0o755 });
@@ -47,7 +47,7 @@ it('hands the arguments of a missing script to the agent that stands in for it, 
   });
 });
 
-/** The kernel runs no file that somebody has open for writing: ETXTBSY (execve(2)). */
+/** Opens the script for writing, so that the kernel refuses to run it (ETXTBSY in execve(2)). */
 function hold(): void {
   held = openSync(join(directory, 'resource.d', 'web'), 'r+');
 }
@@ -58,14 +58,14 @@ function letGo(): void {
 }
 
 describe('a script that cannot be run at the moment', () => {
-  it.each(['start', 'stop'] as const)('is tried again until it can: its %s is done in the end', async (action) => {
+  it.each(['start', 'stop'] as const)('is retried until it can, and its %s succeeds', async (action) => {
     hold();
     const { result } = run(action);
     setTimeout(letGo, 250);
     expect(await result).toMatchObject({ outcome: 'done' });
   });
 
-  it('has failed to stop when its time is over, with the reason', async () => {
+  it('fails to stop when the timeout expires, with the reason', async () => {
     hold();
     expect(await run('stop', 300).result).toMatchObject({
       outcome: 'failed',
@@ -73,12 +73,12 @@ describe('a script that cannot be run at the moment', () => {
     });
   });
 
-  it('is not asked again for its status, which is unknown and says nothing of the resource (F16)', async () => {
+  it('is not retried for its status, which is then unknown', async () => {
     hold();
     expect(await run('status').result).toMatchObject({ outcome: 'unknown' });
   });
 
-  it('can be given up at once', async () => {
+  it('can be cancelled at once', async () => {
     hold();
     const running = run('stop');
     setTimeout(() => running.kill(), 50);
@@ -88,7 +88,7 @@ describe('a script that cannot be run at the moment', () => {
 
 describe('a script that can never run', () => {
   it.each(['start', 'stop'] as const)(
-    'has not been called by its %s, and the reason is the one to mend',
+    'counts as not called by its %s, and the reason names the cause',
     async (action) => {
       const script = join(directory, 'resource.d', 'web');
       writeFileSync(script, '#!/bin/sh\r\nexit 0\r\n');
@@ -100,7 +100,7 @@ describe('a script that can never run', () => {
     },
   );
 
-  it('is not looked for where it lies: it needs its mode', async () => {
+  it('is reported as not executable, and not as missing', async () => {
     const script = join(directory, 'resource.d', 'web');
     chmodSync(script, 0o644);
     expect(await run('start').result).toMatchObject({
@@ -110,7 +110,7 @@ describe('a script that can never run', () => {
   });
 });
 
-describe('the status of a script that another one takes the place of', () => {
+describe('the status of a script that is replaced', () => {
   const write = (status: string): void =>
     writeFileSync(join(directory, 'resource.d', 'web'), `#!/bin/sh\n${status}\n`, { mode: 0o755 });
 
@@ -128,7 +128,7 @@ describe('the status of a script that another one takes the place of', () => {
     expect(await run('status').result).toMatchObject({ outcome });
   });
 
-  it('counts as before while the script is the same: silence is "stopped", as under Heartbeat', async () => {
+  it('is judged as in Heartbeat while the script is unchanged: no output means "stopped"', async () => {
     write(`[ -e ${directory}/up ] && echo running; exit 0`);
     writeFileSync(join(directory, 'up'), '');
     expect(await run('status').result).toMatchObject({ outcome: 'running' });

@@ -15,7 +15,7 @@ it.each([
   ['Not running', 'not-running'],
   ['stopped', 'not-running'],
   ['', 'not-running'],
-  // Heartbeat looks for these letters only in the cases that it lists.
+  // Heartbeat accepts only certain upper and lower case spellings.
   ['RUNNING', 'not-running'],
   ['ok', 'not-running'],
 ])('judges an R1 script by what it prints: %j is %s, whatever the exit code', (output, verdict) => {
@@ -33,7 +33,7 @@ it.each([
   ['no idea', 4, 'unknown'],
   ['not installed', 150, 'unknown'],
 ] as const)(
-  'judges an LSB script by its exit code, and by its text where that says 0 or nothing: %j with %i is %s',
+  'judges an LSB script by its exit code, and by its text if that code is 0 or undefined in LSB: %j with %i is %s',
   (output, exitCode, verdict) => {
     expect(judgeStatus('lsb', exitCode, output)).toBe(verdict);
   },
@@ -60,17 +60,17 @@ it('shows the exit reason, else the last line of standard error, else of output'
   expect(summarizeOutput('', '')).toBeUndefined();
 });
 
-it('lets no control characters and no endless lines of an agent through', () => {
+it('removes control characters from the output of an agent, and limits its length', () => {
   expect(summarizeOutput('', 'red \u001b[31malert\u0007\n')).toBe('red  [31malert');
   expect(summarizeOutput('', `${'x'.repeat(5000)}\n`)?.length).toBeLessThan(310);
 });
 
-it('takes the word of an R1 script from standard error where its output has none', () => {
+it('uses the standard error of an R1 script if its standard output has no status', () => {
   expect(judgeStatus('r1', 0, '', 'ldirectord for a.cf is running with pid: 4711')).toBe('running');
   expect(judgeStatus('r1', 0, 'stopped, not running', 'running as root')).toBe('not-running');
 });
 
-it('asks the service manager itself about an init script whose unit is masked', () => {
+it('finds the unit of an init script if that unit is masked', () => {
   const directory = mkdtempSync(join(tmpdir(), 'masked-'));
   symlinkSync('/dev/null', join(directory, 'db.service'));
   for (const name of ['db', 'web']) writeFileSync(join(directory, name), '#!/bin/sh\n. /lib/lsb/init-functions\n');

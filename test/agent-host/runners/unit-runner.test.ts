@@ -33,7 +33,7 @@ function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000):
 const calls = (): string[] => readFileSync(join(directory, 'calls'), 'utf8').trim().split('\n');
 
 describe('a unit', () => {
-  it('is started and stopped by systemctl, with arguments that can be no options, and waits for the job', async () => {
+  it('is started and stopped by systemctl, with a name that cannot be read as an option', async () => {
     setUnit(directory, 'web.service', {});
     expect(await run('start')).toEqual({ outcome: 'done' });
     expect(await run('status')).toMatchObject({ outcome: 'running' });
@@ -45,7 +45,7 @@ describe('a unit', () => {
     );
   });
 
-  it('is stopped without regard to the order of a machine that goes down, which would wait for heartbeat', async () => {
+  it('is stopped with ignore-dependencies during a shutdown, where the job would wait for heartbeat', async () => {
     setUnit(directory, 'web.service', { ActiveState: 'active' });
     setSystemState(directory, 'stopping');
     expect(await run('stop')).toEqual({ outcome: 'done' });
@@ -78,7 +78,7 @@ describe('a unit', () => {
     expect(await run('status')).toMatchObject({ outcome: 'not-running', reason: expect.stringContaining('not-found') });
   });
 
-  it('whose job fails has failed, with the words of systemctl', async () => {
+  it('whose job fails has failed, with the message of systemctl', async () => {
     setUnit(directory, 'web.service', {}, { job: 1 });
     expect(await run('start')).toMatchObject({
       outcome: 'failed',
@@ -87,14 +87,14 @@ describe('a unit', () => {
     });
   });
 
-  it('that is not active after its start has not started: a oneshot that leaves nothing, one that died at once', async () => {
+  it('that is not active after its start has not started, such as a oneshot or one that died at once', async () => {
     setUnit(directory, 'web.service', {}, { afterStart: 'inactive' });
     expect(await run('start')).toMatchObject({ outcome: 'failed', reason: expect.stringContaining('RemainAfterExit') });
     setUnit(directory, 'web.service', {}, { afterStart: 'activating' });
     expect(await run('start')).toMatchObject({ outcome: 'failed', reason: expect.stringContaining('activating') });
   });
 
-  it('is stopped when nothing of it is left, whatever the job said, and not before', async () => {
+  it('is stopped exactly when no process of it is left, whatever the result of the job', async () => {
     setUnit(directory, 'web.service', { ActiveState: 'active' }, { afterStop: 'failed' });
     expect(await run('stop')).toEqual({ outcome: 'done' });
     setUnit(directory, 'web.service', { ActiveState: 'inactive' }, { job: 1 });
@@ -105,13 +105,13 @@ describe('a unit', () => {
     expect(await run('stop')).toMatchObject({ outcome: 'failed', reason: expect.stringContaining('after its stop') });
   });
 
-  it('whose job does not end in time has timed out: the stop that follows is another job', async () => {
+  it('whose job does not finish in time has timed out, and the following stop is a new job', async () => {
     setUnit(directory, 'web.service', {}, { slow: 1000 });
     expect(await run('start', 'systemd::web', 1500)).toMatchObject({ outcome: 'timeout' });
     expect(await run('stop', 'systemd::web', 1500)).toMatchObject({ outcome: 'timeout' });
   });
 
-  it.each(['systemd', 'systemd::-H', 'systemd::../x', 'systemd::a::b'])('%s names none', async (written) => {
+  it.each(['systemd', 'systemd::-H', 'systemd::../x', 'systemd::a::b'])('%s is not a unit name', async (written) => {
     expect(await run('start', written)).toMatchObject({ outcome: 'failed', notCalled: true });
   });
 });

@@ -1,4 +1,4 @@
-/** The agent host is gone and cannot be started again: the daemon fences all the same. Runs from dist. */
+/** The daemon must still fence when the agent host is gone and cannot be restarted. The host runs from dist. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import type { FenceResult } from '../../../src/ports/agents.ts';
 import { soon } from '../../soon.ts';
 import { hostPid, isAlive } from './real-harness.ts';
 
-test('the daemon makes the attempt itself while there is no host, and ends it when it ends', async () => {
+test('the daemon runs the fence device itself while there is no host, and kills the attempt when it shuts down', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-no-host-'));
   const runDir = join(directory, 'run');
   const broken = join(directory, 'broken');

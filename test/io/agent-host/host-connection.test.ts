@@ -1,4 +1,4 @@
-/** What a daemon makes of a host that an older version has left behind. */
+/** How a daemon treats an agent host of an older release. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -9,9 +9,9 @@ import { hostProtocolVersion } from '../../../src/io/agent-host/host-messages.ts
 import { type HostSettings, initialHostSettings } from '../../../src/io/agents/host-settings.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 
-/** Whether a daemon with these settings takes a host with these abilities. */
+/** Returns whether a daemon with these settings accepts a host with these capabilities. */
 async function isTaken(settings: Partial<HostSettings>, abilities: object): Promise<boolean> {
-  // However busy the machine is: nobody loses his patience.
+  // Timers are frozen, so that a busy machine cannot cause a timeout.
   vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
   const folder = mkdtempSync(join(tmpdir(), 'host-line-'));
   const path = join(folder, 'host.sock');
@@ -39,11 +39,11 @@ async function isTaken(settings: Partial<HostSettings>, abilities: object): Prom
   return (await line.hello) !== 'unusable';
 }
 
-it('goes on with it in haresources mode', async () => {
+it('accepts it in haresources mode', async () => {
   expect(await isTaken({}, { fences: true })).toBe(true);
 });
 
-it('wants another one in crm mode, of which that one knows nothing', async () => {
+it('rejects it in crm mode, which that host does not support', async () => {
   expect(await isTaken({ calls: {} }, { fences: true, power: true })).toBe(false);
   expect(await isTaken({ calls: {} }, { fences: true, power: true, crm: true })).toBe(true);
 });

@@ -15,12 +15,15 @@ describe('a message to the agent host', () => {
     expect(parseMessageToHost(JSON.stringify(message))).toEqual({ ok: true, value: message });
   });
 
-  it.each([{}, [], { type: 'run' }, { type: 'run', operation: { ...operation, resource: 'web' } }, { type: 'beat', sentUs: null }])(
-    'is rejected: %j',
-    (message) => {
-      expect(parseMessageToHost(JSON.stringify(message)).ok).toBe(false);
-    },
-  );
+  it.each([
+    {},
+    [],
+    { type: 'run' },
+    { type: 'run', operation: { ...operation, resource: 'web' } },
+    { type: 'beat', sentUs: null },
+  ])('is rejected: %j', (message) => {
+    expect(parseMessageToHost(JSON.stringify(message)).ok).toBe(false);
+  });
 });
 
 describe('a message from the agent host', () => {
@@ -30,6 +33,8 @@ describe('a message from the agent host', () => {
   });
 
   it('is rejected if its inventory is not a list of entries', () => {
-    expect(parseMessageFromHost(JSON.stringify({ type: 'guardianActed', inventory: [{ group: 'web' }] })).ok).toBe(false);
+    expect(parseMessageFromHost(JSON.stringify({ type: 'guardianActed', inventory: [{ group: 'web' }] })).ok).toBe(
+      false,
+    );
   });
 });

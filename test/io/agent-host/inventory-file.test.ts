@@ -26,7 +26,7 @@ afterEach(() => {
 const keysIn = (): string[] | undefined => readInventoryFile(path, bootId())?.records.map(({ key }) => key);
 const wide = 'x'.repeat(64 * 1024);
 
-it('replaces a file that has grown by the present state, and goes on behind it', () => {
+it('replaces a large file with the current state, and continues to append', () => {
   const file = openInventoryFile(path, [{ key: 'first' }], () => undefined);
   for (let round = 0; round < 5; round += 1) file.append({ key: 'a', token: wide }, () => [{ key: 'present' }]);
   file.append({ key: 'b' }, () => []);
@@ -34,7 +34,7 @@ it('replaces a file that has grown by the present state, and goes on behind it',
   expect(fs.statSync(path).mode & 0o777).toBe(0o600);
 });
 
-it('goes on with the old file when no new one can be opened', () => {
+it('keeps using the old file if a new one cannot be opened', () => {
   const problems: string[] = [];
   const file = openInventoryFile(path, [], (reason) => problems.push(reason));
   vi.mocked(fs.openSync).mockImplementation(() => {
@@ -61,7 +61,7 @@ it('keeps one descriptor open, however often the file is replaced', () => {
   expect(open()).toBe(1);
 });
 
-describe('a disk that is full', () => {
+describe('on a full disk', () => {
   const full = (): never => {
     throw Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
   };
@@ -69,7 +69,7 @@ describe('a disk that is full', () => {
   it.each<[string, () => number]>([
     ['takes nothing', full],
     ['takes half a line', () => 7],
-  ])('and %s: the file says that it is not complete, until all of it could be written anew', (_, write) => {
+  ])('and %s: the file is marked as incomplete until it can be rewritten', (_, write) => {
     const problems: string[] = [];
     const file = openInventoryFile(path, [{ key: 'first' }], (reason) => problems.push(reason));
     const real = vi.mocked(fs.writeSync).getMockImplementation()!;
@@ -85,19 +85,19 @@ describe('a disk that is full', () => {
   });
 });
 
-describe('a file that is damaged never says that nothing runs', () => {
+describe('a damaged file is never read as empty', () => {
   const written = (): Buffer => {
     const file = openInventoryFile(path, [{ key: 'zeroth' }, { key: 'first' }], () => undefined);
     file.append({ key: 'second' }, () => []);
     return fs.readFileSync(path);
   };
-  /** Either every record is there, or it is said that some are missing. */
+  /** Returns whether all records were read, or the file is reported as incomplete. */
   const isHonest = (): boolean => {
     const read = readInventoryFile(path, bootId());
     return read?.complete === false || read?.records.map(({ key }) => key).join(' ') === 'zeroth first second';
   };
 
-  it('cut off anywhere but in its last line, whose change had not begun', () => {
+  it('when it is truncated before its last line', () => {
     const bytes = written();
     const lastLine = bytes.lastIndexOf(0x0a, bytes.length - 2) + 1;
     for (let length = 0; length < lastLine - 1; length += 1) {
@@ -106,13 +106,13 @@ describe('a file that is damaged never says that nothing runs', () => {
     }
   });
 
-  it('with any one bit changed', () => {
+  it('when any single bit is changed', () => {
     const bytes = written();
     for (let bit = 0; bit < bytes.length * 8; bit += 7) {
       const damaged = Buffer.from(bytes);
       damaged[bit >> 3] = damaged[bit >> 3]! ^ (1 << (bit & 7));
       fs.writeFileSync(path, damaged);
-      // The newline at the very end makes the last line a torn one.
+      // Changing the final newline only makes the last line a torn one.
       if (bit >> 3 !== bytes.length - 1) expect(isHonest(), `bit ${bit}`).toBe(true);
     }
   });
@@ -142,13 +142,13 @@ describe('a file that is damaged never says that nothing runs', () => {
         fs.symlinkSync('/dev/zero', path);
       },
     ],
-  ])('%s in its place', (_, damage) => {
+  ])('when %s is at its path', (_, damage) => {
     written();
     damage();
     expect(readInventoryFile(path, bootId())).toMatchObject({ complete: false });
   });
 
-  it('of an earlier version, without checksums, is believed', () => {
+  it('except that a file of an earlier release, without checksums, is accepted', () => {
     const header = { boot: bootId(), hostPid: 1, hostStartTime: 2 };
     fs.writeFileSync(path, [header, { key: 'old' }].map((line) => `${JSON.stringify(line)}\n`).join(''));
     expect(readInventoryFile(path, bootId())).toEqual({ records: [{ key: 'old' }], complete: true });

@@ -25,8 +25,8 @@ const send = (fromMs: number, toMs: number, everyMs = 10): void => {
   for (let at = fromMs; at <= toMs; at += everyMs) beats.sent(at * 1000);
 };
 
-describe('keepalives as the daemon reports them to its host', () => {
-  it('are noted, each one, and told four times a second', () => {
+describe('the keepalives that the daemon reports to its host', () => {
+  it('are all written to shared memory, and sent as a message four times a second', () => {
     beats.useSharedTimestamp(word.location);
     expect(word.read()).toBeUndefined();
     send(1000, 1990);
@@ -34,7 +34,7 @@ describe('keepalives as the daemon reports them to its host', () => {
     expect(told).toEqual([1_000_000, 1_250_000, 1_500_000, 1_750_000]);
   });
 
-  it('are told whenever the guardian may have given up waiting', () => {
+  it('are sent as a message whenever the deadline of the guardian may have passed', () => {
     beats.useSharedTimestamp(word.location);
     send(1000, 1100);
     send(1260, 1300);
@@ -44,19 +44,19 @@ describe('keepalives as the daemon reports them to its host', () => {
     expect(told.at(-1)).toBe(1_345_000);
   });
 
-  it('are all told to a host without such a word, or with one out of reach', () => {
+  it('are all sent as messages if the shared timestamp is missing or unreachable', () => {
     send(1000, 1030);
     beats.useSharedTimestamp({ ...word.location, path: '/proc/1/fd/999999' });
     send(1040, 1050);
     expect(told).toHaveLength(6);
   });
 
-  it('go nowhere else than into the memory of a process', () => {
+  it('are never written to a path outside /proc/PID/fd', () => {
     for (const path of ['/etc/hostname', '/proc/self/fd/../../../etc/hostname', ''])
       expect(openKeepaliveTimestamp({ ...word.location, path })).toBeUndefined();
   });
 
-  it('go nowhere when something else has the number of the memory that was named', () => {
+  it('are not written if the descriptor number now belongs to another file', () => {
     const other = createKeepaliveTimestamp()!;
     beats.useSharedTimestamp({ ...word.location, inode: other.location.inode });
     other.close();

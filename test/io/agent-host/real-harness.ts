@@ -1,4 +1,7 @@
-/** The real agent host with dash scripts in a directory of its own. The host runs from dist: `npm run build` first. */
+/**
+ * A test harness with the real agent host and shell scripts in a temporary directory. The host runs from dist, so `npm
+ * run build` must run first.
+ */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,13 +17,13 @@ export interface RealHarness extends AgentHostHarness {
   readonly runDir: string;
   readonly haDir: string;
   readonly logged: { readonly level: string; readonly code: string }[];
-  /** Process ids of fence devices that `behaveFence('hangs')` let hang. */
+  /** Returns the process IDs of fence devices that hang because of `behaveFence('hangs')`. */
   hanging(): number[];
-  /** An executable in resource.d. */
+  /** Installs an executable in resource.d. */
   install(name: string, text: string): void;
 }
 
-/** Keeps a file as its state; what `behaviour` says is done wrong. */
+/** A resource script that keeps its state in a file, and fails as its `behaviour` file specifies. */
 const wellBehavedScript = (directory: string): string => `#!/bin/sh
 name=\${0##*/}
 for action; do :; done
@@ -37,7 +40,7 @@ status.*) if [ -e "$state" ]; then echo running; else echo stopped; fi ;;
 esac
 `;
 
-/** A fence agent by the API: parameters on standard input, the truth in a file. */
+/** A fence agent that reads its parameters from standard input and keeps the power state in a file. */
 const fenceAgent = (directory: string): string => `#!/bin/sh
 while IFS== read -r name value; do
 case "$name" in action) action=$value ;; nodename) node=$value ;; esac
@@ -54,7 +57,7 @@ status.*) exit 2 ;;
 esac
 `;
 
-/** For what comes or never does: a busy machine takes its time. */
+/** The timeout for an awaited condition. It is long, so that a busy machine does not fail a test. */
 const patienceMs = 240_000;
 
 export async function openRealHarness(): Promise<RealHarness> {
@@ -115,7 +118,7 @@ export async function openRealHarness(): Promise<RealHarness> {
     async close() {
       for (const host of hosts) host.dismiss(true);
       await endHost(runDir);
-      // What the host began may still write.
+      // Processes that the host started may still be writing.
       rmSync(directory, { recursive: true, force: true, maxRetries: 100, retryDelay: 20 });
     },
   };
@@ -145,12 +148,12 @@ export function isAlive(pid: number): boolean {
   }
 }
 
-/** In the middle of an `exec`, and so just after `spawn` has returned, a process shows no environment. */
+/** A process shows no environment during an `exec`, and so just after `spawn` has returned. */
 export function showsVariable(pid: number, name: string): boolean {
   return `\0${readFileSync(`/proc/${pid}/environ`, 'latin1')}`.includes(`\0${name}=`);
 }
 
-/** A host that still holds something stays on purpose: tests end it by its recorded id. */
+/** Kills the host by its recorded ID, because a host that still holds a resource does not exit. */
 async function endHost(runDir: string): Promise<void> {
   const pid = hostPid(runDir);
   if (pid === undefined || !isAlive(pid)) return;

@@ -1,4 +1,4 @@
-/** `pairbeat ra test` on agents that are right, and on one for each thing that can be wrong. */
+/** Runs `pairbeat ra test` on correct agents, and on one faulty agent for each kind of violation. */
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -24,7 +24,7 @@ ${['start', 'stop', 'monitor', 'meta-data'].map((action) => `<action name="${act
 const parameter = (name: string): string =>
   `<parameters><parameter name="${name}"><longdesc>Of the service.</longdesc><content type="string"/></parameter></parameters>`;
 
-/** Right in everything but the actions given. */
+/** Tests an agent that is correct except for the given actions. */
 async function faultsWith(
   actions: Readonly<Record<string, string>>,
   meta = metaData('app'),
@@ -47,7 +47,7 @@ async function faultsWith(
   return report.ok ? report.value.faults.map(({ code }) => code) : [report.problem.code];
 }
 
-it('finds nothing wrong with a right one', async () => expect(await faultsWith({})).toEqual([]));
+it('finds no fault in a correct agent', async () => expect(await faultsWith({})).toEqual([]));
 
 it.each([
   ['a monitor that always says running', { monitor: ':' }, 'ra-runs-before-start'],
@@ -60,20 +60,20 @@ it.each([
   ['an answer for every action', { nonsense: ':' }, 'ra-accepts-anything'],
 ])('names %s', async (_, actions, code) => expect(await faultsWith(actions)).toContain(code));
 
-it('names a parameter that it does not have', async () => {
+it('reports a parameter that the agent does not have', async () => {
   const meta = metaData('app').replace('<parameters/>', () => parameter('port'));
   expect(await faultsWith({}, meta, { port: '80', trace_ra: '1' })).toEqual([]);
   expect(await faultsWith({}, meta, { prot: '80' })).toEqual(['ra-parameter-unknown']);
 });
 
-it('touches nothing that runs already', async () => {
+it('does not touch a resource that is already running', async () => {
   const note = join(directory, 'note');
   writeFileSync(note, '');
   expect(await faultsWith({})).toEqual(['ra-runs-before-start']);
   expect(existsSync(note)).toBe(true);
 });
 
-it('names what the meta-data leave out', async () => {
+it('reports omissions in the metadata', async () => {
   expect(await faultsWith({}, metaData('other').replace('timeout="20s"', ''))).toEqual([
     'ra-other-name',
     'ra-no-timeout',
@@ -81,13 +81,13 @@ it('names what the meta-data leave out', async () => {
   expect(await faultsWith({}, 'nothing')).toEqual(['ra-no-meta-data']);
 });
 
-it('writes meta-data with a long and a short description of everything, as the DTD wants it', () => {
+it('writes metadata with the long and short descriptions that the DTD requires', () => {
   const text = agentTemplate('mine');
   const count = (part: string) => text.split(part).length - 1;
   expect([count('<longdesc'), count('<shortdesc')]).toEqual([2, 2]);
 });
 
-it('writes an agent that gives its program the arguments as they are written', async () => {
+it('writes an agent that passes the arguments to its program unchanged', async () => {
   const [file = '', program = '', said = ''] = ['mine', 'program', 'said'].map((name) => join(directory, name));
   writeFileSync(file, agentTemplate('mine'), { mode: 0o755 });
   writeFileSync(program, `#!/bin/sh\necho "$@" >${said}.new; mv ${said}.new ${said}\nexec sleep 1000\n`, {
@@ -104,7 +104,7 @@ it('writes an agent that gives its program the arguments as they are written', a
   }
 });
 
-it('is content with the agent that it writes itself', async () => {
+it('passes the agent that it has generated', async () => {
   const file = join(directory, 'mine');
   writeFileSync(file, agentTemplate('mine'), { mode: 0o755 });
   const found = findAgent(file, search);
@@ -116,7 +116,7 @@ it('is content with the agent that it writes itself', async () => {
   expect(['../x', '-x', 'a b', ''].some(isAgentName)).toBe(false);
 });
 
-it('names own agents, and the nearest for a word that is none', () => {
+it('finds built-in agents, and suggests the nearest name for an unknown one', () => {
   expect(listAgents(search).map(({ name }) => name)).toContain('ocf:pairbeat:http');
   expect(findAgent('IPsrcadr', search)).toMatchObject({ problem: { fields: { nearest: 'IPsrcaddr' } } });
 });

@@ -6,7 +6,7 @@ import { installedAgent } from '../../../src/io/agents/agent-metadata.ts';
 
 const path = process.env['PATH'];
 let folder: string;
-/** A service manager that knows one template. */
+/** Installs a fake systemctl that knows one template unit. */
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-systemctl-'));
   const systemctl = join(folder, 'systemctl');
@@ -19,23 +19,23 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('finds units as the service manager knows them, instances of templates too', () => {
+it('finds the units that systemd knows, including instances of templates', () => {
   expect(installedAgent('systemd', '', 'getty@tty1')).toEqual({});
   expect(installedAgent('systemd', '', 'nonsense')).toBeUndefined();
   expect(installedAgent('service', '', 'getty@tty1')).toEqual({});
 });
 
-it('finds no script that is not there, and no class that nobody knows', () => {
+it('finds neither a missing script nor an unknown class', () => {
   expect(installedAgent('lsb', '', 'no-such-script')).toBeUndefined();
   expect(installedAgent('upstart', '', 'anything')).toBeUndefined();
 });
 
-it('knows the own agents, which are no files, and no other provider’s for them', () => {
+it('finds the built-in agents, but not under another provider', () => {
   expect(installedAgent('ocf', 'pairbeat', 'http')?.parameters).toContainEqual({ name: 'url', required: true });
   expect(installedAgent('ocf', 'nobody', 'http')).toBeUndefined();
 });
 
-it('has a word against values with which an own agent could not start', () => {
+it('reports parameter values with which a built-in agent could not start', () => {
   const faultIn = installedAgent('ocf', 'heartbeat', 'IPaddr2')?.faultIn;
   expect(faultIn?.({ ip: '10.0.0.30/24' })).toContain('not an IP address');
   expect(faultIn?.({ ip: '10.0.0.30', cidr_netmask: '99' })).toContain('not a netmask');

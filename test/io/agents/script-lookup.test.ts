@@ -39,13 +39,13 @@ it('prefers resource.d to init.d, and takes init.d when resource.d has nothing e
   expect(findAgentFile(script('httpd'), directories())).toMatchObject({ value: { file: r1, convention: 'r1' } });
 });
 
-it('follows links, as init scripts often are some', () => {
+it('follows symbolic links, which init scripts often are', () => {
   put('real');
   symlinkSync(join(root, 'real'), join(root, 'init.d/linked'));
   expect(findAgentFile(script('linked'), directories())).toMatchObject({ value: { convention: 'lsb' } });
 });
 
-it('takes the agent of the name where the script is gone, with what the script would have told it', () => {
+it('falls back to the OCF agent of the same name if the script is missing, and converts its arguments', () => {
   const word = { ...script('Filesystem'), args: ['/dev/sdb1', '/srv'] };
   expect(findAgentFile(word, directories())).toMatchObject({ problem: { code: 'agent-missing' } });
   const file = put('ocf/resource.d/heartbeat/Filesystem');
@@ -56,7 +56,7 @@ it('takes the agent of the name where the script is gone, with what the script w
   expect(findAgentFile(word, directories())).toMatchObject({ value: { file: wrapper, convention: 'r1' } });
 });
 
-it('does not count the agent of a program that is not installed', () => {
+it('does not fall back to an agent whose program is not installed', () => {
   put('ocf/resource.d/heartbeat/Xinetd');
   const isThere = ['/usr/sbin/xinetd', '/sbin/xinetd'].some((path) => existsSync(path));
   expect(findAgentFile({ ...script('Xinetd'), args: ['tftp'] }, directories()).ok).toBe(isThere);
@@ -77,7 +77,7 @@ it.each(['../../bin/sh', 'a/b', '', '-rf', '.hidden', '..', 'na me', 'x\0y', 'a;
   expect(findAgentFile(ocf(name), directories())).toMatchObject({ ok: false, problem: { code: 'agent-name-invalid' } });
 });
 
-it('does not run what others may change, and names the file', () => {
+it('refuses a file that other users can change, and names it', () => {
   const file = put('ha.d/resource.d/httpd', 0o757);
   put('init.d/httpd');
   expect(findAgentFile(script('httpd'), directories())).toMatchObject({
@@ -120,7 +120,7 @@ it('expands nothing in a value', () => {
   expect(parseParameters('a=$(reboot) `x` $HOME\n', 'F')).toEqual({ ok: true, value: { a: '$(reboot) `x` $HOME' } });
 });
 
-it('takes systemd::UNIT for a unit, unless somebody has a script of that name', () => {
+it('treats systemd::UNIT as a unit, unless a script called systemd exists', () => {
   const unit = { written: 'systemd::web', kind: 'script', type: 'systemd', args: ['web'] } as const;
   put('init.d/systemd');
   expect(findAgentFile(unit, directories())).toEqual({ ok: true, value: { file: 'web.service', convention: 'unit' } });

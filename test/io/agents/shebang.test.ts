@@ -1,4 +1,4 @@
-/** A script that lies in its place and cannot run: the kernel says ENOENT, which is true of another file. */
+/** Scripts that exist but cannot run. The kernel reports ENOENT, which refers to the interpreter. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,10 +28,8 @@ it.each([
   expect(shebangFault(script)).toEqual(fault);
 });
 
-it('says what to type', () => {
+it('gives the command that repairs the file', () => {
   writeFileSync(script, '#!/bin/sh\r\n');
-  expect(explainShebangFault(script)).toBe(
-    `${script} has Windows line endings. Run: sed -i 's/\\r$//' ${script}`,
-  );
+  expect(explainShebangFault(script)).toBe(`${script} has Windows line endings. Run: sed -i 's/\\r$//' ${script}`);
   expect(explainShebangFault(join(directory, 'missing'))).toBeUndefined();
 });

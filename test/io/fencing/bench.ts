@@ -1,4 +1,4 @@
-/** A directory with device scripts of a test, and a fencer that runs them as the agent host does. */
+/** A temporary directory with fence device scripts, and a fencer that runs them as the agent host does. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,17 +12,17 @@ export interface FenceBench {
   readonly directory: string;
   readonly fencer: Fencer;
   readonly logged: { readonly level: string; readonly message: Problem }[];
-  /** A device of this type with these words of its line; the script sees the directory as $D. */
+  /** Creates a device of this type with these parameters. The script gets the directory as $D. */
   device(type: string, parameters: string, script: string): FenceDevice;
-  /** Instead of the last one that was made. */
+  /** Uses this device instead of the one created last. */
   use(device: FenceDevice): void;
-  /** Instead of the real one. Each call of a device gets the time that is left by it as the call begins. */
+  /** Replaces the real clock. Each call of a device gets the time that remains on this clock when it begins. */
   useClock(nowMs: () => number): void;
-  /** An empty file, for a script to find. */
+  /** Creates an empty file for a script to find. */
   note(name: string): void;
   fence(action?: 'reset' | 'off', timeoutMs?: number): Promise<FenceResult>;
   probe(timeoutMs?: number): Promise<FenceProbeResult | undefined>;
-  /** What scripts wrote into a file of that name, line by line. */
+  /** Returns the lines that scripts have written to the named file. */
   lines(name: string): string[];
   close(): void;
 }
@@ -77,7 +77,10 @@ export function openFenceBench(): FenceBench {
   };
 }
 
-/** The head of an agent: reads its input, answers `metadata` with these actions, notes every other action. */
+/**
+ * The beginning of an agent script: it reads its input, answers `metadata` with these actions, and records every other
+ * action.
+ */
 export const agentHead = (actions: string, parameters = 'plug'): string => `
 while IFS= read -r line; do
   echo "$line" >> $D/input

@@ -1,4 +1,4 @@
-/** Scripts of cluster-glue, `external/NAME`, played by small ones; and plugins, through a stand-in of `stonith`. */
+/** Tests the adapters for cluster-glue with fake `external/NAME` scripts and a fake `stonith` command. */
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -26,7 +26,7 @@ esac
 `;
 
 describe('external/NAME', () => {
-  test('lists the target, then resets it: confirmed, and never verified', async () => {
+  test('lists the target and then resets it, which is confirmed but not verified', async () => {
     bench.device('external/a', 'Node2 10.0.0.2 secret word', script('exit 0'));
     expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: false });
     expect(bench.lines('calls')).toEqual(['getconfignames', 'gethosts', 'reset Node2']);
@@ -35,13 +35,13 @@ describe('external/NAME', () => {
     expect(environment.find((line) => line.startsWith('PATH='))).toMatch(/^PATH=[^:]*tools:/);
   });
 
-  test('named parameters need no names of the script', async () => {
+  test('does not ask the script for parameter names if the parameters are named', async () => {
     bench.device('external/a', 'hostname=node2 ipaddr=10.0.0.2 PATH=/nowhere', script('exit 0'));
     expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed' });
     expect(bench.lines('calls')).toEqual(['gethosts', 'off node2']);
   });
 
-  test('one that does not list the target is not asked to act', async () => {
+  test('does not ask a script to act that does not list the target', async () => {
     bench.device('external/a', 'node9 10.0.0.2 secret', script('exit 0'));
     expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed', detail: 'it does not list node2' });
     expect(bench.lines('calls')).not.toContain('reset node2');
@@ -67,7 +67,7 @@ describe('external/NAME', () => {
     expect(await bench.fence('reset', 60_000)).toMatchObject({ outcome, detail });
   });
 
-  test('asked: its status, and the target in its list', async () => {
+  test('is probed by its status and by finding the target in its host list', async () => {
     bench.device('external/a', 'node2 10.0.0.2 secret', script('exit 0'));
     expect(await bench.probe()).toMatchObject({ ok: true });
     bench.device('external/a', 'hostname=node2 ipaddr=10.0.0.2 broken=yes', script('exit 0'));
@@ -77,7 +77,7 @@ describe('external/NAME', () => {
   });
 });
 
-test('positional parameters: the last one goes to the end of the line, too few are none', () => {
+test('gives the last positional parameter the rest of the line, and rejects too few', () => {
   expect(nameParametersByPosition(['a', 'b'], '  1   2 3  4')).toEqual({ a: '1', b: '2 3  4' });
   expect(nameParametersByPosition(['a', 'b'], '1')).toBeUndefined();
   expect(nameParametersByPosition([], '')).toEqual({});
@@ -113,13 +113,13 @@ for word; do case "$word" in -l) echo "Node2" ;; esac; done
     expect(readdirSync(bench.directory).filter((name) => name.startsWith('fence-'))).toEqual([]);
   });
 
-  test('named ones are in the environment', async () => {
+  test('passes named parameters in the environment', async () => {
     await plugin('ipaddr=10.0.0.9 password=secret').fence(run(), 'off', 'node2');
     expect(bench.lines('stonith-stand.calls')).toEqual(['-t apcmaster -E -T off node2']);
     expect(bench.lines('stonith-stand.environment')).toContain('password=secret');
   });
 
-  test('its exit code is what there is', async () => {
+  test('is judged by its exit code alone', async () => {
     const device = plugin('10.0.0.9 apc secret');
     expect(await device.probe(run(), 'node2')).toMatchObject({ ok: true });
     expect(await device.probe(run(), 'node3')).toMatchObject({ ok: false, detail: 'it does not list node3' });

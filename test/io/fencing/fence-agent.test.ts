@@ -1,4 +1,7 @@
-/** Fence agents by their API, played by small scripts: what counts as proof, and what an agent is told. */
+/**
+ * Tests the adapter for fence agents with small fake agents: which results prove fencing, and which input an agent
+ * gets.
+ */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readMetadata } from '../../../src/io/fencing/fence-agent.ts';
 import { soon } from '../../soon.ts';
@@ -11,10 +14,10 @@ beforeEach(() => {
 afterEach(() => bench.close());
 
 const all = 'on off reboot status monitor';
-const stillOn = { outcome: 'failed', verified: false, detail: expect.stringContaining('says ON') };
+const stillOn = { outcome: 'failed', verified: false, detail: expect.stringContaining('is still ON') };
 
 describe('a fence agent', () => {
-  test('reset is off, a status that says OFF, the answer, and then on', async () => {
+  test('performs a reset as off, status, result, and then on', async () => {
     bench.device('fence_a', 'ip=10.0.0.2', `${agentHead(all)}[ $action = status ] && exit 2; exit 0`);
     expect(await bench.fence('reset')).toEqual({
       attempt: 1,
@@ -28,13 +31,13 @@ describe('a fence agent', () => {
     expect(bench.lines('actions')).toEqual(['off', 'status', 'on']);
   });
 
-  test('off stays off', async () => {
+  test('does not restore power after the action off', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}[ $action = status ] && exit 2; exit 0`);
     expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed', verified: true });
     expect(bench.lines('actions')).toEqual(['off', 'status']);
   });
 
-  test('power that cannot be given back is an error in the log and no part of the answer', async () => {
+  test('logs a failure to restore power, without changing the result', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -48,25 +51,25 @@ describe('a fence agent', () => {
     );
   });
 
-  test('a status that goes on saying ON is a failure, whatever off said', async () => {
+  test('fails if the status stays ON, even though off succeeded', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}exit 0`);
     expect(await bench.fence('off', 10_000)).toMatchObject(stillOn);
     expect(bench.lines('actions').filter((action) => action === 'status').length).toBeGreaterThan(1);
   });
 
-  test('a status that said ON and then gives no answer is a failure too', async () => {
+  test('fails if the status was ON and the next query times out', async () => {
     const script = `${agentHead(all)}if [ $action = status ]; then [ -e $D/seen ] && exec sleep 60; : > $D/seen; fi; exit 0`;
     bench.device('fence_a', 'ip=x', script);
     expect(await bench.fence('off', 4000)).toMatchObject(stillOn);
   });
 
-  test('a status that says ON first and then OFF is OFF', async () => {
+  test('succeeds if the status is first ON and then OFF', async () => {
     const script = `${agentHead(all)}if [ $action = status ]; then [ -e $D/seen ] && exit 2; : > $D/seen; fi; exit 0`;
     bench.device('fence_a', 'ip=x', script);
     expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed', verified: true });
   });
 
-  test('a status that cannot be had leaves it unknown', async () => {
+  test('has an unknown outcome if the status cannot be read', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -81,13 +84,13 @@ describe('a fence agent', () => {
     expect(bench.lines('actions')).toEqual(['off', 'status']);
   });
 
-  test('an agent without a status can only be believed', async () => {
+  test('is confirmed but not verified if it has no status action', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('on off')}exit 0`);
     expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed', verified: false });
     expect(bench.lines('actions')).toEqual(['off']);
   });
 
-  test('an agent that can only reboot is rebooted, and never used to switch off', async () => {
+  test('uses reboot if it has no off action, and refuses a power-off', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('reboot status')}exit 0`);
     expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: false });
     expect(await bench.fence('off')).toMatchObject({ outcome: 'failed' });
@@ -102,14 +105,17 @@ describe('a fence agent', () => {
     ['fence_mpath', 'automatic=\\"0\\"'],
     ['fence_dummy', ''],
     ['fence_heuristics_ping', ''],
-  ])('%s with %s leaves the machine alive: it is not asked to act, and could not', async (type, attribute) => {
-    const head = agentHead(all).replace('name=\\"$name\\"/>', `name=\\"$name\\" ${attribute}/>`);
-    bench.device(type, 'ip=x', `${head}[ $action = status ] && exit 2; exit 0`);
-    const detail = expect.stringContaining('no proof');
-    expect(await bench.fence('reset')).toEqual({ attempt: 1, outcome: 'failed', verified: false, detail });
-    expect(await bench.probe()).toEqual({ device: type, ok: false, detail });
-    expect(bench.lines('actions')).toEqual([]);
-  });
+  ])(
+    '%s with %s leaves the machine running, so it is never asked to act and its probe fails',
+    async (type, attribute) => {
+      const head = agentHead(all).replace('name=\\"$name\\"/>', `name=\\"$name\\" ${attribute}/>`);
+      bench.device(type, 'ip=x', `${head}[ $action = status ] && exit 2; exit 0`);
+      const detail = expect.stringContaining('no proof');
+      expect(await bench.fence('reset')).toEqual({ attempt: 1, outcome: 'failed', verified: false, detail });
+      expect(await bench.probe()).toEqual({ device: type, ok: false, detail });
+      expect(bench.lines('actions')).toEqual([]);
+    },
+  );
 
   test.each([
     ['exit 1', 'failed', 'off: exit code 1'],
@@ -126,7 +132,7 @@ describe('a fence agent', () => {
     expect(await bench.fence('reset', timeoutMs)).toEqual({ attempt: 1, outcome, verified: false, detail });
   });
 
-  test('is told its parameters on standard input, with old and new names as they stand, and who is meant', async () => {
+  test('gets its parameters and the target on standard input, with old and new names unchanged', async () => {
     bench.device(
       'fence_a',
       'ipaddr=10.0.0.2 passwd=a=b pcmk_host_list=node2',
@@ -152,8 +158,8 @@ describe('a fence agent', () => {
   });
 });
 
-describe('asking a fence agent', () => {
-  test('monitor, and the list where it has one', async () => {
+describe('probing a fence agent', () => {
+  test('runs monitor, and list if the agent has it', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -164,17 +170,17 @@ describe('asking a fence agent', () => {
     expect(bench.lines('actions')).toEqual(['monitor', 'list']);
   });
 
-  test('a list without the target is no', async () => {
+  test('fails if the list lacks the target', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('monitor list')}[ $action = list ] && echo "1,node1"; exit 0`);
     expect(await bench.probe()).toMatchObject({ ok: false, detail: 'it does not list node2' });
   });
 
-  test('an empty list says nothing', async () => {
+  test('ignores an empty list', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('monitor list')}exit 0`);
     expect(await bench.probe()).toMatchObject({ ok: true });
   });
 
-  test('an agent without monitor is asked for the status: ON and OFF are both an answer', async () => {
+  test('runs status if there is no monitor, and accepts both ON and OFF', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('on off status')}exit 2`);
     expect(await bench.probe()).toMatchObject({ ok: true });
     bench.device('fence_b', 'ip=x', `${agentHead('on off status')}echo "ERROR: Unable to connect" >&2; exit 1`);

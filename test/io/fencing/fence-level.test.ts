@@ -1,4 +1,4 @@
-/** Devices that count as one: a machine with two power supplies is off when both outlets are. */
+/** Tests a fencing level: a machine with two power supplies is off only when both outlets are. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { soon } from '../../soon.ts';
 import { agentHead, type FenceBench, openFenceBench } from './bench.ts';
@@ -10,7 +10,7 @@ beforeEach(() => {
 afterEach(() => bench.close());
 
 const all = 'on off reboot status monitor';
-/** Notes `NAME action`; `off` takes the outlet's power, unless the outlet is stuck. */
+/** A fake outlet that records `NAME action`. `off` cuts its power, unless the outlet is jammed. */
 const outlet = (name: string, actions = all): string => `${agentHead(actions)}echo "${name} $action" >> $D/both
 case $action in
   off) [ -e $D/stuck-${name} ] || touch $D/off-${name} ;;
@@ -25,7 +25,7 @@ function level(actions = all): void {
   bench.use({ ...parts[0]!, name: 'both', parts });
 }
 
-test('both are switched off before it counts, and both get their power back', async () => {
+test('confirms only when both outlets are off, and then restores power to both', async () => {
   level();
   expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
   expect(bench.lines('both').filter((line) => !line.endsWith('status'))).toEqual(
@@ -35,19 +35,19 @@ test('both are switched off before it counts, and both get their power back', as
   expect(bench.lines('both').indexOf('left on')).toBeGreaterThan(bench.lines('both').indexOf('right off'));
 });
 
-test('one that stays on is a failure, and the other one gets its power back', async () => {
+test('fails if one outlet stays on, and restores power to the other', async () => {
   level();
   bench.note('stuck-right');
   expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed' });
   await soon(() => expect(bench.lines('both')).toContain('left on'));
 });
 
-test('outlets that can only be rebooted one after the other prove nothing', async () => {
+test('fails for outlets that can only be rebooted one after the other', async () => {
   level('reboot status monitor');
   expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed', detail: expect.stringContaining('rebooted') });
 });
 
-test('is asked as one: the first that does not work tells', async () => {
+test('is probed as a whole, and reports the first device that fails', async () => {
   level();
   expect(await bench.probe()).toMatchObject({ device: 'both', ok: true });
 });

@@ -1,4 +1,7 @@
-/** What holds for every device: one thing at a time, what is urgent first, nothing left running, nothing said too much. */
+/**
+ * Tests the rules for all fence devices: one action at a time, attempts before probes, no leftover processes, and no
+ * secrets in the output.
+ */
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -23,7 +26,7 @@ afterEach(() => bench.close());
 const all = 'on off reboot status monitor';
 
 describe('the fencer', () => {
-  test('breaks a probe off for an attempt', async () => {
+  test('preempts a probe for an attempt', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -35,7 +38,7 @@ describe('the fencer', () => {
     expect(await probe).toBeUndefined();
   });
 
-  test('breaks probes off that wait for their turn, however many, and none of them takes its place', async () => {
+  test('preempts any number of waiting probes, which do not count against the limit on attempts', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -48,7 +51,7 @@ describe('the fencer', () => {
     expect(new Set(await Promise.all(probes))).toEqual(new Set([undefined]));
   });
 
-  test('breaks giving power back off for an attempt', async () => {
+  test('preempts the restoring of power for an attempt', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}case $action in on) exec sleep 100 ;; status) exit 2 ;; esac`);
     expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed' });
     await soon(() => expect(bench.lines('actions').at(-1)).toBe('on'));
@@ -56,7 +59,7 @@ describe('the fencer', () => {
     expect(bench.lines('actions')).toEqual(['off', 'status', 'on', 'off', 'status']);
   });
 
-  test('one attempt with a device ends before the next begins', async () => {
+  test('finishes one attempt on a device before the next begins', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -67,28 +70,28 @@ describe('the fencer', () => {
     expect(bench.lines('actions')).toEqual(['off', 'end', 'status', 'off', 'end', 'status']);
   });
 
-  test('more at once than are useful are refused', async () => {
+  test('refuses attempts beyond the limit', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}[ $action = status ] && exit 2; exit 0`);
     const results = await Promise.all(Array.from({ length: 12 }, () => bench.fence('off')));
     expect(results.filter(({ outcome }) => outcome === 'failed').length).toBe(4);
     expect(results.at(-1)?.detail).toContain('too many');
   });
 
-  test('kills the whole family of a device that hangs, also what ignores TERM', async () => {
+  test('kills the whole process group of a device that hangs, even if it ignores SIGTERM', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}trap '' TERM; sleep 1000 & echo $! > $D/child; wait; sleep 1000`);
     expect(await bench.fence('off', 300)).toMatchObject({ outcome: 'unknown' });
     const child = bench.lines('child')[0]!;
     await soon(() => expect(isAlive(child)).toBe(false));
   });
 
-  test('output without end is cut, and the answer is one short line', async () => {
+  test('truncates endless output, and reports one short line', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}head -c 3000000 /dev/zero | tr '\\0' 'x' >&2; exit 1`);
     const { outcome, detail } = await bench.fence('off');
     expect(outcome).toBe('failed');
     expect(Buffer.byteLength(detail)).toBeLessThanOrEqual(200);
   });
 
-  test('a device that is not there, or that others may write to, fails with a reason', async () => {
+  test('fails with a reason for a program that is missing or writable by others', async () => {
     const attempt = { attempt: 7, device: 'nothing', action: 'off', target, timeoutMs: 1000 } as const;
     expect(await bench.fencer.fence(attempt)).toMatchObject({ attempt: 7, outcome: 'failed' });
     bench.device('fence_a', 'ip=x', 'exit 0');
@@ -110,7 +113,7 @@ describe('the fencer', () => {
     ['external/a', 'pcmk_host_map=node1:3,4;node2:4,5', '4'],
     ['fence_a', 'pcmk_host_map=node2:node1', 'node1'],
   ])(
-    '%s with %s would cut this machine itself: refused, and nothing of it is run',
+    '%s with %s would power off this machine itself, so it is refused and not run',
     async (type, parameters, outlet) => {
       bench.device(type, parameters, `echo run >> $D/actions; ${agentHead(all)}[ $action = status ] && exit 2; exit 0`);
       const detail = `its parameters name ${outlet}, which is this machine itself: not used against node2`;
@@ -123,7 +126,7 @@ describe('the fencer', () => {
   const hangsWhile = (what: string): string =>
     `${agentHead(all)}[ $action = ${what} ] && { echo begun >> $D/hangs; exec sleep 100; }; [ $action = status ] && exit 2; exit 0`;
 
-  test('ends what nobody wants any more: what runs is killed, what waits for its turn runs nothing', async () => {
+  test('cancels all attempts: kills the running one, and does not run the waiting ones', async () => {
     bench.device('fence_a', 'ip=x', hangsWhile('off'));
     const attempts = [bench.fence('off', 5000), bench.fence('off', 5000)];
     await soon(() => expect(bench.lines('hangs')).toEqual(['begun']));
@@ -135,7 +138,7 @@ describe('the fencer', () => {
   });
 
   test.each(['off', 'status'])(
-    'gives power back when a reset is ended during its %s: it may be off',
+    'restores power if a reset is cancelled during its %s, because the target may be off',
     async (during) => {
       bench.device('fence_a', 'ip=x', hangsWhile(during));
       const attempt = bench.fence('reset', 5000);
@@ -147,7 +150,7 @@ describe('the fencer', () => {
     },
   );
 
-  test('gives power back once more where the device carries out late what was called back', async () => {
+  test('restores power again if the device performs a cancelled power-off late', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -159,12 +162,12 @@ describe('the fencer', () => {
     bench.fencer.end(1);
     const codes = (): string[] => bench.logged.map(({ message }) => message.code);
     await soon(() => expect(codes()).toEqual(['fence-left-on']));
-    // Only now its off takes effect: the power that was given back before has changed nothing.
+    // The power-off takes effect only now, after power was restored for the first time.
     bench.note('gone');
     await soon(() => expect(codes()).toEqual(['fence-left-on', 'fence-power-on-done']));
   });
 
-  test('gives power back to the end when whoever wanted the attempt is gone', async () => {
+  test('finishes restoring power after the daemon that requested the attempt is gone', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -176,18 +179,18 @@ describe('the fencer', () => {
     await soon(() => expect(bench.lines('given')).toEqual(['on']));
   });
 
-  test('a device that forks while what was left running is ended leaves nothing behind', async () => {
+  test('leaves no process of a leftover program that forks while it is being killed', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}while :; do (sleep 0.001; :) & done`);
     const attempt = bench.fence('off', 60_000);
     await soon(() => expect(bench.lines('actions')).toEqual(['off']));
     const killed = reapFencing(bench.directory);
     expect(killed.length).toBeGreaterThan(0);
     expect(await attempt).toMatchObject({ outcome: 'unknown' });
-    // One that was killed is still found until it has had its turn to end.
+    // A killed process is still listed until it has been scheduled and has exited.
     expect(reapFencing(bench.directory).filter((pid) => !killed.includes(pid))).toEqual([]);
   });
 
-  test('a child that shows no mark, as none does in the middle of an exec, ends with the device', async () => {
+  test('kills a child that shows no marker, as during an exec, together with its fence program', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}env -i /bin/sleep 1000 & echo $! > $D/pid; wait`);
     const attempt = bench.fence('off', 60_000);
     const child = await soon(() => {
@@ -199,7 +202,7 @@ describe('the fencer', () => {
     expect(await attempt).toMatchObject({ outcome: 'unknown' });
   });
 
-  test('what a dead host left running is found by its mark and ended', async () => {
+  test('finds the programs of a dead host by their marker, and kills them', async () => {
     bench.device(
       'fence_a',
       'ip=x',
@@ -207,7 +210,8 @@ describe('the fencer', () => {
     );
     const attempt = bench.fence('off', 60_000);
     await soon(() => expect(bench.lines('mark')).toEqual([`${fenceMarker}=${bench.directory}`]));
-    // Until `env` and `grep` have ended and the shell has become `sleep`, more processes show the mark, or none.
+    // The number of processes with the marker varies until `env` and `grep` have exited and the shell has become
+    // `sleep`.
     await soon(() => {
       const pid = Number(bench.lines('pid')[0]);
       expect(readFileSync(`/proc/${pid}/comm`, 'latin1')).toBe('sleep\n');
@@ -219,11 +223,11 @@ describe('the fencer', () => {
   });
 });
 
-describe('attempts as the daemon sees them', () => {
+describe('the fence dispatcher in the daemon', () => {
   const call = { device: 'a', action: 'off', target, timeoutMs: 100 } as const;
   const done = (attempt: number): FenceResult => ({ attempt, outcome: 'confirmed', verified: true, detail: '' });
 
-  test('go to the host; what it had under way when it is lost is unknown, once', () => {
+  test('sends attempts to the host, and reports them once as unknown if the host is lost', () => {
     const sent: object[] = [];
     const fenced: FenceResult[] = [];
     const calls = createFenceDispatcher({
@@ -248,7 +252,7 @@ describe('attempts as the daemon sees them', () => {
     ]);
   });
 
-  test('a host of an older version is not asked for power: the daemon asks the device itself', async () => {
+  test('queries the power state itself if the host is of an older release', async () => {
     const sent: object[] = [];
     const said: (string | undefined)[] = [];
     const calls = createFenceDispatcher({
@@ -266,7 +270,7 @@ describe('attempts as the daemon sees them', () => {
     expect(sent).toEqual([]);
   });
 
-  test('without a host the daemon makes the attempt itself, and a host that is lost meanwhile does not matter', async () => {
+  test('runs the attempt itself without a host, and is not affected by a host that is lost meanwhile', async () => {
     const fenced: FenceResult[] = [];
     const calls = createFenceDispatcher({
       connection: () => undefined,
@@ -284,7 +288,7 @@ describe('attempts as the daemon sees them', () => {
   });
 });
 
-describe('the words of a device', () => {
+describe('the reported lines of device output', () => {
   const device = (words: string): FenceDevice => ({
     name: 'd',
     type: 'd',
@@ -336,7 +340,7 @@ describe('the words of a device', () => {
     expect(summarizeDeviceOutput(device(parameters), output, errorOutput)).toBe(expected);
   });
 
-  test('are at most 200 bytes, also of letters that take several', () => {
+  test('are at most 200 bytes, also with multi-byte characters', () => {
     const words = summarizeDeviceOutput(device('a=b'), 'ü'.repeat(500), '');
     expect(Buffer.byteLength(words)).toBeLessThanOrEqual(200);
     expect(words).toMatch(/^ü+\.\.\.$/);

@@ -42,7 +42,7 @@ describe('the configuration store on a real disk', () => {
     expect(await again.read('0'.repeat(64))).toMatchObject({ problem: { code: 'configuration-version-unknown' } });
   });
 
-  it('says so when an earlier version has rotted, and goes on', async () => {
+  it('reports a damaged earlier version, and continues', async () => {
     const directory = await place();
     const store = await opened(directory);
     await store.commit({ document: cib('<a/>'), parent: '', ...asker });
@@ -58,7 +58,7 @@ describe('the configuration store on a real disk', () => {
     expect(again.state.current?.entry.version.epoch).toBe(4);
   });
 
-  it('does not start on files that it may not read, rather than call them empty', async () => {
+  it('refuses to start with unreadable files, instead of treating them as empty', async () => {
     const directory = await place();
     await rm(directory, { recursive: true });
     await writeFile(directory, 'a file where a directory should be');
@@ -70,7 +70,7 @@ describe('the configuration store on a real disk', () => {
     });
   });
 
-  it('brings a commit to the other node', async () => {
+  it('replicates a commit to the peer', async () => {
     const sent: [ConfigurationStore | undefined, StoreMessage][] = [];
     const stores: ConfigurationStore[] = [];
     for (const index of [0, 1] as const) {

@@ -1,4 +1,4 @@
-/** What every implementation of the disk port must do; runs on a real directory and on the twin. */
+/** The contract of the disk port. It runs on a real directory and on the fake disk. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,12 +53,12 @@ describe.each(implementations)('disk port: $name', ({ setUp }) => {
     return setup;
   }
 
-  it('answers undefined for a file that was never written', async () => {
+  it('returns undefined for a file that was never written', async () => {
     const { disk } = await fresh();
     expect(await disk.read('sticky-stops')).toEqual({ ok: true, value: undefined });
   });
 
-  it('gives back what was written last, also nothing at all and all byte values', async () => {
+  it('returns the last content written, including empty content and all byte values', async () => {
     const { disk } = await fresh();
     for (const content of [Uint8Array.from({ length: 256 }, (_, byte) => byte), text('{"a":1}\n'), new Uint8Array()]) {
       expect(await disk.write('record', content)).toEqual({ ok: true, value: undefined });
@@ -74,13 +74,13 @@ describe.each(implementations)('disk port: $name', ({ setUp }) => {
     expect(await readText(disk, 'two')).toBe('2');
   });
 
-  it('carries out writes of one name in the order they were asked for', async () => {
+  it('performs writes to one file in the order of the calls', async () => {
     const { disk } = await fresh();
     await Promise.all(Array.from({ length: 20 }, (_, number) => disk.write('record', text(`${number}`))));
     expect(await readText(disk, 'record')).toBe('19');
   });
 
-  it('forgets a removed file for good', async () => {
+  it('removes a file permanently', async () => {
     const { disk } = await fresh();
     await disk.write('record', text('older'));
     await disk.write('record', text('newer'));
@@ -113,14 +113,14 @@ describe.each(implementations)('disk port: $name', ({ setUp }) => {
     ['another content', () => text('not ours\n')],
     ['its end cut off', (bytes: Uint8Array) => bytes.slice(0, -1)],
     ['something appended', (bytes: Uint8Array) => Uint8Array.from([...bytes, 10])],
-  ])('says so instead of answering empty when the only copy has %s', async (_, damage) => {
+  ])('reports damage, and not an empty file, if the only copy has %s', async (_, damage) => {
     const { disk, tamper } = await fresh();
     await disk.write('record', text('only copy'));
     await tamper('record', damage);
     expect(await disk.read('record')).toMatchObject({ ok: false, problem: { code: 'file-damaged' } });
   });
 
-  it('refuses content over one mebibyte and keeps what was there', async () => {
+  it('refuses content over one mebibyte and keeps the old content', async () => {
     const { disk } = await fresh();
     await disk.write('record', text('kept'));
     expect(await disk.write('record', new Uint8Array(1024 * 1024 + 1))).toMatchObject({
@@ -130,15 +130,12 @@ describe.each(implementations)('disk port: $name', ({ setUp }) => {
     expect(await readText(disk, 'record')).toBe('kept');
   });
 
-  it.each(['../outside', '/absolute', '.hidden', '', 'a.new', 'a.previous'])(
-    'takes no name like "%s"',
-    async (name) => {
-      const { disk } = await fresh();
-      expect(() => disk.read(name)).toThrow(/name for a durable file/);
-    },
-  );
+  it.each(['../outside', '/absolute', '.hidden', '', 'a.new', 'a.previous'])('rejects the name "%s"', async (name) => {
+    const { disk } = await fresh();
+    expect(() => disk.read(name)).toThrow(/name for a durable file/);
+  });
 
-  it('answers busy rather than queueing without end', async () => {
+  it('reports that the disk is busy instead of queueing without limit', async () => {
     const { disk } = await fresh();
     const results = await Promise.all(Array.from({ length: 110 }, () => disk.read('record')));
     const refused = results.filter((result) => !result.ok);

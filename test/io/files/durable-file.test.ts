@@ -20,11 +20,11 @@ describe('durable file under a crash', () => {
       else expect(['old content', 'newer content'], where).toContain(content);
       outcomes[confirmed ? 'confirmed' : content === 'old content' ? 'old' : 'new'] += 1;
     });
-    // All three happen, or this test would prove nothing.
+    // All three outcomes must occur, or this test would prove nothing.
     expect(Math.min(outcomes.old, outcomes.new, outcomes.confirmed)).toBeGreaterThan(0);
   });
 
-  it('is old or gone whenever the machine stops during a remove, never older than old', async () => {
+  it('is old or removed whenever the machine stops during a remove, and never an older version', async () => {
     const twice = async (seed: number): Promise<FakeDisk> => {
       const fake = await withOldContent(seed);
       await fake.disk('/state').write('record', newer);
@@ -51,7 +51,7 @@ describe('durable file under a crash', () => {
     });
   });
 
-  it('would lose a new file whose directory was not synced: the twin is as pessimistic as a disk', async () => {
+  it('would lose a new file whose directory was not synced, so the fake disk is as strict as a real one', async () => {
     const lost = seeds
       .filter((seed) => seed > 0)
       .map(async (seed) => {
@@ -90,7 +90,7 @@ describe('durable file on a failing disk', () => {
     expect(await readText(fake)).toBe('newer content');
   });
 
-  it('tells when it had to use the previous copy of a damaged file, but not after a mere crash', async () => {
+  it('reports the use of the previous copy for a damaged file, but not after a mere crash', async () => {
     const fake = await withOldContent(1);
     await fake.disk('/state').write('record', newer);
     fake.tamper('/state/record', (bytes) => bytes.fill(0));
@@ -104,7 +104,7 @@ describe('durable file on a failing disk', () => {
   });
 });
 
-/** Runs the check with a crash after 0, 1, 2 ... steps, each with many ways of what survives. */
+/** Runs the check with a crash after 0, 1, 2 ... steps, each with many choices of which data survives. */
 async function atEveryStep(
   check: (fake: FakeDisk, where: string) => Promise<void>,
   prepare: (seed: number) => Promise<FakeDisk> = withOldContent,
@@ -124,7 +124,7 @@ async function withOldContent(seed: number): Promise<FakeDisk> {
   return fake;
 }
 
-/** Whether the operation was confirmed. */
+/** Returns whether the operation was confirmed. */
 async function attempt(operation: () => Promise<{ readonly ok: boolean }>): Promise<boolean> {
   return (await operation()).ok;
 }

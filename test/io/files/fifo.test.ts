@@ -48,7 +48,7 @@ function write(text: string): void {
 }
 
 describe('the FIFO', () => {
-  it('is made for its owner alone, and hears one writer after another', async () => {
+  it('is created for its owner only, and reads from one writer after another', async () => {
     const { heard, failed } = opened();
     const { mode } = statSync(path);
     expect((mode & 0o777).toString(8)).toBe('600');
@@ -60,7 +60,7 @@ describe('the FIFO', () => {
     expect(failed).not.toHaveBeenCalled();
   });
 
-  it('that was there is used, and closed to others', () => {
+  it('is reused if it exists, and its permissions are restricted', () => {
     execFileSync('mkfifo', ['-m', '0666', path]);
     chmodSync(path, 0o666);
     opened();
@@ -77,7 +77,7 @@ describe('the FIFO', () => {
     expect(fifo).toEqual({ ok: false, problem: { code: 'fifo-unusable', fields: { file: path, error } } });
   });
 
-  it('makes a writer wait who pours into it', async () => {
+  it('blocks a writer that floods it', async () => {
     let bytes = 0;
     const count = (chunk: Uint8Array): void => {
       bytes += chunk.length;

@@ -10,7 +10,7 @@ const wallSeconds = () => 1_800_000_000;
 const uuid = '0123456789abcdef0123456789abcdef';
 
 describe('hbgenmethod time', () => {
-  it('takes the clock where it is ahead, and never less than one more than before', async () => {
+  it('uses the clock if it is ahead, and always advances by at least one', async () => {
     const fake = createFakeDisk();
     const at = (seconds: number) => ({ wallSeconds: () => seconds, fromClock: true });
     const generations: (number | undefined)[] = [];
@@ -30,7 +30,7 @@ describe('node identity', () => {
     }
   });
 
-  it('does not look at the wall clock again once there is a generation (S22)', async () => {
+  it('ignores the wall clock once there is a generation (S22, no wall clock)', async () => {
     const fake = createFakeDisk();
     await next(fake);
     for (const wall of [0, 4_000_000_000]) {
@@ -63,7 +63,7 @@ describe('node identity', () => {
     }
   });
 
-  it("has Heartbeat's own files durable as well before it answers: the next start may be Heartbeat's", async () => {
+  it('makes the two Heartbeat files durable before it returns, because Heartbeat may start next', async () => {
     for (let seed = 0; seed < 20; seed += 1) {
       const fake = createFakeDisk(seed);
       await next(fake);
@@ -82,7 +82,7 @@ describe('node identity', () => {
     expect(made[0]).not.toBe(made[1]);
   });
 
-  it('is missing, not invented, for a reader', async () => {
+  it('is reported as missing to a reader, and not created', async () => {
     expect(await readIdentity('/state', createFakeDisk().files)).toMatchObject({
       ok: false,
       problem: { code: 'identity-missing' },
@@ -93,7 +93,7 @@ describe('node identity', () => {
     ['cut short', (bytes: Uint8Array) => bytes.slice(0, 0)],
     ['full of zeros', (bytes: Uint8Array) => bytes.fill(0)],
     ['not a number', () => Buffer.from('     18000x0001\n')],
-  ])('survives a generation file that is %s, by the side copy', async (_, damage) => {
+  ])('recovers from a generation file that is %s, using the side copy', async (_, damage) => {
     const fake = createFakeDisk();
     await next(fake);
     fake.tamper('/state/hb_generation', damage);
@@ -113,7 +113,7 @@ describe('node identity', () => {
     expect(await next(fake)).toMatchObject({ value: { generation: 1_900_000_001 } });
   });
 
-  it('survives a side copy that verifies nowhere', async () => {
+  it('recovers from a side copy that is damaged in all its versions', async () => {
     const fake = createFakeDisk();
     await next(fake);
     fake.tamper('/state/pairbeat-identity', () => new Uint8Array(3));
@@ -131,7 +131,7 @@ describe('node identity', () => {
     ['half of it zeros', (bytes: Uint8Array) => bytes.fill(0, 8)],
     ['a bit of it another', (bytes: Uint8Array) => bytes.with(3, bytes[3]! ^ 4)],
     ['the rest of another one', (bytes: Uint8Array) => bytes.fill(0xee, 5)],
-  ])('keeps the uuid when its file is torn, %s: the copy that verifies counts, and mends it', async (_, tear) => {
+  ])('keeps the uuid when its file is torn, %s, and repairs the file from the side copy', async (_, tear) => {
     const fake = createFakeDisk();
     await next(fake);
     fake.tamper('/state/hb_uuid', tear);
@@ -143,14 +143,17 @@ describe('node identity', () => {
     expect(await readIdentity('/state', fake.files)).toMatchObject({ value: { uuid } });
   });
 
-  it.each([0, 1, 8, 15])('a uuid file of %s bytes and no other copy: refused, never a new uuid', async (length) => {
-    const fake = createFakeDisk();
-    await fake.files.writeSynced('/state/hb_generation', Buffer.from('     1731000042\n'));
-    await fake.files.writeSynced('/state/hb_uuid', Buffer.from(uuid, 'hex').subarray(0, length));
-    expect(await next(fake)).toMatchObject({ ok: false, problem: { code: 'identity-uuid-damaged' } });
-  });
+  it.each([0, 1, 8, 15])(
+    'refuses a uuid file of %s bytes without another copy, and creates no new uuid',
+    async (length) => {
+      const fake = createFakeDisk();
+      await fake.files.writeSynced('/state/hb_generation', Buffer.from('     1731000042\n'));
+      await fake.files.writeSynced('/state/hb_uuid', Buffer.from(uuid, 'hex').subarray(0, length));
+      expect(await next(fake)).toMatchObject({ ok: false, problem: { code: 'identity-uuid-damaged' } });
+    },
+  );
 
-  it('a uuid that somebody has removed everywhere is made anew; the generation goes on', async () => {
+  it('creates a new uuid if all copies were removed, and continues the generation', async () => {
     const fake = createFakeDisk();
     await next(fake);
     for (const name of ['hb_uuid', 'pairbeat-identity', 'pairbeat-identity.previous'])
@@ -162,7 +165,7 @@ describe('node identity', () => {
     });
   });
 
-  it('never gives out a generation twice, whenever the machine stops (S16)', async () => {
+  it('never returns a generation twice, whenever the machine stops', async () => {
     for (let steps = 0; steps < 30; steps += 1) {
       for (let seed = 0; seed < 20; seed += 1) {
         const fake = createFakeDisk(seed);

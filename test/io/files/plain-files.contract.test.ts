@@ -1,4 +1,4 @@
-/** What every implementation of the port for plain files must do; runs on a real directory and on the twin. */
+/** The contract of the port for plain files. It runs on a real directory and on the fake disk. */
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { createFakeDisk } from '../../fakes/fake-disk.ts';
 
 interface Setup {
   readonly files: PlainFiles;
-  /** What another program would read. */
+  /** Returns the content that another program would read. */
   raw(name: string): Promise<string | undefined>;
   tidyUp(): Promise<void>;
 }
@@ -55,7 +55,7 @@ describe.each(implementations)('plain files: $name', ({ setUp }) => {
     return setup;
   }
 
-  it('answer undefined for a file that was never written, and make sure of nothing', async () => {
+  it('are undefined if they were never written, and a missing directory can be synced', async () => {
     const { files } = await fresh();
     expect(await files.read('cib.xml', limit)).toEqual({ ok: true, value: undefined });
     expect(await files.sync()).toEqual({ ok: true, value: undefined });
@@ -85,7 +85,7 @@ describe.each(implementations)('plain files: $name', ({ setUp }) => {
     expect(await files.read('cib.xml', limit)).toEqual({ ok: true, value: undefined });
   });
 
-  it.each(['../outside', '/absolute', '.hidden', '', 'cib.xml.new'])('take no name like "%s"', async (name) => {
+  it.each(['../outside', '/absolute', '.hidden', '', 'cib.xml.new'])('reject the name "%s"', async (name) => {
     const { files } = await fresh();
     expect(() => files.replace(name, text(''))).toThrow(/name for a plain file/);
   });
@@ -113,7 +113,7 @@ describe('plain files under a crash', () => {
     expect(Math.min(outcomes.old, outcomes.new, outcomes.confirmed)).toBeGreaterThan(0);
   });
 
-  it('say so when nothing happened to the file itself', async () => {
+  it('report when a failure left the file unchanged', async () => {
     const fake = createFakeDisk(1);
     const files = createPlainFiles('/state', fake.files);
     await files.replace('cib.xml', text('old'));
@@ -132,7 +132,7 @@ describe('plain files under a crash', () => {
     expect(answer.ok || answer.problem.fields['unchanged']).toBe(undefined);
   });
 
-  it('leave nothing but themselves behind on a real disk', async () => {
+  it('leave no temporary files on a real disk', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'pairbeat-plain-'));
     const files = createPlainFiles(directory);
     for (const content of ['1', '2', '3']) await files.replace('cib.xml', text(content));

@@ -12,14 +12,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(parent, { recursive: true, force: true }));
 
-it('lets nobody else in, also where the directory was open before', () => {
+it('excludes other users, even if the directory was open before', () => {
   mkdirSync(directory);
   chmodSync(directory, 0o777);
   expect(preparePrivateDirectory(directory)).toEqual({ ok: true, value: [] });
   expect(statSync(directory).mode & 0o777).toBe(0o700);
 });
 
-it('puts aside what another user has left there, and says whose it was', () => {
+it('renames the files of another user, and reports their owner', () => {
   if (process.geteuid?.() !== 0) return;
   mkdirSync(directory);
   writeFileSync(join(directory, 'cib.xml'), '<cib/>');
@@ -32,7 +32,7 @@ it('puts aside what another user has left there, and says whose it was', () => {
   expect(statSync(directory).uid).toBe(0);
 });
 
-it('refuses a file in its place', () => {
+it('refuses a file in place of the directory', () => {
   writeFileSync(directory, '');
   expect(preparePrivateDirectory(directory)).toMatchObject({ problem: { code: 'cib-directory-unusable' } });
 });

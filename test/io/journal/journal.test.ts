@@ -23,7 +23,7 @@ afterEach(async () => {
 });
 
 describe('journal', () => {
-  it('gives back what was appended, in order, behind a segment and a checkpoint record', async () => {
+  it('returns the appended records in order, after a segment record and a checkpoint', async () => {
     const journal = open();
     journal.checkpoint(() => ({
       state: { epoch: 7, seen: new Map([['node2', new Set([1, 2])]]), bytes: new Uint8Array([1, 255]) },
@@ -44,7 +44,7 @@ describe('journal', () => {
     expect(records.slice(2)).toEqual([event(1), effect(2)]);
   });
 
-  it('reaches the disk by itself, without touching it inside append', async () => {
+  it('writes to disk in the background, and never inside append', async () => {
     const journal = open({ flushIntervalMs: 1 });
     journal.append(event(1));
     expect(readdirSync(directory)).toEqual([]);
@@ -53,7 +53,7 @@ describe('journal', () => {
     await soon(async () => expect(await readRecords(directory)).toHaveLength(3));
   });
 
-  it('loses and doubles nothing when a synchronous flush meets an asynchronous one', async () => {
+  it('neither loses nor duplicates records when a synchronous flush overlaps an asynchronous one', async () => {
     const journal = open({ flushIntervalMs: 0 });
     const appended: JournalRecord[] = [];
     for (let round = 0; round < 50; round += 1) {
@@ -68,7 +68,7 @@ describe('journal', () => {
     expect(await damages()).toEqual([]);
   });
 
-  it('begins a new segment with the state of that moment when one is full and somebody asks', async () => {
+  it('begins a new segment with a current checkpoint when one is full and the caller requests it', async () => {
     const journal = open({ maxBytes: 1000, segments: 1000 });
     let steps = 0;
     journal.checkpoint(() => ({ state: { steps } }));
@@ -90,7 +90,7 @@ describe('journal', () => {
     for (const name of await readdir(directory)) expect((await stat(join(directory, name))).size).toBeLessThan(1600);
   });
 
-  it('begins a new segment at twice the length even if nobody asks, without a checkpoint in the midst of a step', async () => {
+  it('begins a new segment at twice the size without a request, and then without a checkpoint', async () => {
     const journal = open({ maxBytes: 1000, segments: 1000 });
     journal.checkpoint(() => ({ state: {} }));
     for (let number = 0; number < 100; number += 1) journal.append(effect(number));
@@ -109,7 +109,7 @@ describe('journal', () => {
     expect((await readRecords(directory)).slice(-2).map(({ kind }) => kind)).toEqual(['segment', 'checkpoint']);
   });
 
-  it('takes along what is held back when the process ends', async () => {
+  it('includes deferred records when the process exits', async () => {
     const journal = open();
     journal.append(event(1));
     journal.beforeFlush(() => journal.append(event(2)));
@@ -134,7 +134,7 @@ describe('journal', () => {
     expect(await damages()).toEqual([]);
   });
 
-  it('goes on in a new segment after a restart, behind whatever the last run left', async () => {
+  it('continues in a new segment after a restart', async () => {
     const first = open();
     first.append(event(1));
     first.close();
@@ -147,7 +147,7 @@ describe('journal', () => {
     expect(await damages()).toEqual([{ type: 'damage', segment: 1, line: 3, what: 'torn' }]);
   });
 
-  it('says where a line was changed, does not believe the rest of that segment, and goes on with the next', async () => {
+  it('reports a changed line, skips the rest of its segment, and continues with the next', async () => {
     await writeSegments([1, 2, 3], [4]);
     const path = join(directory, 'journal-0000000001.ndjson');
     await writeFile(path, (await readFile(path, 'utf8')).replace('"number":2', '"number":9'));
@@ -156,13 +156,13 @@ describe('journal', () => {
     expect(await damages()).toEqual([{ type: 'damage', segment: 1, line: 3, what: 'changed' }]);
   });
 
-  it('says when a segment in the middle is missing', async () => {
+  it('reports a missing segment in the middle', async () => {
     await writeSegments([1], [2], [3]);
     await rm(join(directory, 'journal-0000000002.ndjson'));
     expect(await damages()).toEqual([{ type: 'damage', segment: 3, line: 0, what: 'missing-segment' }]);
   });
 
-  it('is found by its directory, by the directory around it, and by the name of one segment', async () => {
+  it('is opened by its directory, by the parent directory, and by the path of one segment', async () => {
     await writeSegments([1, 2], [3]);
     const around = `${directory}-state`;
     await mkdir(around);
@@ -190,7 +190,7 @@ describe('journal', () => {
     expect(await readRecords(join(directory, 'never made'))).toEqual([]);
   });
 
-  it('survives an empty segment: the machine stopped right after it was made', async () => {
+  it('tolerates an empty segment, as left by a crash right after its creation', async () => {
     await writeSegments([1], [2]);
     await truncate(join(directory, 'journal-0000000001.ndjson'), 0);
     expect((await readRecords(directory)).filter(({ kind }) => kind === 'event')).toEqual([event(2)]);
@@ -206,7 +206,7 @@ describe('journal', () => {
     expect((await readRecords(directory))[1]).toMatchObject({ state: { keys: [{ index: 1, method: 'sha256' }] } });
   });
 
-  it('holds what the disk does not take in memory, says so once, and writes it when it can', async () => {
+  it('buffers records while the disk fails, reports that once, and writes them later', async () => {
     await rm(directory, { recursive: true });
     await writeFile(directory, 'a file where the directory should be');
     const told: Problem[] = [];
@@ -221,7 +221,7 @@ describe('journal', () => {
     await soon(async () => expect((await readRecords(directory)).slice(1)).toEqual([event(1), event(2)]));
   });
 
-  it('gives records up rather than memory, and counts them', async () => {
+  it('drops and counts records instead of growing without limit', async () => {
     await rm(directory, { recursive: true });
     await writeFile(directory, 'a file where the directory should be');
     const journal = open({ maxBytes: 1e9, onProblem: () => {} });
@@ -237,7 +237,7 @@ describe('journal', () => {
     expect(kept).toBeGreaterThan(2);
     expect(kept).toBeLessThan(9);
     expect(records.slice(-2)).toEqual([{ kind: 'lost', us: 99, records: 12 - kept }, event(99)]);
-    // What is missing cannot be replayed: soon there is a new checkpoint.
+    // A replay cannot cross the gap, so a new checkpoint is due soon.
     expect(journal.isSegmentDue()).toBe(false);
     clockUs += 5_000_000;
     expect(journal.isSegmentDue()).toBe(true);
@@ -268,7 +268,7 @@ function effect(number: number): JournalRecord {
   return { kind: 'effect', us: number, type: 'transmit' };
 }
 
-/** Of the event loop: time for what is ready, without waiting for a clock. */
+/** Waits for some iterations of the event loop, without using a timer. */
 async function turns(count: number): Promise<void> {
   for (let turn = 0; turn < count; turn += 1) await new Promise((resolve) => setImmediate(resolve));
 }

@@ -7,16 +7,16 @@ const roundTrip = (value: unknown): unknown => {
 };
 
 describe('bytes in a journal', () => {
-  it('come back as they were', () => {
+  it('are decoded unchanged', () => {
     expect(roundTrip({ bytes: new Uint8Array([0, 1, 255]) })).toEqual({ bytes: new Uint8Array([0, 1, 255]) });
   });
 
-  it('come back as bytes also when Node had them in a Buffer, as datagrams are that its event loop has read', () => {
+  it('are decoded as bytes also if they were a Buffer, as received datagrams are', () => {
     const back = roundTrip([Buffer.from([0, 1, 255])]);
     expect(back).toEqual([new Uint8Array([0, 1, 255])]);
   });
 
-  it('of a secret are not there', () => {
+  it('are omitted if they are a secret', () => {
     expect(roundTrip({ secret: Buffer.from('x'), name: 'key' })).toEqual({ name: 'key' });
   });
 });

@@ -51,7 +51,7 @@ describe('journal segments', () => {
     fc.assert(fc.property(fc.uint8Array({ maxLength: 500 }), (bytes) => readSegment(bytes).records.length === 0));
   });
 
-  it('refuse a line that verifies but is no record', () => {
+  it('reject a line that has a valid checksum but is not a record', () => {
     const line = encodeLine({ kind: 'lost', us: 1, records: 1 })!.toString().trimEnd();
     expect(decodeLine(line)).toEqual({ kind: 'lost', us: 1, records: 1 });
     expect(
@@ -69,7 +69,7 @@ function encode(records: readonly JournalRecord[]): Buffer {
   return Buffer.concat(records.map((record) => encodeLine(record)!));
 }
 
-/** Where each line begins, and where the last one ends. */
+/** Returns the offset of each line, and the end of the last one. */
 function lineStarts(records: readonly JournalRecord[]): number[] {
   let at = 0;
   return records.map((record) => {
@@ -79,7 +79,7 @@ function lineStarts(records: readonly JournalRecord[]): number[] {
   });
 }
 
-/** JSON knows no negative zero. */
+/** JSON has no negative zero. */
 function asJson(records: readonly JournalRecord[]): JournalRecord[] {
   return records.map((record) => {
     const { bytes, ...rest } = record as JournalRecord & { bytes: Uint8Array };

@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => rm(directory, { recursive: true }));
 
 describe('segment writer', () => {
-  it('keeps what came in after a synchronous flush that overtook an asynchronous one', async () => {
+  it('keeps lines that were added after a synchronous flush overtook an asynchronous one', async () => {
     const writer = createSegmentWriter(failOnProblem);
     writer.add(path, 0, Buffer.from('one\n'));
     const flushed = flush(writer);
@@ -26,7 +26,7 @@ describe('segment writer', () => {
     writer.close();
   });
 
-  it('puts every line into its file, in its place', async () => {
+  it('writes every line to its file at its offset', async () => {
     const writer = createSegmentWriter(failOnProblem);
     const second = join(directory, 'another', 'segment');
     writer.add(path, 0, Buffer.from('1'));
@@ -39,7 +39,7 @@ describe('segment writer', () => {
     writer.close();
   });
 
-  it('takes no more than its limit, and says when it is half full', () => {
+  it('accepts no more than its limit, and reports itself full at half of it', () => {
     const writer = createSegmentWriter(failOnProblem);
     const megabyte = Buffer.alloc(1024 * 1024);
     for (let count = 0; count < 8; count += 1) expect(writer.add(path, count * megabyte.length, megabyte)).toBe(true);

@@ -32,14 +32,14 @@ describe('logger', () => {
     );
   });
 
-  it('has written every line, once, when it has saved them for a reset', async () => {
+  it('has written every line exactly once when save resolves', async () => {
     const log = logger({ logfile: path('ha-log') });
     log.write('critical', { code: 'own-pause', fields: {} });
     await log.save();
     expect(readFileSync(path('ha-log'), 'utf8')).toMatch(/^[^\n]*CRIT: own-pause of undefined\n$/);
   });
 
-  it('writes one JSON object a line where that is wanted, whatever is in the text', async () => {
+  it('writes one JSON object per line with log_format json, whatever the text contains', async () => {
     const log = logger({ logfile: path('ha-log'), json: true });
     log.write('warning', { code: 'late-heartbeat', fields: { node: 'node2\n"}', intervalMs: 1200 } });
     log.write('critical', { code: 'own-pause', fields: {} });
@@ -91,7 +91,7 @@ describe('logger', () => {
     expect(fields.password).toBe('hunter2');
   });
 
-  it('reaches the file by itself, in order', async () => {
+  it('writes to the file in the background, in order', async () => {
     const log = logger({ logfile: path('ha-log') });
     for (let number = 0; number < 50; number += 1) log.write('info', { code: `line-${number}`, fields: {} });
     await soon(async () => expect((await lines('ha-log')).length).toBe(50));
@@ -129,7 +129,7 @@ describe('logger', () => {
     expect((await lines('debug')).map((line) => /: (\S+) of/.exec(line)![1])).toEqual(['seen']);
   });
 
-  it('writes the form of older releases to files with syslogmsgfmt off', async () => {
+  it('writes the older Heartbeat format to files with syslogmsgfmt off', async () => {
     const log = logger({ logfile: path('ha-log'), debugfile: path('debug'), syslogFormat: false });
     log.write('warning', { code: 'late', fields: { node: 'node2' } });
     log.flushSync();
@@ -137,7 +137,7 @@ describe('logger', () => {
     expect([await content('ha-log'), await content('debug')]).toEqual([expected, expected]);
   });
 
-  it('keeps refused packets out with log_badpack off, and nothing else', async () => {
+  it('suppresses only refused packets with log_badpack off', async () => {
     const log = logger({ logfile: path('ha-log'), badPackets: false });
     log.write('warning', { code: 'packet-refused', fields: {} });
     log.write('warning', { code: 'other', fields: {} });
@@ -145,7 +145,7 @@ describe('logger', () => {
     expect((await lines('ha-log')).map((line) => /: (\S+) of/.exec(line)![1])).toEqual(['other']);
   });
 
-  it('follows a file that was moved away once it is told to', async () => {
+  it('reopens a rotated file on request', async () => {
     const log = logger({ logfile: path('ha-log') });
     log.write('info', { code: 'before', fields: {} });
     await soon(async () => expect((await lines('ha-log')).length).toBe(1));
@@ -156,7 +156,7 @@ describe('logger', () => {
     expect(await content('ha-log.1')).not.toContain('after');
   });
 
-  it('holds a flood of one code back, counts it, and lets others through', async () => {
+  it('suppresses and counts a flood of one code, and lets other codes through', async () => {
     const log = logger({ logfile: path('ha-log') });
     const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     for (let count = 0; count < 1000; count += 1) log.write('warning', { code: 'wrong-key', fields: {} });
@@ -182,7 +182,7 @@ describe('logger', () => {
     expect(others).toEqual([]);
   });
 
-  it('writes the code and the facts when the catalogue fails', async () => {
+  it('writes the code and the fields if the catalogue fails', async () => {
     const log = logger(
       { logfile: path('ha-log') },
       {
@@ -196,7 +196,7 @@ describe('logger', () => {
     expect(await content('ha-log')).toContain('ERROR: unheard-of {"node":"node2"}');
   });
 
-  it('goes to stderr with a priority for journald when systemd says that stderr is its stream', async () => {
+  it('writes to stderr with a priority for journald if JOURNAL_STREAM names stderr', async () => {
     const { dev, ino } = statSync(path('stderr'));
     const log = logger({}, { environment: { JOURNAL_STREAM: `${dev}:${ino}` } });
     log.write('critical', { code: 'alarm', fields: {} });
@@ -229,7 +229,7 @@ describe('logger', () => {
     receiver.close();
   });
 
-  it('counts what a syslog daemon that is away did not get', async () => {
+  it('counts the lines that an absent syslog daemon missed', async () => {
     const socket = path('dev-log');
     const log = logger({ facility: 'daemon' }, { syslogSocket: socket });
     for (const code of ['lost-1', 'lost-2']) log.write('error', { code, fields: {} });
@@ -248,13 +248,13 @@ describe('logger', () => {
     await soon(async () => expect(await lines('later/ha-log')).toHaveLength(2));
   });
 
-  it('gives lines up rather than memory when nothing can be written, and says how many', async () => {
+  it('drops lines instead of growing when nothing can be written, and reports how many', async () => {
     const log = logger({ logfile: path('later/ha-log') });
     for (let count = 0; count < 5000; count += 1) log.write('info', { code: `line-${count}`, fields: {} });
     await mkdir(path('later'));
     log.flushSync();
     const written = await lines('later/ha-log');
-    // What was just being written at the end stands there twice.
+    // A write that was in progress at the final flush appears twice.
     expect(new Set(written).size).toBe(2001);
     expect(written.at(-1)).toBe('... 3000 lines lost here: the log could not be written');
   });

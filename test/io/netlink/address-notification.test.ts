@@ -1,4 +1,4 @@
-/** The remembered list against the kernel's own, in a network namespace of this process. */
+/** Compares the cached address list with the kernel's, in a network namespace of this process. */
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
@@ -15,7 +15,7 @@ const isApart = enterOwnNetwork();
 const change = fc.record({
   add: fc.boolean(),
   device: fc.constantFrom('eth0', 'eth1'),
-  /** Few enough to meet again, in subnets that they share. */
+  /** The addresses are few and share subnets, so that changes often affect each other. */
   address: fc.oneof(
     fc.tuple(fc.nat(1), fc.integer({ min: 1, max: 4 })).map(([net, host]) => `10.0.${net}.${host}/24`),
     fc.integer({ min: 1, max: 3 }).map((host) => `10.0.0.${host}/32`),
@@ -24,7 +24,7 @@ const change = fc.record({
   ),
 });
 
-it.skipIf(!isApart)('a remembered list of addresses is the one of the kernel after any change', () => {
+it.skipIf(!isApart)('the cached address list equals the list of the kernel after any change', () => {
   for (const name of ['eth0', 'eth1']) execFileSync('ip', ['link', 'add', name, 'up', 'type', 'bridge']);
   const system = libc()!;
   const kernel = openRouteSocket(system);
@@ -52,7 +52,7 @@ it.skipIf(!isApart)('a remembered list of addresses is the one of the kernel aft
         try {
           execFileSync('ip', words, { stdio: 'ignore' });
         } catch {
-          // It is there already, or it is not.
+          // The address already exists, or is already gone.
         }
         agrees();
       }
@@ -67,7 +67,7 @@ const one = (last: number, more: Partial<NetworkAddress> = {}): NetworkAddress =
   ...more,
 });
 
-it('a notice that may have changed more than it tells has the list read again', () => {
+it('a notification that may have had side effects causes the list to be read again', () => {
   const held = [one(1), one(2, { secondary: true })];
   const { newAddress, deleteAddress } = messageType;
   expect(applyAddressNotification(held, deleteAddress, encodeAddress(one(1)))).toBeUndefined();

@@ -5,7 +5,7 @@ import { cacheTables, type Tables } from '../../../src/io/netlink/cached-tables.
 import { encodeRequest, messageType } from '../../../src/io/netlink/messages.ts';
 import type { Libc } from '../../../src/io/system/libc.ts';
 
-/** What the kernel has announced and nobody has read. */
+/** The notifications that have not been read yet. */
 let notices: (Uint8Array | 'ENOBUFS')[];
 let reads: string[];
 let tables: Tables;
@@ -54,7 +54,7 @@ const askAll = (): void => {
   tables.routes('ipv4');
 };
 
-it('asks the kernel once, as long as nothing has changed', () => {
+it('queries the kernel only once while nothing changes', () => {
   askAll();
   askAll();
   expect(reads).toEqual(['links', 'addresses', 'routes']);
@@ -64,7 +64,7 @@ it.each([
   ['an address', [messageType.newAddress], ['addresses', 'routes']],
   ['a deleted route', [messageType.deleteRoute], ['routes']],
   ['a device', [messageType.newLink], ['links', 'addresses', 'routes']],
-])('believes no list any more that %s outdates', (_what, types, again) => {
+])('discards the lists that %s invalidates', (_what, types, again) => {
   askAll();
   reads = [];
   for (const type of types) announce(type);
@@ -72,7 +72,7 @@ it.each([
   expect(reads).toEqual(again);
 });
 
-it('believes nothing after notices were lost', () => {
+it('discards all lists after notifications were lost', () => {
   askAll();
   reads = [];
   notices.push('ENOBUFS');
@@ -80,7 +80,7 @@ it('believes nothing after notices were lost', () => {
   expect(reads).toEqual(['links', 'addresses', 'routes']);
 });
 
-it('has read everything again before somebody waits for it', async () => {
+it('refills the lists in the background after a change', async () => {
   askAll();
   reads = [];
   announce(messageType.newAddress);

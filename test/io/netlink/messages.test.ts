@@ -17,7 +17,7 @@ const address: NetworkAddress = {
   broadcast: bytesOfAddress('192.168.1.255')!,
 };
 
-// The bytes below are those of a little-endian machine; netlink speaks host byte order.
+// Netlink uses host byte order, and the bytes below are those of a little-endian machine.
 describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
   it('adds an IPv4 address with label and broadcast', () => {
     const body = messages.encodeAddress(address);
@@ -32,7 +32,7 @@ describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
     expect(hex(messages.encodeRequest(20, 0x605, 7, body))).toBe(`3c000000140005060700000000000000${hex(body)}`);
   });
 
-  it('adds an IPv6 address without duplicate detection, which would hold it back', () => {
+  it('adds an IPv6 address without duplicate address detection, which would delay it', () => {
     const ipv6: NetworkAddress = {
       index: 2,
       family: 'ipv6',
@@ -79,7 +79,7 @@ describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
     expect(link('fe02', '01000000')).toMatchObject({ ethernet: false });
   });
 
-  it('reads connected and gateway routes, and says which table they are from if not the main one', () => {
+  it('reads connected and gateway routes, with their table if it is not the main one', () => {
     const connected = '02180000 fe02fd01 00000000 08000f00fe000000 08000100c0a80100 0800040002000000';
     expect(messages.decodeRoute(bytes(connected))).toEqual({
       family: 'ipv4',
@@ -124,7 +124,7 @@ describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
     expect(messages.isSourceRoute({ ...route, protocol: 3 })).toBe(false);
   });
 
-  it('writes a route as an administrator does: without a metric, and without a device where the gateway tells', () => {
+  it('encodes an ordinary route without a metric, and without a device if it has a gateway', () => {
     const route: NetworkRoute = {
       family: 'ipv4',
       destination: bytesOfAddress('10.9.0.0')!,
@@ -144,7 +144,7 @@ describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
     expect(messages.errorName(bytes('00000000'))).toBeUndefined();
   });
 
-  it('cuts a datagram into messages and stops at a length that does not fit', () => {
+  it('splits a datagram into messages and stops at an invalid length', () => {
     const one = messages.encodeRequest(24, 0, 1, bytes('0102'));
     const two = messages.encodeRequest(3, 0, 2, bytes(''));
     const padded = Uint8Array.from([...one, 0, 0, ...two]);
@@ -156,7 +156,7 @@ describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
   });
 });
 
-it('takes any bytes without harm', () => {
+it('never throws on arbitrary bytes', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (input) => {
       messages.decodeMessages(input);

@@ -1,4 +1,4 @@
-/** What every implementation of the network events port must do; the real one in a network namespace of this process. */
+/** The contract of the network watch port. The real adapter runs in a network namespace of this process. */
 import { execFileSync } from 'node:child_process';
 import { afterEach, describe, expect, it } from 'vitest';
 import { cableOf } from '../../../src/core/network/cable.ts';
@@ -10,7 +10,7 @@ import { createFakeNetworkWatch } from '../../fakes/fake-network-watch.ts';
 import { enterOwnNetwork } from '../../own-network.ts';
 import { soon } from '../../soon.ts';
 
-/** A machine with a device `eth0`, to which things happen. */
+/** A machine with a device `eth0` that the test can change. */
 interface Machine {
   readonly watch: NetworkWatch;
   cable(isIn: boolean): void;
@@ -72,7 +72,7 @@ describe.each([
     return view === undefined || device === undefined ? undefined : cableOf(view, device);
   };
 
-  it.skipIf(isReal && !isApart)('tells when a cable is pulled and when it is back', async () => {
+  it.skipIf(isReal && !isApart)('reports the loss and the return of the carrier', async () => {
     const first = open();
     if (cable(first) !== 'connected') await soon(() => expect(cable(views.at(-1))).toBe('connected'));
     machine.cable(false);
@@ -81,7 +81,7 @@ describe.each([
     await soon(() => expect(cable(views.at(-1))).toBe('connected'));
   });
 
-  it.skipIf(isReal && !isApart)('tells of addresses that come and go, of both families', async () => {
+  it.skipIf(isReal && !isApart)('reports added and removed addresses of both families', async () => {
     open();
     const known = (): readonly string[] => views.at(-1)?.addresses.map(({ address }) => address) ?? [];
     machine.address('add', '10.1.2.3/24');
@@ -92,7 +92,7 @@ describe.each([
     expect(known()).toContain('fd00::5');
   });
 
-  it.skipIf(isReal && !isApart)('says nothing after it was closed', async () => {
+  it.skipIf(isReal && !isApart)('reports nothing after it was closed', async () => {
     open();
     machine.watch.close();
     const before = views.length;
@@ -103,12 +103,12 @@ describe.each([
 });
 
 describe.skipIf(!isApart)('network events over netlink', () => {
-  it('know everything again after more changes than the kernel could keep for them', async () => {
+  it('catch up after the notification buffer has overflowed', async () => {
     const machine = realMachine({});
     const views: NetworkView[] = [];
     machine.watch.open((view) => void views.push(view));
     try {
-      // One process, one write: nothing is read meanwhile.
+      // One process makes all changes in one batch, so that no notification is read in between.
       const lines = Array.from({ length: 600 }, (_, at) => `address add 10.${1 + (at >> 8)}.${at & 255}.1/32 dev eth0`);
       execFileSync('ip', ['-batch', '-'], { input: lines.join('\n') });
       await soon(() =>
@@ -122,7 +122,7 @@ describe.skipIf(!isApart)('network events over netlink', () => {
     }
   });
 
-  it('are not asked for again while nothing happens', async () => {
+  it('cause no polling while nothing changes', async () => {
     let questions = 0;
     const native = libc()!;
     const counting = {

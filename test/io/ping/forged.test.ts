@@ -1,10 +1,10 @@
-/** Answers that no question of ours brought do not count, whoever sends them. */
+/** An echo reply that does not match one of our requests must not count. */
 import { describe, expect, it, vi } from 'vitest';
 import { createPing } from '../../../src/io/ping/ping.ts';
 import { intBytes, type Libc, linux } from '../../../src/io/system/libc.ts';
 import type { Ping } from '../../../src/ports/ping.ts';
 
-/** A kernel with one raw ICMP socket: what is sent is noted, and what is to be received is put in by the test. */
+/** A fake kernel with one raw ICMP socket. It records sent packets, and the test supplies the received ones. */
 function fakeKernel(): { readonly native: Libc; readonly sent: Uint8Array[]; readonly inbox: Uint8Array[] } {
   const sent: Uint8Array[] = [];
   const inbox: Uint8Array[] = [];
@@ -48,7 +48,7 @@ describe('an echo reply', () => {
     readonly answers: string[];
     readonly ping: Ping;
     readonly request: Uint8Array;
-    /** The next question looks at the socket first. */
+    /** Sends another request, which first reads the socket. */
     readonly look: () => void;
   }
 
@@ -62,7 +62,7 @@ describe('an echo reply', () => {
     return { ...kernel, answers, ping, request, look: () => ping.send([]) };
   }
 
-  it('counts when it is the answer to the question', () => {
+  it('counts if it matches the request', () => {
     const { inbox, answers, request, look, ping } = asked();
     inbox.push(replyTo(request, [10, 0, 0, 1]));
     look();
@@ -91,7 +91,7 @@ describe('an echo reply', () => {
     ping.close();
   });
 
-  it('does not count when it was cut', () => {
+  it('does not count if it is truncated', () => {
     const { inbox, answers, request, look, ping } = asked();
     inbox.push(replyTo(request, [10, 0, 0, 1]).slice(0, -1));
     look();
@@ -107,7 +107,7 @@ describe('an echo reply', () => {
     ping.close();
   });
 
-  it('is read without harm whatever it is', () => {
+  it('never causes an exception, whatever its bytes', () => {
     const { inbox, answers, look, ping } = asked();
     for (let length = 0; length < 64; length++) inbox.push(new Uint8Array(length).fill(0x4f));
     look();
@@ -124,7 +124,7 @@ describe('an echo reply', () => {
     expect(timers).toBe(0);
   });
 
-  it('uses a new token for every question', () => {
+  it('needs a new token for every request', () => {
     const { sent, ping } = asked();
     ping.send([target]);
     expect(sent).toHaveLength(2);

@@ -1,4 +1,4 @@
-/** What every implementation of the ping port must do; runs on real sockets (loopback), the ping command, and the twin. */
+/** The contract of the ping port. It runs on real sockets (loopback), on the ping command, and on the fake. */
 import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { PingTarget } from '../../../src/core/config/configuration.ts';
@@ -7,7 +7,7 @@ import type { Ping } from '../../../src/ports/ping.ts';
 import { createFakePing } from '../../fakes/fake-ping.ts';
 import { soon } from '../../soon.ts';
 
-/** One answers. The other is of a class that nobody may use. */
+/** The first address replies. The second is from a reserved range. */
 const here: PingTarget = { address: '127.0.0.1', family: 4 };
 const here6: PingTarget = { address: '::1', family: 6 };
 const nobody: PingTarget = { address: '240.0.0.1', family: 4 };
@@ -40,7 +40,7 @@ describe.each(implementations)('ping port: $name', ({ name, make }) => {
     return { ping, answers };
   }
 
-  it('tells of an address that answers', async () => {
+  it('reports an address that replies', async () => {
     const { ping, answers } = open(here);
     ping.send([here]);
     await soon(() => expect(answers).toEqual(['127.0.0.1']));
@@ -52,19 +52,19 @@ describe.each(implementations)('ping port: $name', ({ name, make }) => {
     await soon(() => expect(answers).toEqual(['::1']));
   });
 
-  it('may be asked about an address that it was not opened for', async () => {
+  it('accepts a target that was not passed to open', async () => {
     const { ping, answers } = open(here);
     ping.send([here6]);
     await soon(() => expect(answers).toEqual(['::1']));
   });
 
-  it('says nothing of an address where nobody is', async () => {
+  it('reports nothing for an address that does not reply', async () => {
     const { ping, answers } = open(nobody, here);
     ping.send([nobody, here]);
     await soon(() => expect(answers).toEqual(['127.0.0.1']));
   });
 
-  it('tells of each question once', async () => {
+  it('reports one reply per request', async () => {
     const { ping, answers } = open(here);
     ping.send([here]);
     await soon(() => expect(answers).toHaveLength(1));

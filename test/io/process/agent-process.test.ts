@@ -34,7 +34,10 @@ function begin(text: string, more: Partial<AgentCommand> = {}): ReturnType<typeo
   });
 }
 
-/** An agent that notes its child and goes on for longer than it may. A busy machine gets more time, until it has come so far. */
+/**
+ * Runs an agent that records its child's ID and exceeds its timeout. On a busy machine it is repeated with more time,
+ * until it has recorded the ID.
+ */
 async function tooLong(text: string, killAfterMs?: number): Promise<ProcessResult> {
   for (let timeoutMs = 200; ; timeoutMs *= 3) {
     const end = await shell(text, { timeoutMs, ...(killAfterMs === undefined ? {} : { killAfterMs }) });
@@ -67,11 +70,11 @@ it('gives an agent nothing but its own environment, no input, no terminal, and a
   expect((end as { output: string }).output).not.toContain('tty');
 });
 
-it('says by which signal an agent ended', async () => {
+it('reports the signal that ended an agent', async () => {
   expect(await shell('kill -SEGV $$')).toMatchObject({ kind: 'signalled', signal: 'SIGSEGV' });
 });
 
-it('says why an agent could not be run', async () => {
+it('reports why an agent could not be run', async () => {
   const missing = runAgentProcess({
     file: join(directory, 'nothing'),
     args: [],
@@ -136,7 +139,7 @@ it('keeps the beginning and the end of megabytes of output', async () => {
   expect(output).toMatch(/\[\.\.\. \d+ bytes dropped \.\.\.\]/);
 });
 
-it('ends an agent that writes without end at its deadline', async () => {
+it('ends an agent that writes endlessly at its timeout', async () => {
   const end = await shell('exec yes', { timeoutMs: 300 });
   expect(end.kind).toBe('timeout');
   expect((end as { output: string }).output.length).toBeLessThan(66_000);
@@ -145,7 +148,7 @@ it('ends an agent that writes without end at its deadline', async () => {
 it('can be ended at once, with its group', async () => {
   const process = begin('sleep 1000 & echo $! > $WHERE/child; echo ready > $WHERE/ready; wait');
   await until(() => existsSync(join(directory, 'ready')));
-  // The time stands still: a killed process that is slow to get its turn is not taken for one that hangs in the kernel.
+  // The clock is frozen, so that a killed process that is slow to exit is not taken for one that hangs in the kernel.
   const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
   onTestFinished(() => clock.mockRestore());
   process.kill();

@@ -1,4 +1,4 @@
-/** What an agent printed, in the one line that tells why. */
+/** Tests which line of an agent's output is reported as the reason. */
 import { expect, test } from 'vitest';
 import { summarizeOutput } from '../../../src/io/process/output-summary.ts';
 
@@ -21,6 +21,6 @@ test.each([
   expect(summarizeOutput(output, errorOutput)).toContain(words);
 });
 
-test('a program that is called error-something has not failed for that', () => {
+test('does not take a program name that contains "error" for a severity label', () => {
   expect(summarizeOutput('', 'errord started\nlistening\n')).toBe('listening');
 });

@@ -31,7 +31,7 @@ it('announces it by an ARP reply too', () => {
   );
 });
 
-it('asks who has an IPv4 address without a sender address (RFC 5227 section 2.1.1)', () => {
+it('probes an IPv4 address without a sender address (RFC 5227 section 2.1.1)', () => {
   expect(hex(arpProbe(hardware, ipv4))).toBe(
     'ffffffffffff02aabbccddee0806' + '0001080006040001' + '02aabbccddee00000000' + '000000000000c0a80164',
   );
@@ -48,7 +48,7 @@ it('announces an IPv6 address by a neighbour advertisement with the override fla
   expect(verifies(frame)).toBe(true);
 });
 
-it('asks who has an IPv6 address from nobody to its solicited-node group (RFC 4862 section 5.4.2)', () => {
+it('probes an IPv6 address from the unspecified address to its solicited-node group (RFC 4862 section 5.4.2)', () => {
   const frame = neighbourProbe(hardware, ipv6);
   expect(hex(frame.subarray(0, 14))).toBe('3333ff02000302aabbccddee86dd');
   expect(hex(frame.subarray(14, 54))).toBe(
@@ -65,23 +65,23 @@ it('computes the checksum of RFC 1071', () => {
   expect(internetChecksum(Uint8Array.of(0x12))).toBe(~0x1200 & 0xffff);
 });
 
-it('recognises who claims an IPv4 address, in request and reply', () => {
+it('recognises the user of an IPv4 address in a request and in a reply', () => {
   expect(arpSenderUsing(gratuitousArp('reply', stranger, ipv4), ipv4)).toEqual(stranger);
   expect(arpSenderUsing(gratuitousArp('request', stranger, ipv4), ipv4)).toEqual(stranger);
   expect(arpSenderUsing(gratuitousArp('reply', stranger, ipv4), bytesOfAddress('192.168.1.101')!)).toBeUndefined();
   expect(arpSenderUsing(arpProbe(stranger, ipv4), ipv4)).toBeUndefined();
 });
 
-it('recognises who advertises an IPv6 address', () => {
+it('recognises the advertiser of an IPv6 address', () => {
   const message = unsolicitedAdvertisement(stranger, ipv6).subarray(54);
   expect(advertiserOf(message, ipv6)).toEqual(stranger);
   expect(advertiserOf(message, bytesOfAddress('2001:db8::9')!)).toBeUndefined();
   expect(advertiserOf(neighbourProbe(stranger, ipv6).subarray(54), ipv6)).toBeUndefined();
-  // Without the option the sender has no name, yet somebody is there.
+  // Without the option the hardware address is unknown, but the address is still in use.
   expect(advertiserOf(message.subarray(0, 24), ipv6)).toEqual(new Uint8Array(6));
 });
 
-it('takes any bytes from the network without harm', () => {
+it('never throws on arbitrary bytes from the network', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       arpSenderUsing(bytes, ipv4);
@@ -93,11 +93,11 @@ it('takes any bytes from the network without harm', () => {
   expect(advertiserOf(looping, ipv6)).toEqual(new Uint8Array(6));
 });
 
-it('writes hardware addresses as everybody does', () => {
+it('formats hardware addresses with colons', () => {
   expect(hardwareText(hardware)).toBe('02:aa:bb:cc:dd:ee');
 });
 
-/** A packet whose checksum is right sums up to zero together with it. */
+/** The checksum over a packet that includes its correct checksum is zero. */
 function verifies(frame: Uint8Array): boolean {
   const message = frame.subarray(54);
   const pseudo = new Uint8Array(40 + message.length);
@@ -108,13 +108,13 @@ function verifies(frame: Uint8Array): boolean {
   return internetChecksum(pseudo) === 0;
 }
 
-it('takes a probe of somebody else for the same address for a rival, one for another address not', () => {
+it('recognises a competing probe for the same address, but not a probe for another', () => {
   expect(arpSenderProbing(arpProbe(stranger, ipv4), ipv4)).toEqual(stranger);
   expect(arpSenderProbing(arpProbe(stranger, bytesOfAddress('192.168.1.101')!), ipv4)).toBeUndefined();
   expect(arpSenderProbing(gratuitousArp('request', stranger, ipv4), ipv4)).toBeUndefined();
 });
 
-it('tells neighbours that a device which forwards is a router', () => {
+it('sets the router flag for a device that forwards', () => {
   const flags = (router: boolean): number => unsolicitedAdvertisement(hardware, ipv6, router)[54 + 4]!;
   expect([flags(false) & 0x80, flags(true) & 0x80]).toEqual([0, 0x80]);
 });

@@ -1,4 +1,4 @@
-/** Serial lines as pseudo terminals: frames pass whole, two programs do not share one, and a line may come back. */
+/** Tests serial links on pseudo-terminals: framing, exclusive use of a line, and recovery of a lost line. */
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Problem } from '../../../src/core/base/result.ts';
 import { linkId } from '../../../src/core/base/types.ts';
@@ -45,7 +45,7 @@ function open({ network, heard, problems, recovered }: Station): ReturnType<Netw
 const frame = (text: string): Uint8Array => Buffer.from(`>>>\n${text}\n<<<\n`);
 
 describe('the network over serial lines', () => {
-  it('carries frames whole, both ways, whatever comes between them', async () => {
+  it('carries whole frames in both directions, and ignores noise between them', async () => {
     const line = makeLine();
     const [left, right] = line.ends.map(station) as [Station, Station];
     for (const one of [left, right]) expect(await open(one)).toEqual({ ok: true, value: [] });
@@ -59,7 +59,7 @@ describe('the network over serial lines', () => {
     });
   });
 
-  it('does not share a line with another program, and takes it when that has gone', async () => {
+  it('does not share a line with another program, and opens it when that has exited', async () => {
     const line = makeLine();
     const [first, second] = [station(line.ends[0]), station(line.ends[0])];
     await open(first);
@@ -70,7 +70,7 @@ describe('the network over serial lines', () => {
     expect((await open(third)).ok).toBe(true);
   });
 
-  it('says that a line is missing, and which', async () => {
+  it('reports a missing line by name', async () => {
     const absent = station('/dev/pairbeat-no-such-line');
     const opened = await open(absent);
     expect(!opened.ok && opened.problem).toMatchObject({
@@ -88,7 +88,7 @@ describe('the network over serial lines', () => {
     one.network.transmit(one.link.id, frame('a=1'));
   });
 
-  it('loses what would have to wait longer than a second, and says so', async () => {
+  it('drops and reports frames that would wait longer than a second', async () => {
     const line = makeLine();
     const slow = station(line.ends[0]);
     const link: SerialLink = { ...slow.link, baud: 9600 };
@@ -96,7 +96,7 @@ describe('the network over serial lines', () => {
     cleanup.push(() => network.close());
     const reader = { ...slow, network };
     await open(reader);
-    // In one go, so that nobody can have read in between: a second's worth is 960 bytes.
+    // All frames are sent synchronously, so nothing is read in between. A second's worth is 960 bytes.
     for (let count = 0; count < 100; count++) network.transmit(link.id, frame('y'.repeat(900)));
     expect(reader.problems.map(({ code, fields }) => [code, fields['error']])).toEqual([
       ['link-send-failed', 'EAGAIN'],

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createBackoff } from '../../../src/io/system/backoff.ts';
 
-it('doubles after the free setbacks, stops at its limit, and starts again after a quiet period', () => {
+it('doubles after the uncounted failures, stops at its limit, and is reset after a quiet period', () => {
   let nowMs = 0;
   const backoff = createBackoff({ none: 0, first: 100, most: 500, free: 2, quietMs: 1000 }, () => nowMs);
   const afterSetback = (): number => {

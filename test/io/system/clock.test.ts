@@ -28,7 +28,7 @@ describe('clock', () => {
     }
   });
 
-  it('falls back to the monotonic clock without native calls, or when the kernel refuses, and says so', () => {
+  it('falls back to the monotonic clock without native calls or if the kernel refuses, and reports that', () => {
     const refusing = { ...libc()!, clockGettime: () => -1 };
     for (const clock of [createClock(null), createClock(refusing)]) {
       expect(clock.source).toBe('monotonic');
@@ -52,7 +52,7 @@ describe('clock', () => {
     }
   });
 
-  it('tells the wall clock in whole seconds', () => {
+  it('returns the wall clock in whole seconds', () => {
     const { wallSeconds } = createClock();
     const before = Math.floor(Date.now() / 1000);
     const seconds = wallSeconds();

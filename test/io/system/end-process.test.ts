@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 const built = pathToFileURL(join(import.meta.dirname, '../../../dist/src/io/system/end-process.js')).href;
 
 describe('a process that must end', () => {
-  it('ends with its code, and no exit handler can keep it', () => {
+  it('exits with its code, without running exit handlers', () => {
     const program = `
       import { endProcess } from ${JSON.stringify(built)};
       process.on('exit', () => { process.stdout.write('a handler ran'); });

@@ -35,12 +35,12 @@ describe.each(Object.entries(vectors))('%s', (name, vector) => {
   const method = name as keyof typeof vectors;
   const [key, nonce, clear] = [bytes(vector.key), bytes(vector.nonce), bytes(vector.clear)];
 
-  it('seals as its specification says', () => {
+  it('encrypts as its specification defines', () => {
     expect(hex(nodeHashes.seal(method, key, nonce, bytes(vector.plain), clear))).toBe(vector.sealed);
     expect(hex(nodeHashes.open(method, key, nonce, bytes(vector.sealed), clear))).toBe(vector.plain);
   });
 
-  it('opens nothing of which one bit was changed, nor what is too short for a tag', () => {
+  it('decrypts neither data with a changed bit nor data that is too short for a tag', () => {
     for (let at = 0; at < vector.sealed.length / 2; at++) {
       const changed = bytes(vector.sealed);
       changed[at]! ^= 1 << (at % 8);
@@ -58,7 +58,7 @@ it('derives keys as RFC 5869 does (test case 3)', () => {
   const expected = '8da4e775a563c18f715f802a063c5a31b8a11f5c5ee1879ec3454e5f3c738d2d9d201395faa4b61a96c8';
   const secret = '\u000b'.repeat(22);
   expect(hex(nodeHashes.derive(secret, new Uint8Array(0), 42))).toBe(expected);
-  // And says the same when it is asked again, also after many other questions.
+  // The result stays the same after many other derivations have passed through the cache.
   for (let number = 0; number < 200; number++) nodeHashes.derive(secret, Uint8Array.of(number), 42);
   expect(hex(nodeHashes.derive(secret, new Uint8Array(0), 42))).toBe(expected);
 });

@@ -18,7 +18,7 @@ function process(liveMb: number) {
   return { heap, worked };
 }
 
-it('gives back what a burst has left a second after its end, and not while it lasts', () => {
+it('collects garbage one second after a burst of work, and not during it', () => {
   const { heap, worked } = process(8);
   for (let task = 0; task < 10; task += 1) {
     heap.takenMb += 1;
@@ -30,7 +30,7 @@ it('gives back what a burst has left a second after its end, and not while it la
   expect(heap.takenMb).toBe(8);
 });
 
-it('does not collect for a small task, nor again for what has come to stay', () => {
+it('does not collect after a small task, nor repeatedly for memory that stays in use', () => {
   const { heap, worked } = process(8);
   const after = (changes: Partial<typeof heap>): number => {
     Object.assign(heap, changes);

@@ -1,11 +1,11 @@
-/** A run directory that belonged to somebody else is taken over before anybody in it is talked to. */
+/** A run directory of another user must be taken over before any socket in it is used. */
 import { chownSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { prepareRunDirectory } from '../../../src/io/system/listen.ts';
 import { temporaryDirectory } from '../../cli/fake-daemon.ts';
 
-it.runIf(process.geteuid?.() === 0)('removes what another user left there, and keeps what is ours', () => {
+it.runIf(process.geteuid?.() === 0)('removes the files of another user, and keeps those of this user', () => {
   const directory = temporaryDirectory();
   const path = (name: string): string => join(directory, name);
   try {

@@ -108,7 +108,7 @@ it('gives the priority back to a quiet process on a loaded machine', () => {
   expect(inDaemon.suspended()).toEqual([]);
 });
 
-it('ends the alarm about an agent host that has ended', () => {
+it('clears the alarm about an agent host that has exited', () => {
   pass(5, hostPid, { cpu: 1 });
   processes.delete(hostPid);
   inDaemon.check();

@@ -1,4 +1,4 @@
-/** Never with the real ways: what they do cannot be undone. */
+/** These tests always use fake methods, because the real ones would reboot the machine. */
 import { expect, it } from 'vitest';
 import { rebootMachine } from '../../../src/io/system/reboot.ts';
 
@@ -7,13 +7,13 @@ const ways = (system: string | 0 | undefined, namespace = 'pid:[4026531836]') =>
   return { system: () => system, namespace: () => namespace, trigger: () => void triggered.push('b'), triggered };
 };
 
-it('asks the kernel, and that is all when it agrees', () => {
+it('only calls reboot(2) if that succeeds', () => {
   const one = ways(0);
   expect(rebootMachine(one).ok).toBe(true);
   expect(one.triggered).toEqual([]);
 });
 
-it('goes by sysrq where the call is refused or missing', () => {
+it('uses sysrq if the call is refused or unavailable', () => {
   for (const refused of ['EPERM', undefined]) {
     const one = ways(refused);
     expect(rebootMachine(one).ok).toBe(true);
@@ -21,13 +21,13 @@ it('goes by sysrq where the call is refused or missing', () => {
   }
 });
 
-it('never restarts the machine underneath a container', () => {
+it('never reboots the machine that hosts a container', () => {
   const one = ways('EPERM', 'pid:[4026532300]');
   expect(rebootMachine(one)).toMatchObject({ problem: { code: 'reboot-failed', fields: { reason: 'EPERM' } } });
   expect(one.triggered).toEqual([]);
 });
 
-it('says why when nothing works', () => {
+it('reports the reason if no method works', () => {
   const trigger = () => {
     throw Object.assign(new Error('no'), { code: 'EROFS' });
   };

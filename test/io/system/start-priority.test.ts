@@ -1,11 +1,11 @@
-/** A process of ours that starts goes before ordinary ones, and what it starts does not. */
+/** A starting Pairbeat process has priority over ordinary ones, but its children do not. */
 import { execFile } from 'node:child_process';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 
-/** Of itself and a child, at each stage. */
+/** A program that prints its own nice value and that of a child at each stage. */
 const program = (source: string): string => `
 import { execFileSync } from 'node:child_process';
 import { getPriority } from 'node:os';
@@ -18,7 +18,7 @@ slowDown();
 console.log(getPriority(), child());
 `;
 
-it('until it slows down', async ({ skip }) => {
+it('until its nice value is restored', async ({ skip }) => {
   if (process.getuid?.() !== 0 || getPriority() !== 0) skip('only root may go before others');
   const source = join(import.meta.dirname, '../../../src/io/system/start-priority.ts');
   const argv = ['--import', 'tsx', '--input-type=module', '--eval', program(source)];

@@ -6,7 +6,7 @@ const link = linkId('bcast/eth0');
 const missing = { code: 'device-missing', fields: { device: 'eth0' } };
 
 describe('health of a link', () => {
-  it('says nothing while everything works', () => {
+  it('reports nothing while everything works', () => {
     const { health, said } = setUp();
     health.opened(undefined);
     for (let count = 0; count < 10; count += 1) health.sent(undefined);
@@ -33,7 +33,7 @@ describe('health of a link', () => {
     expect(said).toEqual(['0 link-send-failed ENOBUFS lost 1', '0 link-send-failed ENETDOWN lost 3']);
   });
 
-  it('is well again after a second without a failure, not after each datagram that gets through', () => {
+  it('recovers after a second without a failure, and not after each successful datagram', () => {
     const { health, said, at } = setUp();
     for (let tenth = 0; tenth < 10; tenth += 1) {
       at(tenth / 10);

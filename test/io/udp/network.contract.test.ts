@@ -1,4 +1,4 @@
-/** What every implementation of the network port must do; runs on real UDP sockets (loopback) and on the twin. */
+/** The contract of the network port. It runs on real UDP sockets (loopback) and on the fake. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterEach, describe, expect, it } from 'vitest';
@@ -73,7 +73,7 @@ describe.each(implementations)('network port: $name', ({ makePair }) => {
     expect(leftSaw.texts()).toEqual(['to the left']);
   });
 
-  it('hands over everything that had arrived before it says that it is drained', async () => {
+  it('delivers every datagram that had arrived before it reports that it is drained', async () => {
     const { left, right, rightSaw } = await connect();
     const sent = Array.from({ length: 100 }, (_, number) => `datagram ${number}`);
     for (const each of sent) left.transmit(link, text(each));
@@ -96,7 +96,7 @@ describe.each(implementations)('network port: $name', ({ makePair }) => {
     expect(rightSaw.texts()).toEqual(['', 'after the empty one', 'drained']);
   });
 
-  it('leaves the bytes it handed over alone', async () => {
+  it('does not modify the bytes that it has delivered', async () => {
     const { left, right, rightSaw } = await connect();
     left.transmit(link, text('first'));
     left.transmit(link, text('other'));
@@ -113,7 +113,7 @@ describe.each(implementations)('network port: $name', ({ makePair }) => {
     expect(leftSaw.problems).toEqual([{ code: 'link-send-failed', fields: { link, error: 'EMSGSIZE', lost: 1 } }]);
   });
 
-  it('refuses a link that is not configured as a broken invariant', async () => {
+  it('treats a link that is not configured as a broken invariant', async () => {
     const { left } = await connect();
     expect(() => left.transmit(linkId('ucast/eth9/192.0.2.1'), text('x'))).toThrow(/not configured/);
   });
@@ -127,7 +127,7 @@ describe.each(implementations)('network port: $name', ({ makePair }) => {
   });
 });
 
-/** Records what a network said, in order. */
+/** Records the callbacks of a network, in order. */
 class Seen {
   readonly datagrams: { readonly link: LinkId; readonly text: string; readonly source: string }[] = [];
   readonly bytes: Uint8Array[] = [];
@@ -176,7 +176,7 @@ function text(content: string): Uint8Array {
   return new TextEncoder().encode(content);
 }
 
-/** Both are held until both are known, so that they differ. */
+/** Both ports stay bound until both are known, so that they differ. */
 async function twoFreePorts(): Promise<[number, number]> {
   const sockets = [createSocket('udp4').bind(0, '127.0.0.1'), createSocket('udp4').bind(0, '127.0.0.1')] as const;
   await Promise.all(sockets.map((socket) => once(socket, 'listening')));

@@ -1,4 +1,7 @@
-/** Real sockets on the loopback device, and a C library that misbehaves where the kernel of this machine would not. */
+/**
+ * Tests with real sockets on the loopback device. A wrapped C library injects the errors that this kernel would not
+ * produce.
+ */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { afterEach, describe, expect, it, vi } from 'vitest';
@@ -26,7 +29,7 @@ describe('UDP network', () => {
     expect(texts.sort()).toEqual(links.map(({ id }) => `${id}: ${id}`).sort());
   });
 
-  it('leaves it to the kernel to throw away what begins as no packet does, and says how much that was', async () => {
+  it('lets the kernel drop datagrams that do not begin like a packet, and reports their number', async () => {
     const links = linksOn(await freePort());
     const { network, texts } = await start(links, { starts: ['###\n', '@@@\n'] });
     for (const { id } of links) {
@@ -59,7 +62,7 @@ describe('UDP network', () => {
     });
   });
 
-  it('says when another program has the port', async () => {
+  it('reports a port that another program uses', async () => {
     const holder = createSocket('udp4').bind(0);
     await once(holder, 'listening');
     const { opened, problems } = await attempt(linksOn(holder.address().port).slice(0, 1));
@@ -68,7 +71,7 @@ describe('UDP network', () => {
     expect(problems.map(({ code }) => code)).toEqual(['port-in-use']);
   });
 
-  it('works on with the links that open, and reports those that do not', async () => {
+  it('continues with the links that open, and reports those that do not', async () => {
     const [good] = linksOn(await freePort());
     const bad: DatagramLink = { id: linkId('bcast/pbnone0'), kind: 'bcast', device: 'pbnone0', port: 694 };
     const { network, texts, problems } = await start([bad, good!]);
@@ -99,7 +102,7 @@ describe('UDP network', () => {
     expect(texts).toEqual([`${ucast!.id}: still works`]);
   });
 
-  it('lets go of a device that vanishes and takes it up again when it is back', async () => {
+  it('closes the sockets of a device that vanishes, and reopens them when it is back', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const links = linksOn(await freePort()).slice(0, 2);
     const device = { present: true, index: 0 };
@@ -119,7 +122,7 @@ describe('UDP network', () => {
     expect(seen.recovered.sort()).toEqual(links.map(({ id }) => id).sort());
   });
 
-  it('makes new sockets for a device that was made anew under its old name', async () => {
+  it('opens new sockets for a device that was re-created under its old name', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     const [ucast] = linksOn(await freePort());
     const device = { present: true, index: 0, binds: 0 };
@@ -137,7 +140,7 @@ describe('UDP network', () => {
     expect(seen.texts).toEqual([`${ucast!.id}: works`]);
   });
 
-  it('says that it cannot work without native calls', async () => {
+  it('reports that it cannot work without native calls', async () => {
     const { opened } = await attempt(linksOn(694), { native: undefined });
     expect(opened).toMatchObject({ ok: false, problem: { code: 'native-calls-unavailable' } });
   });

@@ -12,7 +12,7 @@ describe('receiving sockets for the configured links', () => {
     }
   });
 
-  it('is one for several ucast links on a device, and the source address tells the link', () => {
+  it('is one for several ucast links on a device, and the source address identifies the link', () => {
     const links = [ucast('192.168.1.8'), ucast('192.168.1.9')];
     const [plan, ...others] = planReceivers(links);
     expect(others).toEqual([]);
@@ -20,7 +20,7 @@ describe('receiving sockets for the configured links', () => {
     expect(linkOfDatagram(plan!, '192.168.1.8')).toBe(links[0]);
   });
 
-  it('counts a source that no ucast link names for the first one', () => {
+  it('assigns an unknown source address to the first ucast link', () => {
     const links = [ucast('192.168.1.8'), ucast('192.168.1.9')];
     expect(linkOfDatagram(planReceivers(links)[0]!, '192.168.1.77')).toBe(links[0]);
   });

@@ -17,7 +17,7 @@ const long = `process::/usr/bin/java::-cp::${'/opt/shop/lib/part.jar:'.repeat(12
 it.each([
   ['that differ at the end of a long line', `${long}::Orders`, `${long}::Invoices`],
   ['that differ in a sign only', 'process::/srv/shop/run', 'process::/srv/shop_run'],
-])('keeps the notes of two resources apart %s', (_, one, other) => {
+])('uses separate state files for two resources %s', (_, one, other) => {
   noteOf(one).write('100.1');
   expect(noteOf(other).read()).toBeUndefined();
   noteOf(other).erase();

@@ -43,7 +43,7 @@ it('does not configure an address once its start was cancelled while it waited f
   expect(network.addresses).toEqual([]);
 });
 
-it('does not configure an address either when a slow command was under way as the start was cancelled', async () => {
+it('does not configure an address if the start was cancelled during a slow command', async () => {
   const { network, runner } = setUp();
   const links = network.net.links();
   let answer: () => void = () => undefined;
@@ -58,13 +58,13 @@ it('does not configure an address either when a slow command was under way as th
   expect(network.addresses).toEqual([]);
 });
 
-it('ends a start at its deadline, and keeps it from configuring later', async () => {
+it('ends a start at its timeout, and prevents it from configuring the address later', async () => {
   const { network, runner } = setUp();
   expect(await runner.run(operation('start', { careful: true, timeoutMs: 30 }))).toMatchObject({ outcome: 'timeout' });
   expect(network.addresses).toEqual([]);
 });
 
-it('announces no more after a stop', async () => {
+it('stops announcing after a stop', async () => {
   vi.useFakeTimers();
   try {
     const { network, runner } = setUp();
@@ -79,7 +79,7 @@ it('announces no more after a stop', async () => {
   }
 });
 
-it('lets probes and periodic announcements leave the burst of a start alone', async () => {
+it('does not cancel the repeated announcements of a start for a probe or a periodic announcement', async () => {
   vi.useFakeTimers();
   try {
     const { network, runner } = setUp();
@@ -92,7 +92,7 @@ it('lets probes and periodic announcements leave the burst of a start alone', as
   }
 });
 
-it('reports who else answers, with the operation that started it', async () => {
+it('reports an address conflict together with the start operation', async () => {
   vi.useFakeTimers();
   try {
     const { network, runner, conflicts } = setUp();
@@ -105,14 +105,14 @@ it('reports who else answers, with the operation that started it', async () => {
   }
 });
 
-it('knows that a refused start left nothing behind', async () => {
+it('reports that a refused start left nothing running', async () => {
   const { network, runner } = setUp();
   network.refuse('netlink-refused');
   expect(await runner.run(operation('start'))).toMatchObject({ outcome: 'failed', gone: true });
 });
 
 it.each(['300.1.1.1/24/eth0', '10.0.0.9/24/eth0/10.0.0.255/x'])(
-  'stops %s, which never can have started, so that one wrong word does not hold the group',
+  'stops %s, which can never have started, so that an invalid entry does not block the group',
   async (word) => {
     const wrong = { written: word, kind: 'script', type: 'IPaddr', args: [word] } as const;
     const { runner } = setUp();
@@ -121,12 +121,12 @@ it.each(['300.1.1.1/24/eth0', '10.0.0.9/24/eth0/10.0.0.255/x'])(
   },
 );
 
-it('does not take an address for gone whose file of OCF parameters is gone', async () => {
+it('does not report an address as stopped if its OCF parameter file is missing', async () => {
   const resource = { written: 'OCF::IPaddr::x', kind: 'ocf', type: 'IPaddr', args: ['x'] } as const;
   expect(await setUp().runner.run(operation('stop', { resource }))).toMatchObject({ outcome: 'failed' });
 });
 
-it('answers "failed" with the reason when the agent itself breaks', async () => {
+it('returns "failed" with the reason if the agent throws', async () => {
   const { network, runner } = setUp();
   network.net.links = () => {
     throw new Error('out of memory');
@@ -138,7 +138,7 @@ it('answers "failed" with the reason when the agent itself breaks', async () => 
   });
 });
 
-it('serves its own types only', () => {
+it('serves only the built-in agent types', () => {
   const { runner } = setUp();
   const of = (type: string) => runner.serves({ resource: { ...operation('start').resource, type } });
   expect(['IPaddr', 'IPaddr2', 'IPv6addr', 'httpd', 'constructor'].map(of)).toEqual([true, true, true, false, false]);
