@@ -159,6 +159,6 @@ function jsonFinding(finding: Finding): object {
 function wrapLines(text: string, columns: number): string {
   return text.replace(/^( *)(.+)\n/gm, (line, indent: string, content: string) => {
     if (line.length - 1 <= columns || /^(\d+ )?\|/.test(content)) return line;
-    return wrap(content, columns, indent || '    ', indent);
+    return wrap(content, columns, indent || '  ', indent);
   });
 }

@@ -39,17 +39,17 @@ function sectionOf(text: string): string {
   return `<h2>${escaped(title.slice(0, -1))}</h2>\n${list}${depth === 0 ? '' : `</li>\n${'</ul>\n</li>\n'.repeat(depth - 1)}</ul>\n`}`;
 }
 
+/** The CSS class of a list item, by the first pattern that matches its text. */
+const itemClasses: readonly (readonly [RegExp, string])[] = [
+  [/\):\t FAILED|UNCLEAN|returned '|could not be/, 'rsc-failed'],
+  [/\):\t (?:Started|Promoted|Unpromoted)/, 'rsc-ok'],
+  [/^OFFLINE/, 'offline'],
+  [/^Online/, 'online'],
+];
+
 function itemOf(text: string): string {
-  const tone = /\):\t FAILED|UNCLEAN|returned '|could not be/.test(text)
-    ? 'rsc-failed'
-    : /\):\t (?:Started|Promoted|Unpromoted)/.test(text)
-      ? 'rsc-ok'
-      : /^OFFLINE/.test(text)
-        ? 'offline'
-        : /^Online/.test(text)
-          ? 'online'
-          : undefined;
-  return tone === undefined ? escaped(text) : `<span class="${tone}">${escaped(text)}</span>`;
+  const name = itemClasses.find(([pattern]) => pattern.test(text))?.[1];
+  return name === undefined ? escaped(text) : `<span class="${name}">${escaped(text)}</span>`;
 }
 
 const references: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };

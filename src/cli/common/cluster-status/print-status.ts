@@ -223,6 +223,9 @@ function notConnected(call: Call, format: Format, { problem }: Extract<Result<ne
 
 /** Prints one line such as `CLUSTER OK: ...`, and returns the exit code of a monitoring plugin. */
 async function printSimpleStatus(call: Call): Promise<number> {
+  const used = ['simple-status', 'one-shot', 'node', 'resource', 'output-to'];
+  for (const { long } of statusOptions)
+    if (call.options.has(long) && !used.includes(long)) call.warn(`--${long} has no effect with --simple-status`);
   const snapshot = await readSnapshot(call);
   if (!snapshot.ok) {
     const { problem } = snapshot;

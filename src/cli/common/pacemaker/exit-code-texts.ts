@@ -2,7 +2,7 @@
  * Pacemaker's name and description for each exit code. They must stay exactly as they are, because scripts compare them
  * in the output of `crm_error -X` and in the `<status>` element of XML output.
  */
-export const exitCodeTexts: ReadonlyMap<number, readonly [name: string, words: string]> = new Map([
+export const exitCodeTexts: ReadonlyMap<number, readonly [name: string, description: string]> = new Map([
   [0, ['CRM_EX_OK', 'OK']],
   [1, ['CRM_EX_ERROR', 'Error occurred']],
   [2, ['CRM_EX_INVALID_PARAM', 'Invalid parameter']],

@@ -59,10 +59,12 @@ export function writeNodes(outline: Outline, nodes: readonly NodeView[]): void {
 
 export function nodeStateText(node: NodeView): string {
   const { online, pending, standby, standbyOnFail, maintenance, unclean, health, running } = node;
-  if (unclean) return `UNCLEAN (${online ? 'online' : pending ? 'pending' : 'offline'})`;
+  if (unclean && online) return 'UNCLEAN (online)';
+  if (unclean) return pending ? 'UNCLEAN (pending)' : 'UNCLEAN (offline)';
   if (pending) return 'pending';
   if (standbyOnFail && online) return 'standby (on-fail)';
-  if (standby) return online ? (running > 0 ? 'standby (with active resources)' : 'standby') : 'OFFLINE (standby)';
+  if (standby && !online) return 'OFFLINE (standby)';
+  if (standby) return running > 0 ? 'standby (with active resources)' : 'standby';
   if (maintenance) return online ? 'maintenance' : 'OFFLINE (maintenance)';
   if (online && health !== 'green') return `online (health is ${health.toUpperCase()})`;
   return online ? 'online' : 'OFFLINE';
@@ -197,11 +199,9 @@ function writeStopped(outline: Outline, clone: CloneView, nodes: readonly NodeVi
   for (const { name } of nodes) {
     if (busy.has(name)) continue;
     const failure = members.map(({ probeFailures }) => probeFailures[name]).find((reason) => reason !== undefined);
-    const label = [clone, ...members].some(({ targetRole }) => /^stopped$/i.test(targetRole ?? ''))
-      ? 'Stopped (disabled)'
-      : failure === undefined
-        ? 'Stopped'
-        : `Stopped (${failure})`;
+    const isDisabled = [clone, ...members].some(({ targetRole }) => /^stopped$/i.test(targetRole ?? ''));
+    const cause = isDisabled ? 'disabled' : failure;
+    const label = cause === undefined ? 'Stopped' : `Stopped (${cause})`;
     reasons.set(label, [...(reasons.get(label) ?? []), name]);
   }
   for (const [label, names] of [...reasons].sort(([left], [right]) => (left < right ? -1 : 1)))

@@ -82,12 +82,9 @@ export async function forceOnThisNode(
   const isBeingProbed = primitive?.pending === 'monitor';
   const isClone = cluster.view.resources.some((top) => top.kind === 'clone' && top.child === id);
   if ((elsewhere !== undefined || unknown !== undefined || isBeingProbed) && !(isClone && action === 'start')) {
-    const why =
-      elsewhere !== undefined
-        ? `it is running on ${elsewhere}`
-        : unknown !== undefined
-          ? `the state of ${unknown} is unknown`
-          : 'it is still being probed';
+    let why = 'it is still being probed';
+    if (elsewhere !== undefined) why = `it is running on ${elsewhere}`;
+    else if (unknown !== undefined) why = `the state of ${unknown} is unknown`;
     call.printError(`${call.name}: Refusing to ${action} ${id} here: ${why}`);
     return call.fail(exitCodes.unsafe);
   }

@@ -28,7 +28,7 @@ export function addReloadKeys(program: Command, session: Session): void {
     const numbers = accepts.map(({ index }) => index).join(', ');
     const now = dryRun ? 'would sign' : 'signs';
     const text = () =>
-      `${changed ? '' : 'Nothing has changed: '}${changed ? 'This' : 'this'} node ${now} with key ${signsWith} and accepts ${numbers}.\n`;
+      `${changed ? 'This' : 'Nothing has changed: this'} node ${now} with key ${signsWith} and accepts ${numbers}.\n`;
     session.finish(succeed(invocation, { keys: answer.value, dryRun: dryRun === true }, text));
   });
 }

@@ -12,7 +12,7 @@ import { type CommonOptions, directoriesOf, type Session, withCommonOptions } fr
 /** The exit codes from the Monitoring Plugins guidelines. */
 const plugin = { ok: 0, warning: 1, critical: 2, unknown: 3 } as const;
 
-const verdicts: Readonly<Record<Health['state'], readonly [word: string, code: number]>> = {
+const verdicts: Readonly<Record<Health['state'], readonly [label: string, code: number]>> = {
   ok: ['OK', plugin.ok],
   degraded: ['WARNING', plugin.warning],
   down: ['CRITICAL', plugin.critical],
