@@ -142,8 +142,8 @@ describe('the explanation of why a resource does not run', () => {
       },
       /failed 3 times on node1, and 3 are allowed.*never/,
     ],
-  ])('%s', (_, written, words) => {
-    expect(why('vip', written)).toMatch(words);
+  ])('%s', (_, written, expected) => {
+    expect(why('vip', written)).toMatch(expected);
   });
 
   it('covers groups and clones too, down to the root cause', () => {
