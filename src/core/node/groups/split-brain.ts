@@ -127,7 +127,7 @@ function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStat
 
 /**
  * Returns whether a peer behind a one-way link runs the group too. A peer that was restarted, or believes us to be off,
- * sends no reports addressed to us, but we still receive them (`overheard`). It can notice that we yielded only because
+ * sends no reports addressed to us, but we still receive them (`latestReport`). It can notice that we yielded only because
  * no other machine answers for the address any more.
  */
 function isHeldBehindOneWayLink(state: NodeState, group: GroupState): boolean {

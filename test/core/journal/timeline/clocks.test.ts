@@ -70,7 +70,7 @@ describe('two clocks compared by messages', () => {
     }
   });
 
-  it('are taken from the wall, and that is sent, when messages went one way only', () => {
+  it('fall back to the wall clocks when messages went in one direction only', () => {
     const { ours, theirs } = pair(0, 0, [100, 100]);
     const oneWay = { ...ours, received: [] };
     const shifted = { ...theirs, segment: { ...theirs.segment, wallSeconds: 1003 } };
