@@ -45,7 +45,7 @@ import { groupsLeftRunning, isLeftRunning, markLeftRunning } from './guardian/le
 import { createWatchdog } from './guardian/watchdog.ts';
 import { createHostLog } from './host-log.ts';
 import { createHostPriority } from './host-priority.ts';
-import { createCallStore, storedStopPlan } from './inventory/call-store.ts';
+import { createCallStore, storedStopOrder } from './inventory/call-store.ts';
 import { createInventory } from './inventory/inventory.ts';
 import { type InheritedInventory, takeOverFromPredecessor } from './inventory/predecessor.ts';
 import { createFailfast } from './respawn/failfast.ts';
@@ -252,7 +252,7 @@ function serve(
       case 'hello':
         // Any running attempt belongs to a daemon that this one replaces.
         fencer.endAll();
-        formerOrder = storedStopPlan(files.calls);
+        formerOrder = storedStopOrder(files.calls);
         settings = withFormerCalls(message.settings);
         mkdirSync(settings.agentStateDir, { recursive: true });
         sender.daemonConnected(message.voice);

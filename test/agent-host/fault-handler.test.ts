@@ -4,18 +4,18 @@ import { handleUncaughtErrors } from '../../src/agent-host/fault-handler.ts';
 
 let source: EventEmitter;
 let deeds: string[];
-let letGo: (done: () => void) => void;
+let releaseAll: (done: () => void) => void;
 
 beforeEach(() => {
   vi.useFakeTimers();
   source = new EventEmitter();
   deeds = [];
-  letGo = () => undefined;
+  releaseAll = () => undefined;
   handleUncaughtErrors(source, {
     log: (level, { code, fields }) => void deeds.push(`${level} ${code}: ${String(fields['reason']).slice(0, 14)}`),
     releaseAll(done) {
       deeds.push('let go');
-      letGo(done);
+      releaseAll(done);
     },
     releaseTimeoutMs: () => 1000,
     exit: (code) => void deeds.push(`exit ${code}`),
@@ -29,7 +29,7 @@ it.each(['uncaughtException', 'unhandledRejection'])(
   'logs an %s and releases the resources before it exits',
   (event) => {
     let done: () => void = () => undefined;
-    letGo = (whenDone) => {
+    releaseAll = (whenDone) => {
       done = whenDone;
     };
     source.emit(event, new Error('broken'));
@@ -46,7 +46,7 @@ it('exits if the release never finishes', () => {
 });
 
 it('releases only once despite further errors, and exits if they do not stop', () => {
-  letGo = () => {
+  releaseAll = () => {
     throw new Error('second');
   };
   source.emit('uncaughtException', new Error('first!'));

@@ -18,7 +18,7 @@ import { soon } from '../soon.ts';
 const terms = { deadtimeMs: 600_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
 const nothing = () => undefined;
 const handlers = { result: nothing, lost: nothing, ready: nothing, guardianActed: nothing };
-const greeting = { type: 'hello', version: hostProtocolVersion, hello: emptyHello };
+const helloMessage = { type: 'hello', version: hostProtocolVersion, hello: emptyHello };
 let directory = '';
 let afterwards: (() => void)[] = [];
 
@@ -45,11 +45,11 @@ function connect(hostEntry = '/nonexistent', deadtimeMs = terms.deadtimeMs) {
  * daemon has sent.
  */
 async function playHost(messages: object[], first: () => void = nothing): Promise<string[]> {
-  const heard: string[] = [];
+  const received: string[] = [];
   const server = createServer((socket) => {
-    const number = heard.push('') - 1;
+    const number = received.push('') - 1;
     socket.on('error', nothing);
-    socket.on('data', (bytes) => (heard[number] += String(bytes)));
+    socket.on('data', (bytes) => (received[number] += String(bytes)));
     socket.once('data', () => {
       first();
       socket.write(messages.map((message) => `${JSON.stringify(message)}\n`).join(''));
@@ -57,7 +57,7 @@ async function playHost(messages: object[], first: () => void = nothing): Promis
   });
   await new Promise<void>((resolve) => void server.listen(hostFiles(directory).socket, resolve));
   afterwards.push(() => server.close());
-  return heard;
+  return received;
 }
 
 /** The real host, which stops at its first connection if the condition holds at its start. */
@@ -73,18 +73,18 @@ const hostThatHangs = (condition: string) => `import { appendFileSync, existsSyn
   await import('${builtHostEntry}');`;
 
 test('the daemon acknowledges a guardian action that arrives together with the hello', async () => {
-  const heard = await playHost([greeting, { type: 'guardianActed', inventory: [] }]);
+  const received = await playHost([helloMessage, { type: 'guardianActed', inventory: [] }]);
   await connect();
-  await soon(() => expect(heard[0]).toContain('"guardianSeen"'));
+  await soon(() => expect(received[0]).toContain('"guardianSeen"'));
 });
 
 test('a daemon that stalled while it waited for the hello does not kill the host', async () => {
-  const heard = await playHost(
-    [greeting],
+  const received = await playHost(
+    [helloMessage],
     () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1100),
   );
   await connect();
-  expect(heard).toHaveLength(1);
+  expect(received).toHaveLength(1);
 });
 
 test('the daemon stops launching hosts if all of them hang before their hello', async () => {
@@ -139,10 +139,10 @@ test('a new host that hangs before its hello is replaced', async () => {
 
 test('a host that has no socket and is in an endless loop is killed', async () => {
   const files = hostFiles(directory);
-  const stuck = spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' });
-  afterwards.push(() => stuck.kill('SIGKILL'));
-  const exited = once(stuck, 'exit');
-  writeFileSync(files.identity, JSON.stringify(processRecord(stuck.pid!)));
+  const hanging = spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' });
+  afterwards.push(() => hanging.kill('SIGKILL'));
+  const exited = once(hanging, 'exit');
+  writeFileSync(files.identity, JSON.stringify(processRecord(hanging.pid!)));
   const entry = join(directory, 'entry.mjs');
   writeFileSync(entry, '');
   const greet = async () => 'unusable' as const;

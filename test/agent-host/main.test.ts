@@ -41,10 +41,10 @@ beforeEach(async () => {
 afterEach(() => harness.close());
 
 /** The deadtime is long enough that a busy machine does not trigger the guardian. */
-const patient: GuardianSettings = { deadtimeMs: 60_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
-const impatient: GuardianSettings = { ...patient, deadtimeMs: 300, marginMs: 30 };
+const longDeadtime: GuardianSettings = { deadtimeMs: 60_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
+const impatient: GuardianSettings = { ...longDeadtime, deadtimeMs: 300, marginMs: 30 };
 
-async function daemon(deadtimeMs = patient.deadtimeMs): Promise<Hand> {
+async function daemon(deadtimeMs = longDeadtime.deadtimeMs): Promise<Hand> {
   const host = harness.createHost();
   const results = new Map<number, OperationResult>();
   const lost: string[] = [];
@@ -54,7 +54,7 @@ async function daemon(deadtimeMs = patient.deadtimeMs): Promise<Hand> {
   const probed: FenceProbeResult[] = [];
   let ids = 0;
   const hello = await host.connect(
-    { ...patient, deadtimeMs, marginMs: deadtimeMs / 10 },
+    { ...longDeadtime, deadtimeMs, marginMs: deadtimeMs / 10 },
     {
       result: (result) => void results.set(result.id, result),
       lost: (reason) => void lost.push(reason),
@@ -93,9 +93,9 @@ it('asks an R1 script for its status before a start, gives it its arguments, and
     'web',
     `#!/bin/sh\necho "$@" >> ${harness.directory}/calls\n[ "$3" = status ] && echo "web is running"\nexit 0\n`,
   );
-  const hand = await daemon();
+  const client = await daemon();
   const resource: ResourceConfiguration = { written: 'web::a::b', kind: 'script', type: 'web', args: ['a', 'b'] };
-  expect(await hand.run('start', resource)).toMatchObject({ outcome: 'done', reason: 'it was running already' });
+  expect(await client.run('start', resource)).toMatchObject({ outcome: 'done', reason: 'it was running already' });
   expect(noted('calls')).toEqual(['a b status']);
 });
 
@@ -104,8 +104,8 @@ it('calls an LSB script with the action alone', async () => {
   writeFileSync(file, `#!/bin/sh\necho "$@" >> ${harness.directory}/calls\n[ "$1" = status ] && exit 3\nexit 0\n`, {
     mode: 0o755,
   });
-  const hand = await daemon();
-  expect(await hand.run('start', { written: 'httpd::x', kind: 'script', type: 'httpd', args: ['x'] })).toMatchObject({
+  const client = await daemon();
+  expect(await client.run('start', { written: 'httpd::x', kind: 'script', type: 'httpd', args: ['x'] })).toMatchObject({
     outcome: 'done',
   });
   expect(noted('calls')).toEqual(['status', 'start']);
@@ -120,10 +120,10 @@ it('calls an OCF agent with its parameters in a clean environment', async () => 
   );
   mkdirSync(join(harness.haDir, 'conf/OCF/Thing'));
   writeFileSync(join(harness.haDir, 'conf/OCF/Thing/one'), 'colour=light blue\n');
-  const hand = await daemon();
+  const client = await daemon();
   const resource: ResourceConfiguration = { written: 'OCF::Thing::one', kind: 'ocf', type: 'Thing', args: ['one'] };
-  expect(await hand.run('start', resource)).toMatchObject({ outcome: 'done' });
-  expect(await hand.run('status', resource)).toMatchObject({ outcome: 'not-running', exitCode: 7 });
+  expect(await client.run('start', resource)).toMatchObject({ outcome: 'done' });
+  expect(await client.run('status', resource)).toMatchObject({ outcome: 'not-running', exitCode: 7 });
   expect(noted('calls')).toEqual(['start', 'monitor']);
   const environment = noted('environment');
   expect(environment).toContain('OCF_RESKEY_colour=light blue');
@@ -143,12 +143,12 @@ it('keeps a renamed resource running, and stops a resource with the parameters o
   });
   const thing = (call: string) =>
     ({ written: 'former', kind: 'call', type: 'ocf:heartbeat:Thing', args: [call] }) as const;
-  const hand = await daemon();
-  hand.host.reconfigure({ calls: { first: called('former', '80') } });
-  await hand.run('start', thing('first'));
-  hand.host.reconfigure({ calls: { second: called('present', '80') } });
-  hand.host.rename({ from: groupKey('g'), group: groupKey('present'), resources: [thing('second')] });
-  hand.host.reconfigure({ calls: { third: called('present', '81') } });
+  const client = await daemon();
+  client.host.reconfigure({ calls: { first: called('former', '80') } });
+  await client.run('start', thing('first'));
+  client.host.reconfigure({ calls: { second: called('present', '80') } });
+  client.host.rename({ from: groupKey('g'), group: groupKey('present'), resources: [thing('second')] });
+  client.host.reconfigure({ calls: { third: called('present', '81') } });
   const next = await daemon();
   expect(next.hello.inventory).toMatchObject([{ group: 'present', resource: thing('second'), state: 'running' }]);
   next.host.reconfigure({ calls: { third: called('present', '81') } });
@@ -157,9 +157,9 @@ it('keeps a renamed resource running, and stops a resource with the parameters o
 });
 
 it('reports an unknown status for a missing script, and names the paths searched', async () => {
-  const hand = await daemon();
-  expect(await hand.run('status', script('nowhere'))).toMatchObject({ outcome: 'unknown' });
-  expect(await hand.run('start', script('nowhere'))).toMatchObject({
+  const client = await daemon();
+  expect(await client.run('status', script('nowhere'))).toMatchObject({ outcome: 'unknown' });
+  expect(await client.run('start', script('nowhere'))).toMatchObject({
     outcome: 'failed',
     reason: expect.stringContaining('resource.d/nowhere'),
   });
@@ -167,8 +167,8 @@ it('reports an unknown status for a missing script, and names the paths searched
 
 it('kills the running operations of a dead host before it answers a daemon', async () => {
   harness.behave('web', 'start-hangs');
-  const hand = await daemon();
-  void hand.run('start', script('web')).catch(() => undefined);
+  const client = await daemon();
+  void client.run('start', script('web')).catch(() => undefined);
   await until(() => harness.runs(script('web')));
   const notedPid = (): number | undefined =>
     readFileSync(join(harness.runDir, 'host-inventory.ndjson'), 'utf8')
@@ -179,33 +179,33 @@ it('kills the running operations of a dead host before it answers a daemon', asy
   // The script may start before the host has recorded it. Until then, the recorded process is that of its status.
   await until(() => notedPid() !== undefined && isAlive(notedPid()!));
   const pid = notedPid()!;
-  process.kill(hand.hello.hostPid, 'SIGKILL');
-  await until(() => hand.ready.length > 0);
+  process.kill(client.hello.hostPid, 'SIGKILL');
+  await until(() => client.ready.length > 0);
   expect(isAlive(pid)).toBe(false);
 });
 
 it('reports the inventory of a host that died together with its daemon', async () => {
-  const hand = await daemon();
-  await hand.run('start', script('web'));
-  hand.host.dismiss(true);
-  process.kill(hand.hello.hostPid, 'SIGKILL');
-  await until(() => !isAlive(hand.hello.hostPid));
+  const client = await daemon();
+  await client.run('start', script('web'));
+  client.host.dismiss(true);
+  process.kill(client.hello.hostPid, 'SIGKILL');
+  await until(() => !isAlive(client.hello.hostPid));
   const next = await daemon();
   expect(next.hello).toMatchObject({ adopted: false, inventory: [{ state: 'unknown', resource: { type: 'web' } }] });
 });
 
 it('replaces a host that hangs, and only that very process', async () => {
-  const hand = await daemon(1000);
-  const beating = setInterval(() => hand.host.keepaliveSent(harness.nowUs()), 50);
+  const client = await daemon(1000);
+  const beating = setInterval(() => client.host.keepaliveSent(harness.nowUs()), 50);
   try {
-    process.kill(hand.hello.hostPid, 'SIGSTOP');
+    process.kill(client.hello.hostPid, 'SIGSTOP');
     // The next host gets a longer deadtime, so that it is not taken for hung.
-    hand.host.reconfigure({ guardianSettings: patient });
-    await until(() => hand.ready.length > 0);
-    expect(hand.lost).toEqual(['the agent host hangs']);
-    expect(isAlive(hand.hello.hostPid)).toBe(false);
-    expect(hand.ready[0]!.hostPid).not.toBe(hand.hello.hostPid);
-    expect(await hand.run('start', script('web'))).toMatchObject({ outcome: 'done' });
+    client.host.reconfigure({ guardianSettings: longDeadtime });
+    await until(() => client.ready.length > 0);
+    expect(client.lost).toEqual(['the agent host hangs']);
+    expect(isAlive(client.hello.hostPid)).toBe(false);
+    expect(client.ready[0]!.hostPid).not.toBe(client.hello.hostPid);
+    expect(await client.run('start', script('web'))).toMatchObject({ outcome: 'done' });
   } finally {
     clearInterval(beating);
   }
@@ -217,9 +217,9 @@ it('stops a group last resource first, and addresses before everything', async (
       name,
       `#!/bin/sh\necho "${name} $2" >> ${harness.directory}/calls\n[ "$2" = status ] && echo stopped\nexit 0\n`,
     );
-  const hand = await daemon();
+  const client = await daemon();
   for (const [index, name] of ['database', 'web'].entries()) {
-    hand.host.run({
+    client.host.run({
       id: 100 + index,
       group: groupKey('g'),
       index,
@@ -229,7 +229,7 @@ it('stops a group last resource first, and addresses before everything', async (
     });
   }
   await until(() => calls('start').length === 2);
-  hand.host.reconfigure({ guardianSettings: impatient });
+  client.host.reconfigure({ guardianSettings: impatient });
   await until(() => calls('stop').length === 2);
   expect(calls('stop')).toEqual(['web stop', 'database stop']);
 });
@@ -240,20 +240,20 @@ it('does not let the guardian stop a resource that an informed daemon has starte
       name,
       `#!/bin/sh\n[ "$2" = status ] && echo stopped\n[ "${name} $2" = "web stop" ] && until [ -e ${harness.directory}/go ]; do sleep 0.02; done\necho "${name} $2" >> ${harness.directory}/calls\nexit 0\n`,
     );
-  const hand = await daemon();
+  const client = await daemon();
   const start = (id: number, index: number, name: string) =>
-    hand.host.run({ id, group: groupKey('g'), index, resource: script(name), action: 'start', timeoutMs: 60_000 });
+    client.host.run({ id, group: groupKey('g'), index, resource: script(name), action: 'start', timeoutMs: 60_000 });
   start(100, 0, 'database');
   start(101, 1, 'web');
   await until(() => calls('start').length === 2);
-  hand.host.reconfigure({ guardianSettings: impatient });
-  await until(() => hand.acted.length > 0);
-  hand.host.reconfigure({ guardianSettings: patient });
+  client.host.reconfigure({ guardianSettings: impatient });
+  await until(() => client.acted.length > 0);
+  client.host.reconfigure({ guardianSettings: longDeadtime });
   // This waits until the host has the new deadtime. A keepalive that it saw earlier would count by the old one, and
   // this is the only keepalive.
-  await hand.run('status', script('database'));
-  hand.host.keepaliveSent(harness.nowUs());
-  expect(await hand.run('start', script('database'))).toMatchObject({ outcome: 'done' });
+  await client.run('status', script('database'));
+  client.host.keepaliveSent(harness.nowUs());
+  expect(await client.run('start', script('database'))).toMatchObject({ outcome: 'done' });
   writeFileSync(join(harness.directory, 'go'), '');
   await until(() => calls('stop').includes('web stop'));
   await new Promise((resolve) => setTimeout(resolve, 100));
@@ -262,39 +262,39 @@ it('does not let the guardian stop a resource that an informed daemon has starte
 
 it('kills a running start when the guardian acts, and stops that resource too', async () => {
   harness.behave('web', 'start-hangs');
-  const hand = await daemon();
-  const result = hand.run('start', script('web'), 240_000);
+  const client = await daemon();
+  const result = client.run('start', script('web'), 240_000);
   await until(() => harness.runs(script('web')));
-  hand.host.reconfigure({ guardianSettings: impatient });
+  client.host.reconfigure({ guardianSettings: impatient });
   expect(await result).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
   await until(() => !harness.runs(script('web')));
-  await until(() => hand.acted.length > 0);
+  await until(() => client.acted.length > 0);
 });
 
 it('ends when its daemon is gone, the deadline has passed, and nothing is held', async () => {
-  const hand = await daemon();
-  await hand.run('start', script('web'));
-  hand.host.reconfigure({ guardianSettings: impatient });
-  hand.host.dismiss(true);
-  await until(() => !isAlive(hand.hello.hostPid));
+  const client = await daemon();
+  await client.run('start', script('web'));
+  client.host.reconfigure({ guardianSettings: impatient });
+  client.host.dismiss(true);
+  await until(() => !isAlive(client.hello.hostPid));
   expect(harness.runs(script('web'))).toBe(false);
   expect(noted('run/guardian.log').map((line) => JSON.parse(line).code)).toContain('guardian-acted');
 });
 
 it('ends at once when it is dismissed with nothing held', async () => {
-  const hand = await daemon();
-  hand.host.dismiss(false);
-  await until(() => !isAlive(hand.hello.hostPid));
+  const client = await daemon();
+  client.host.dismiss(false);
+  await until(() => !isAlive(client.hello.hostPid));
 });
 
 it('retries a failing stop without a daemon, keeps running, and informs the next daemon', async () => {
-  const hand = await daemon();
-  await hand.run('start', script('web'));
+  const client = await daemon();
+  await client.run('start', script('web'));
   harness.behave('web', 'stop-fails');
-  hand.host.reconfigure({ guardianSettings: impatient });
-  hand.host.dismiss(true);
+  client.host.reconfigure({ guardianSettings: impatient });
+  client.host.dismiss(true);
   await until(() => readFileSync(join(harness.runDir, 'guardian.log'), 'utf8').includes('guardian-stop-failed'));
-  expect(isAlive(hand.hello.hostPid)).toBe(true);
+  expect(isAlive(client.hello.hostPid)).toBe(true);
   const next = await daemon();
   expect(next.hello).toMatchObject({ adopted: true, guardianActed: true, inventory: [{ state: 'stop-failed' }] });
   harness.behave('web', 'normal');
@@ -308,8 +308,8 @@ it('is reachable for root alone', async () => {
 });
 
 it('disconnects a client that sends invalid data, and keeps serving its daemon', async () => {
-  const hand = await daemon();
-  for (const words of ['nonsense\n', '{"type":"run"}\n', '[]\n', `{"type":"hello","version":99}\n`, '\n']) {
+  const client = await daemon();
+  for (const content of ['nonsense\n', '{"type":"run"}\n', '[]\n', `{"type":"hello","version":99}\n`, '\n']) {
     const socket = connect(join(harness.runDir, 'host.sock'));
     let closed = false;
     socket.on('close', () => {
@@ -317,17 +317,17 @@ it('disconnects a client that sends invalid data, and keeps serving its daemon',
     });
     socket.on('error', () => undefined);
     socket.resume();
-    socket.write(words);
+    socket.write(content);
     await until(() => closed);
   }
-  expect(await hand.run('status', script('web'))).toMatchObject({ outcome: 'not-running' });
-  expect(hand.lost).toEqual([]);
+  expect(await client.run('status', script('web'))).toMatchObject({ outcome: 'not-running' });
+  expect(client.lost).toEqual([]);
 });
 
 it('logs an internal error, stops everything before it exits, and is replaced', async () => {
-  const hand = await daemon();
-  await hand.run('start', script('web'));
-  hand.host.dismiss(true);
+  const client = await daemon();
+  await client.run('start', script('web'));
+  client.host.dismiss(true);
   const settings = {
     haDir: harness.haDir,
     initDir: '/nonexistent',
@@ -339,11 +339,11 @@ it('logs an internal error, stops everything before it exits, and is replaced', 
   };
   const socket = connect(join(harness.runDir, 'host.sock'));
   socket.on('error', () => undefined);
-  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: patient, settings }));
+  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: longDeadtime, settings }));
   // The host does not expect that it cannot create this directory, so the error is not caught.
   const broken = { ...settings, agentStateDir: '/dev/null/agents' };
-  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: patient, settings: broken }));
-  await until(() => !isAlive(hand.hello.hostPid));
+  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: longDeadtime, settings: broken }));
+  await until(() => !isAlive(client.hello.hostPid));
   expect(harness.runs(script('web'))).toBe(false);
   const codes = noted('run/guardian.log').map((line) => JSON.parse(line).code);
   expect(codes).toEqual(['host-fault', 'guardian-acted']);
@@ -352,22 +352,22 @@ it('logs an internal error, stops everything before it exits, and is replaced', 
 
 it('reports unknown for the status, and failed for the start, of a script whose interpreter is missing', async () => {
   harness.install('odd', '#!/no/such/interpreter\n');
-  const hand = await daemon();
-  expect(await hand.run('status', script('odd'))).toMatchObject({
+  const client = await daemon();
+  expect(await client.run('status', script('odd'))).toMatchObject({
     outcome: 'unknown',
     reason: expect.stringContaining('needs /no/such/interpreter'),
   });
-  expect(await hand.run('start', script('odd'))).toMatchObject({
+  expect(await client.run('start', script('odd'))).toMatchObject({
     outcome: 'failed',
     reason: expect.stringContaining('needs /no/such/interpreter'),
   });
 });
 
 it('keeps the operations of one resource in order and bounds how many wait', async () => {
-  const hand = await daemon();
+  const client = await daemon();
   harness.behave('web', 'start-hangs');
-  const first = hand.run('start', script('web'), 1000);
-  const others = Array.from({ length: 70 }, () => hand.run('status', script('web'), 1000));
+  const first = client.run('start', script('web'), 1000);
+  const others = Array.from({ length: 70 }, () => client.run('status', script('web'), 1000));
   const outcomes = (await Promise.all(others)).map((result) => result.reason);
   expect(outcomes.filter((reason) => reason === 'too many operations are waiting')).toHaveLength(6);
   expect(await first).toMatchObject({ outcome: 'timeout' });
@@ -438,17 +438,17 @@ it('kills an attempt that a daemon ran itself, also if a host is running when th
 });
 
 it('a daemon gives up when its host has ended and another daemon has started a new one', async () => {
-  const hand = await daemon();
+  const client = await daemon();
   const others = spawn('sleep', ['1000']);
   try {
     const startTime = processRecord(others.pid!)!.startTime;
     writeFileSync(join(harness.runDir, 'host.pid'), JSON.stringify({ pid: others.pid, startTime }));
-    harness.killHost(hand.hello.hostPid);
-    await until(() => hand.lost.length > 0);
+    harness.killHost(client.hello.hostPid);
+    await until(() => client.lost.length > 0);
     // To take the host back, the daemon would first have killed this process.
     expect(isAlive(others.pid!)).toBe(true);
-    expect(await hand.run('status', script('web'))).toMatchObject({ outcome: 'unknown' });
-    expect(hand.ready).toEqual([]);
+    expect(await client.run('status', script('web'))).toMatchObject({ outcome: 'unknown' });
+    expect(client.ready).toEqual([]);
   } finally {
     others.kill('SIGKILL');
   }

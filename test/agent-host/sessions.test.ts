@@ -12,17 +12,17 @@ let directory: string;
 let path: string;
 const sockets: Socket[] = [];
 /** The types of the messages that the host has handled. */
-let heard: MessageToHost['type'][];
+let received: MessageToHost['type'][];
 let sessions: Session[];
 
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'pairbeat-sessions-'));
   path = join(directory, 'host.sock');
-  heard = [];
+  received = [];
   sessions = [];
   createSessions(path).listen(
     (session, message) => {
-      heard.push(message.type);
+      received.push(message.type);
       sessions.push(session);
     },
     () => undefined,
@@ -45,7 +45,7 @@ class Daemon {
     this.socket.on('close', () => void this.failures.push('closed'));
   }
 
-  say(type: string): void {
+  send(type: string): void {
     const properties = {
       version: hostProtocolVersion,
       terms: { deadtimeMs: 1000, marginMs: 100 },
@@ -66,9 +66,9 @@ class Daemon {
 
 async function introduced(): Promise<Daemon> {
   const daemon = new Daemon();
-  const before = heard.length;
-  daemon.say('hello');
-  await until(() => heard.length > before);
+  const before = received.length;
+  daemon.send('hello');
+  await until(() => received.length > before);
   return daemon;
 }
 
@@ -76,11 +76,11 @@ describe('a daemon that was replaced', () => {
   it('is informed, even if it was suspended and writes before it reads', async () => {
     const first = await introduced();
     const second = await introduced();
-    first.say('beat');
-    first.say('beat');
-    second.say('ping');
-    await until(() => heard.includes('ping'));
-    first.say('beat');
+    first.send('beat');
+    first.send('beat');
+    second.send('ping');
+    await until(() => received.includes('ping'));
+    first.send('beat');
     sessions[0]!.send({ type: 'pong', number: 1 });
     sessions[1]!.send({ type: 'pong', number: 2 });
     first.read();
@@ -88,7 +88,7 @@ describe('a daemon that was replaced', () => {
     await until(() => first.text !== '' && second.text !== '');
     expect([first.text, second.text]).toEqual(['{"type":"superseded"}\n', '{"type":"pong","number":2}\n']);
     expect(first.failures).toEqual([]);
-    expect(heard).toEqual(['hello', 'hello', 'ping']);
+    expect(received).toEqual(['hello', 'hello', 'ping']);
   });
 
   it('is disconnected when there are too many', async () => {
@@ -101,8 +101,8 @@ describe('a daemon that was replaced', () => {
 
 it('a client that does not send a hello is disconnected', async () => {
   const stranger = new Daemon();
-  stranger.say('beat');
+  stranger.send('beat');
   stranger.read();
   await until(() => stranger.failures.includes('closed'));
-  expect(heard).toEqual([]);
+  expect(received).toEqual([]);
 });

@@ -36,8 +36,8 @@ export interface AgentHostHarness {
 }
 
 /** The deadtime is long enough that a busy machine does not trigger the guardian. */
-const patientTerms: GuardianSettings = { deadtimeMs: 60_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
-const quickTerms: GuardianSettings = { ...patientTerms, deadtimeMs: 400, marginMs: 40 };
+const longDeadtime: GuardianSettings = { deadtimeMs: 60_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
+const quickTerms: GuardianSettings = { ...longDeadtime, deadtimeMs: 400, marginMs: 40 };
 
 class DaemonHand {
   readonly results = new Map<number, OperationResult>();
@@ -56,7 +56,7 @@ class DaemonHand {
     this.host = harness.createHost();
   }
 
-  async connect(terms: GuardianSettings = patientTerms): Promise<HostHello> {
+  async connect(terms: GuardianSettings = longDeadtime): Promise<HostHello> {
     const handlers: AgentHostHandlers = {
       result: (result) => void this.results.set(result.id, result),
       fenced: (result) => void this.fenced.set(result.attempt, result),
@@ -106,65 +106,65 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
   const hands: DaemonHand[] = [];
   const daemon = async (terms?: GuardianSettings): Promise<DaemonHand> => {
     harness ??= await open();
-    const hand = new DaemonHand(harness);
-    hands.push(hand);
-    await hand.connect(terms);
-    return hand;
+    const client = new DaemonHand(harness);
+    hands.push(client);
+    await client.connect(terms);
+    return client;
   };
   afterEach(async () => {
-    for (const hand of hands.splice(0)) hand.host.dismiss(false);
+    for (const client of hands.splice(0)) client.host.dismiss(false);
     await harness?.close();
     harness = undefined;
   });
 
   it('starts a resource, reports it as running, and stops it, all idempotently', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     const web = script('web');
-    expect(hand.hello).toMatchObject({ adopted: false, inventory: [], guardianActed: false });
-    expect(await hand.run('status', web)).toMatchObject({ outcome: 'not-running' });
-    for (const _ of [1, 2]) expect(await hand.run('start', web)).toMatchObject({ outcome: 'done' });
+    expect(client.hello).toMatchObject({ adopted: false, inventory: [], guardianActed: false });
+    expect(await client.run('status', web)).toMatchObject({ outcome: 'not-running' });
+    for (const _ of [1, 2]) expect(await client.run('start', web)).toMatchObject({ outcome: 'done' });
     expect(harness!.runs(web)).toBe(true);
-    expect(await hand.run('status', web)).toMatchObject({ outcome: 'running' });
-    for (const _ of [1, 2]) expect(await hand.run('stop', web)).toMatchObject({ outcome: 'done' });
+    expect(await client.run('status', web)).toMatchObject({ outcome: 'running' });
+    for (const _ of [1, 2]) expect(await client.run('stop', web)).toMatchObject({ outcome: 'done' });
     expect(harness!.runs(web)).toBe(false);
   });
 
   it('reports why a start failed, and does not claim that the resource is stopped', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     harness!.behave('web', 'start-fails');
-    expect(await hand.run('start', script('web'))).toMatchObject({
+    expect(await client.run('start', script('web'))).toMatchObject({
       outcome: 'failed',
       exitCode: 3,
       reason: 'start refused',
     });
-    hand.host.dismiss(true);
+    client.host.dismiss(true);
     const next = await daemon();
     expect(next.hello?.inventory).toMatchObject([{ state: 'unknown' }]);
   });
 
   it('times out a start that hangs', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     harness!.behave('web', 'start-hangs');
-    expect(await hand.run('start', script('web'), 0, 300)).toMatchObject({ outcome: 'timeout' });
-    expect(await hand.run('stop', script('web'))).toMatchObject({ outcome: 'done' });
+    expect(await client.run('start', script('web'), 0, 300)).toMatchObject({ outcome: 'timeout' });
+    expect(await client.run('stop', script('web'))).toMatchObject({ outcome: 'done' });
     expect(harness!.runs(script('web'))).toBe(false);
   });
 
   it('remembers a failed stop for the next daemon (S9, a failed stop blocks every start)', async () => {
-    const hand = await daemon();
-    await hand.run('start', script('web'));
+    const client = await daemon();
+    await client.run('start', script('web'));
     harness!.behave('web', 'stop-fails');
-    expect(await hand.run('stop', script('web'))).toMatchObject({ outcome: 'failed', reason: 'stop refused' });
-    hand.host.dismiss(true);
+    expect(await client.run('stop', script('web'))).toMatchObject({ outcome: 'failed', reason: 'stop refused' });
+    client.host.dismiss(true);
     const next = await daemon();
     expect(next.hello).toMatchObject({ adopted: true, inventory: [{ state: 'stop-failed' }] });
     expect(harness!.runs(script('web'))).toBe(true);
   });
 
   it("keeps a restarted daemon's resources running and hands them over", async () => {
-    const hand = await daemon();
-    await hand.run('start', script('web'), 1);
-    hand.host.dismiss(true);
+    const client = await daemon();
+    await client.run('start', script('web'), 1);
+    client.host.dismiss(true);
     const next = await daemon();
     expect(next.hello).toMatchObject({
       adopted: true,
@@ -184,70 +184,70 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
   });
 
   it('answers `unknown` when its process dies, and the next host reports its inventory', async () => {
-    const hand = await daemon();
-    await hand.run('start', script('before'));
+    const client = await daemon();
+    await client.run('start', script('before'));
     harness!.behave('web', 'start-hangs');
-    const id = hand.begin('start', script('web'));
+    const id = client.begin('start', script('web'));
     await harness!.until(() => harness!.runs(script('web')));
-    harness!.killHost(hand.hello!.hostPid);
-    expect(await hand.result(id)).toMatchObject({ outcome: 'unknown' });
-    await harness!.until(() => hand.ready.length > 0);
-    expect(hand.lost).toHaveLength(1);
-    expect(hand.ready[0]).toMatchObject({ adopted: false, inventory: [{ state: 'unknown' }, { state: 'unknown' }] });
-    expect(await hand.run('stop', script('web'))).toMatchObject({ outcome: 'done' });
+    harness!.killHost(client.hello!.hostPid);
+    expect(await client.result(id)).toMatchObject({ outcome: 'unknown' });
+    await harness!.until(() => client.ready.length > 0);
+    expect(client.lost).toHaveLength(1);
+    expect(client.ready[0]).toMatchObject({ adopted: false, inventory: [{ state: 'unknown' }, { state: 'unknown' }] });
+    expect(await client.run('stop', script('web'))).toMatchObject({ outcome: 'done' });
     expect(harness!.runs(script('web'))).toBe(false);
   });
 
   it('stops everything when the daemon falls silent, and informs it', async () => {
-    const hand = await daemon();
-    expect(await hand.run('start', script('database'), 0)).toMatchObject({ outcome: 'done' });
-    expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
-    hand.host.reconfigure({ guardianSettings: quickTerms });
+    const client = await daemon();
+    expect(await client.run('start', script('database'), 0)).toMatchObject({ outcome: 'done' });
+    expect(await client.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
+    client.host.reconfigure({ guardianSettings: quickTerms });
     await harness!.until(() => !harness!.runs(script('database')) && !harness!.runs(script('web')));
-    await harness!.until(() => hand.acted.length > 0);
-    hand.host.reconfigure({ guardianSettings: patientTerms });
+    await harness!.until(() => client.acted.length > 0);
+    client.host.reconfigure({ guardianSettings: longDeadtime });
     // This waits until the host has the new deadtime. A keepalive that it saw earlier would count by the short one.
-    expect(await hand.run('status', script('web'), 1)).toMatchObject({ outcome: 'not-running' });
-    hand.host.keepaliveSent(harness!.nowUs());
+    expect(await client.run('status', script('web'), 1)).toMatchObject({ outcome: 'not-running' });
+    client.host.keepaliveSent(harness!.nowUs());
     // The daemon has acknowledged the action, so its starts are accepted again.
-    expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
+    expect(await client.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
   });
 
   it('stops everything when the daemon is gone for good', async () => {
-    const hand = await daemon(quickTerms);
-    await hand.run('start', script('web'));
-    hand.host.dismiss(true);
+    const client = await daemon(quickTerms);
+    await client.run('start', script('web'));
+    client.host.dismiss(true);
     await harness!.until(() => !harness!.runs(script('web')));
   });
 
   it('runs operations on one resource one after another', async () => {
-    const hand = await daemon();
-    const start = hand.begin('start', script('web'));
-    const stop = hand.begin('stop', script('web'));
-    const status = hand.begin('status', script('web'));
-    const results = [await hand.result(start), await hand.result(stop), await hand.result(status)];
+    const client = await daemon();
+    const start = client.begin('start', script('web'));
+    const stop = client.begin('stop', script('web'));
+    const status = client.begin('status', script('web'));
+    const results = [await client.result(start), await client.result(stop), await client.result(status)];
     expect(results.map((result) => result.outcome)).toEqual(['done', 'done', 'not-running']);
     expect(results[1]!.startedUs).toBeGreaterThanOrEqual(results[0]!.finishedUs);
     expect(results[2]!.startedUs).toBeGreaterThanOrEqual(results[1]!.finishedUs);
   });
 
   it('reveals by a probe that an agent has falsely reported a successful start', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     harness!.behave('web', 'start-lies');
-    expect(await hand.run('start', script('web'))).toMatchObject({ outcome: 'done' });
-    expect(await hand.run('status', script('web'))).toMatchObject({ outcome: 'not-running' });
+    expect(await client.run('start', script('web'))).toMatchObject({ outcome: 'done' });
+    expect(await client.run('status', script('web'))).toMatchObject({ outcome: 'not-running' });
   });
 
   it('fences a node, and confirms that only when the device has', async () => {
-    const hand = await daemon();
-    expect(await hand.fenceResult(hand.beginFence())).toMatchObject({ outcome: 'confirmed', verified: true });
+    const client = await daemon();
+    expect(await client.fenceResult(client.beginFence())).toMatchObject({ outcome: 'confirmed', verified: true });
     expect(harness!.switchedOff()).toEqual(['node2']);
     for (const [behaviour, outcome] of [
       ['fails', 'failed'],
       ['lies', 'failed'],
     ] as const) {
       harness!.behaveFence(behaviour);
-      const result = await hand.fenceResult(hand.beginFence());
+      const result = await client.fenceResult(client.beginFence());
       expect(result, behaviour).toMatchObject({ outcome, verified: false });
       expect(result.detail, behaviour).not.toBe('');
     }
@@ -255,30 +255,30 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
   });
 
   it('reports an unknown outcome for a fence device that hangs', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     harness!.behaveFence('hangs');
-    expect(await hand.fenceResult(hand.beginFence(300))).toMatchObject({ outcome: 'unknown', verified: false });
+    expect(await client.fenceResult(client.beginFence(300))).toMatchObject({ outcome: 'unknown', verified: false });
   });
 
   it('reports an unknown outcome for an attempt whose host died, and runs the next attempt', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     harness!.behaveFence('hangs');
-    const attempt = hand.beginFence();
-    harness!.killHost(hand.hello!.hostPid);
-    expect(await hand.fenceResult(attempt)).toMatchObject({ outcome: 'unknown', verified: false });
+    const attempt = client.beginFence();
+    harness!.killHost(client.hello!.hostPid);
+    expect(await client.fenceResult(attempt)).toMatchObject({ outcome: 'unknown', verified: false });
     harness!.behaveFence('works');
-    expect(await hand.fenceResult(hand.beginFence())).toMatchObject({ outcome: 'confirmed' });
+    expect(await client.fenceResult(client.beginFence())).toMatchObject({ outcome: 'confirmed' });
   });
 
   it('probes a fence device', async () => {
-    const hand = await daemon();
+    const client = await daemon();
     const probe = { device: 'fence_test', target: nodeName('node2'), timeoutMs: 10_000 };
-    hand.host.probeFenceDevice(probe);
-    await harness!.until(() => hand.probed.length === 1);
+    client.host.probeFenceDevice(probe);
+    await harness!.until(() => client.probed.length === 1);
     harness!.behaveFence('fails');
-    hand.host.probeFenceDevice(probe);
-    await harness!.until(() => hand.probed.length === 2);
-    expect(hand.probed).toMatchObject([
+    client.host.probeFenceDevice(probe);
+    await harness!.until(() => client.probed.length === 2);
+    expect(client.probed).toMatchObject([
       { device: 'fence_test', ok: true },
       { device: 'fence_test', ok: false },
     ]);

@@ -209,7 +209,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
     for (const operation of killed) answer(operation, 'unknown', time.nowUs(), { reason: 'stopped by the guardian' });
   };
 
-  const newHost = (entries: readonly InventoryEntry[]): TwinHost => {
+  const newHost = (entries: readonly InventoryEntry[]): FakeHostState => {
     pids += 1;
     const inventory = new Map(entries.map((entry) => [keyOf(entry), entry]));
     const guardian = guardianOnVirtualTime(time, {
@@ -360,7 +360,7 @@ const fenceAnswers: Readonly<Record<FenceBehaviour, Omit<FenceResult, 'attempt'>
   lies: { outcome: 'failed', verified: false, detail: 'its status is still ON' },
 };
 
-interface TwinHost {
+interface FakeHostState {
   readonly pid: number;
   readonly inventory: Map<string, InventoryEntry>;
   readonly flights: Map<string, Flight>;

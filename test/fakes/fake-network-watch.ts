@@ -12,12 +12,12 @@ export interface FakeNetworkWatch extends NetworkWatch {
 
 export function createFakeNetworkWatch(initial: Partial<NetworkView> = {}): FakeNetworkWatch {
   let view: NetworkView = { ...emptyView, ...initial };
-  let told = '';
+  let reported = '';
   let listener: ((view: NetworkView) => void) | undefined;
-  const tell = (): void => {
+  const notify = (): void => {
     const text = JSON.stringify(view);
-    if (listener === undefined || text === told) return;
-    told = text;
+    if (listener === undefined || text === reported) return;
+    reported = text;
     listener(view);
   };
   return {
@@ -25,13 +25,13 @@ export function createFakeNetworkWatch(initial: Partial<NetworkView> = {}): Fake
       return view;
     },
     open(changed) {
-      told = JSON.stringify(view);
+      reported = JSON.stringify(view);
       listener = changed;
       return success(view);
     },
     become(parts) {
       view = { ...view, ...parts };
-      setImmediate(tell);
+      setImmediate(notify);
     },
     close() {
       listener = undefined;

@@ -94,7 +94,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
    */
   let formerPeer: KnownPeer | undefined;
   let sockets: GuardianSockets | undefined;
-  let sealing: NonceSequence | undefined;
+  let encryption: NonceSequence | undefined;
   let isSending = false;
   let isStartBarred = false;
   let cancelTimer = (): void => undefined;
@@ -149,29 +149,29 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     const { clock, hashes, entropy } = system;
     const wallSeconds = clock.wallSeconds();
     lastNumber = Math.max(lastNumber + 1, clock.nowUs());
-    sealing ??= createNonceSequence(hashes, entropy, {
+    encryption ??= createNonceSequence(hashes, entropy, {
       generation: sender.generation,
       nowUs: clock.nowUs(),
       wallSeconds,
     });
-    const seal = (sentHolds: readonly GuardianHold[], format: PacketFormat) => {
+    const encode = (sentHolds: readonly GuardianHold[], format: PacketFormat) => {
       const report = guardianReport(sender, sentHolds, { number: lastNumber, wallSeconds });
-      return encodePacket(report, sender.authentication, hashes, format, nextNonce(sealing!));
+      return encodePacket(report, sender.authentication, hashes, format, nextNonce(encryption!));
     };
     // If the list of groups does not fit into a packet, the report only states that something is still held.
-    const sentHolds: readonly GuardianHold[] = seal(holds, 'netstring').ok ? holds : [holdOf(anyGroup, 'stopping')];
-    const packet = seal(sentHolds, 'netstring');
+    const sentHolds: readonly GuardianHold[] = encode(holds, 'netstring').ok ? holds : [holdOf(anyGroup, 'stopping')];
+    const packet = encode(sentHolds, 'netstring');
     if (!packet.ok) return;
     const report = guardianReport(sender, sentHolds, { number: lastNumber, wallSeconds });
     const { datagramBytes: limitBytes = Number.POSITIVE_INFINITY } = sender;
-    const sealPart = (part: Message): Uint8Array | undefined => {
-      const sealed = encodePacket(part, sender.authentication, hashes, 'netstring', nextNonce(sealing!));
-      return sealed.ok ? sealed.value : undefined;
+    const encodePart = (part: Message): Uint8Array | undefined => {
+      const encoded = encodePacket(part, sender.authentication, hashes, 'netstring', nextNonce(encryption!));
+      return encoded.ok ? encoded.value : undefined;
     };
     const wholeBytes = packet.value.length;
-    const cutting = { plain: report, message: report, wholeBytes, limitBytes, hashes, encode: sealPart };
+    const cutting = { plain: report, message: report, wholeBytes, limitBytes, hashes, encode: encodePart };
     sockets?.send(wholeBytes <= limitBytes ? [packet.value] : splitIntoParts(cutting), () => {
-      const line = seal(sentHolds, 'classic');
+      const line = encode(sentHolds, 'classic');
       return line.ok ? line.value : packet.value;
     });
   };

@@ -81,7 +81,7 @@ export function createCallStore(
 }
 
 /** Returns the stop order that the last agent host of this boot stored. */
-export const storedStopPlan = (file: string): StopOrderTable => readStoredCalls(file).lettingGo;
+export const storedStopOrder = (file: string): StopOrderTable => readStoredCalls(file).lettingGo;
 
 function readStoredCalls(file: string): StoredCalls {
   try {

@@ -77,7 +77,7 @@ function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult>
 function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel, message: Problem) => void): void {
   const hook = call.name ?? call.file;
   if (result.kind === 'exited' && result.exitCode === 0) return log('debug', { code: 'hook-done', fields: { hook } });
-  const said =
+  const output =
     result.kind === 'not-started' ? result.reason : (summarizeOutput(result.output, result.errorOutput) ?? '');
   const how =
     result.kind === 'exited'
@@ -87,5 +87,5 @@ function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel,
         : result.kind === 'timeout'
           ? `timed out after ${call.timeoutMs} ms and was killed`
           : 'it could not be run';
-  log('warning', { code: 'hook-failed', fields: { hook, how, said } });
+  log('warning', { code: 'hook-failed', fields: { hook, how, said: output } });
 }

@@ -71,7 +71,7 @@ function executorFor(haDir: string, runDir: string): Executor {
     conflictCheck: false,
     stopTimeoutMs,
   };
-  const own = createBuiltInRunner({
+  const builtIn = createBuiltInRunner({
     net: createNetworkTools(),
     nowUs: clock.nowUs,
     haDir: () => haDir,
@@ -83,7 +83,7 @@ function executorFor(haDir: string, runDir: string): Executor {
   return createExecutor({
     clock,
     inventory,
-    builtIn: own,
+    builtIn,
     settings: () => settings,
     tokenPrefix: `byhand-${process.pid}`,
   });

@@ -43,7 +43,7 @@ export function withoutSecrets({ parameters, pair }: FenceDevice, text: string):
   const values =
     parameters.form === 'named'
       ? Object.entries(parameters.values).flatMap(([name, value]) => (isSecretName(name) ? [value] : []))
-      : parameters.text.split(/\s+/).filter((word) => !isHarmless(word, [pair?.self, pair?.peer]));
+      : parameters.text.split(/\s+/).filter((parameter) => !isHarmless(parameter, [pair?.self, pair?.peer]));
   return values
     .filter((value) => value.length >= minimumSecretLength)
     .sort((left, right) => right.length - left.length)
@@ -54,8 +54,8 @@ export function withoutSecrets({ parameters, pair }: FenceDevice, text: string):
  * Positional parameters have no names, so any of them may be a password. Only IP addresses and the two node names are
  * not masked.
  */
-const isHarmless = (word: string, nodes: readonly (string | undefined)[]): boolean =>
-  isIP(word) !== 0 || nodes.includes(word.toLowerCase());
+const isHarmless = (parameter: string, nodes: readonly (string | undefined)[]): boolean =>
+  isIP(parameter) !== 0 || nodes.includes(parameter.toLowerCase());
 
 /**
  * Removes control characters, and the timestamp and level that agents put before a line, because the log adds its own.

@@ -101,9 +101,9 @@ export function nameParametersByPosition(names: readonly string[], text: string)
   let rest = text.trim();
   for (const [index, name] of names.entries()) {
     if (rest === '') return undefined;
-    const word = index === names.length - 1 ? rest : (/^\S+/.exec(rest)?.[0] ?? '');
-    values[name] = word;
-    rest = rest.slice(word.length).trimStart();
+    const value = index === names.length - 1 ? rest : (/^\S+/.exec(rest)?.[0] ?? '');
+    values[name] = value;
+    rest = rest.slice(value.length).trimStart();
   }
   return values;
 }

@@ -59,10 +59,10 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
   async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
     const capabilities = await capabilitiesOf(file, run);
     if (capabilities.fabric) return refused(noProof);
-    const switchesOff = capabilities.actions.has('off');
-    if (!switchesOff && action === 'off') return refused('the fence agent has no "off" action');
-    const verb = switchesOff ? 'off' : 'reboot';
-    const restoresPower = switchesOff && action === 'reset' && !staysOff && capabilities.actions.has('on');
+    const canPowerOff = capabilities.actions.has('off');
+    if (!canPowerOff && action === 'off') return refused('the fence agent has no "off" action');
+    const verb = canPowerOff ? 'off' : 'reboot';
+    const restoresPower = canPowerOff && action === 'reset' && !staysOff && capabilities.actions.has('on');
     const restorePower = restoresPower
       ? { restorePower: (later: FenceRun) => callAgent(later, 'on', target, capabilities) }
       : {};
@@ -73,7 +73,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     const end = await callAgent(run, verb, target, capabilities);
     if (exitCodeOf(end) !== 0) return restoringIfCancelled(unconfirmedReport(device, verb, end));
     const done = { detail: describeResult(device, verb, end) };
-    if (!switchesOff || !capabilities.actions.has('status')) return { ...done, outcome: 'confirmed', verified: false };
+    if (!canPowerOff || !capabilities.actions.has('status')) return { ...done, outcome: 'confirmed', verified: false };
     const status = await pollUntilOff(run, () => callAgent(run, 'status', target, capabilities));
     if (exitCodeOf(status) !== statusIsOff) return restoringIfCancelled(notVerifiedOff(device, status));
     return { ...done, outcome: 'confirmed', verified: true, ...restorePower };

@@ -74,8 +74,8 @@ const inactiveStates: ReadonlySet<string> = new Set(['06', '07', '0A']);
 
 /** Formats an address as /proc/net/tcp does: 32-bit hexadecimal numbers in host byte order. */
 function kernelText(address: Uint8Array): string {
-  const words = new Uint32Array(address.slice().buffer);
-  return Array.from(words, (word) => word.toString(16).padStart(8, '0').toUpperCase()).join('');
+  const numbers = new Uint32Array(address.slice().buffer);
+  return Array.from(numbers, (number) => number.toString(16).padStart(8, '0').toUpperCase()).join('');
 }
 
 function readLines(file: string): string[] {

@@ -44,7 +44,7 @@ export function decodeSource(family: Family, address: Uint8Array): Uint8Array {
 function deviceIndex(name: string): number | undefined {
   try {
     const lines = readFileSync('/proc/net/if_inet6', 'latin1').split('\n');
-    const found = lines.map((line) => line.trim().split(/\s+/)).find((words) => words[5] === name);
+    const found = lines.map((line) => line.trim().split(/\s+/)).find((columns) => columns[5] === name);
     return found === undefined ? undefined : Number.parseInt(found[1]!, 16);
   } catch {
     return undefined;

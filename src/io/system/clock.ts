@@ -38,10 +38,10 @@ function bootTimeReader(native: Libc): (() => number) | undefined {
 
 /** Reads only the low 32 bits of each `long`. An uptime stays below 2^31 seconds, and nanoseconds below 10^9. */
 function fieldReader(timespec: Uint8Array, longBytes: number): { seconds(): number; nanoseconds(): number } {
-  const words = new Int32Array(timespec.buffer);
-  const wordsPerLong = longBytes / 4;
-  const low = littleEndian ? 0 : wordsPerLong - 1;
-  return { seconds: () => words[low]!, nanoseconds: () => words[wordsPerLong + low]! };
+  const integers = new Int32Array(timespec.buffer);
+  const integersPerLong = longBytes / 4;
+  const low = littleEndian ? 0 : integersPerLong - 1;
+  return { seconds: () => integers[low]!, nanoseconds: () => integers[integersPerLong + low]! };
 }
 
 function monotonicUs(): number {

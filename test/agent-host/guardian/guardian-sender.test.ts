@@ -8,7 +8,7 @@ import type { GuardianCredentials } from '../../../src/ports/agents.ts';
 import { linkA, ms, Pair } from '../../core/transport/harness.ts';
 import { keys } from '../../core/transport/support.ts';
 
-const voice: GuardianCredentials = {
+const credentials: GuardianCredentials = {
   node: nodeName('node1'),
   uuid: '11'.repeat(16),
   generation: 7,
@@ -21,7 +21,7 @@ const voice: GuardianCredentials = {
 };
 
 let sent: readonly Uint8Array[];
-let said: string[];
+let reports: string[];
 let numbers: number[];
 let groups: Set<GroupKey>;
 let busy: Set<GroupKey>;
@@ -30,7 +30,7 @@ let sound: boolean;
 let knowsAll: boolean;
 let tick: (() => void) | undefined;
 
-function speechOf(): GuardianSender {
+function createSender(): GuardianSender {
   return createGuardianSender({
     clock: { nowUs: () => 5, wallSeconds: () => 1 },
     hashes: nodeHashes,
@@ -47,7 +47,7 @@ function speechOf(): GuardianSender {
         sent = datagrams;
         const opened = openPacket(datagrams[0]!, authentication, nodeHashes);
         if (!opened.ok) throw new Error(opened.problem.code);
-        said.push(textOf(opened.value.message, 'pbhold') ?? '?');
+        reports.push(textOf(opened.value.message, 'pbhold') ?? '?');
         numbers.push(Number.parseInt(textOf(opened.value.message, 'pbnum') ?? '', 16));
       },
       close: () => undefined,
@@ -62,7 +62,7 @@ function speechOf(): GuardianSender {
 }
 
 beforeEach(() => {
-  [said, numbers, groups, busy] = [[], [], new Set([groupKey('db'), groupKey('web')]), new Set()];
+  [reports, numbers, groups, busy] = [[], [], new Set([groupKey('db'), groupKey('web')]), new Set()];
   [ended, sound, knowsAll, tick] = [undefined, true, true, undefined];
 });
 
@@ -71,49 +71,49 @@ describe('the guardian', () => {
     const pair = new Pair({ capabilities: ['guardian', 'parts'] }).start('node1', 'node2').run(ms(500));
     const given = pair.members.node1.effects.findLast((effect) => effect.type === 'guardianVoice');
     groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
-    const speech = speechOf();
-    speech.setCredentials({ ...voice, ...given?.voice });
-    speech.begin();
+    const sender = createSender();
+    sender.setCredentials({ ...credentials, ...given?.voice });
+    sender.begin();
     expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(1232);
     for (const bytes of sent) pair.arrive('node2', { from: 'node1', link: linkA, bytes });
     expect(pair.heard('node2', 'guardianSaid')).toMatchObject([{ event: { certain: true, holds: { length: 300 } } }]);
   });
 
   it('reports the remaining groups at each change, and repeats the final empty report', () => {
-    const speech = speechOf();
-    speech.setCredentials(voice);
-    speech.begin();
-    speech.sendIfChanged();
-    expect([said, ended]).toEqual([['p:db p:web'], 'first']);
+    const sender = createSender();
+    sender.setCredentials(credentials);
+    sender.begin();
+    sender.sendIfChanged();
+    expect([reports, ended]).toEqual([['p:db p:web'], 'first']);
     groups.delete(groupKey('web'));
-    speech.sendIfChanged();
+    sender.sendIfChanged();
     busy.add(groupKey('db'));
     groups.clear();
     tick?.();
     let over = false;
-    speech.afterFinalReport(() => {
+    sender.afterFinalReport(() => {
       over = true;
     });
     busy.clear();
-    speech.sendIfChanged();
+    sender.sendIfChanged();
     for (let times = 0; tick !== undefined; times++) {
       expect([over, times < 30]).toEqual([false, true]);
       tick();
     }
-    expect([over, said.slice(1, 4)]).toEqual([true, ['p:db', 'p:db', '']]);
+    expect([over, reports.slice(1, 4)]).toEqual([true, ['p:db', 'p:db', '']]);
     expect(numbers).toEqual([...new Set(numbers)].sort((left, right) => left - right));
   });
 
   it('reports a failed stop only when no operation of the group is in progress', () => {
-    const speech = speechOf();
-    speech.setCredentials(voice);
-    speech.begin();
+    const sender = createSender();
+    sender.setCredentials(credentials);
+    sender.begin();
     busy.add(groupKey('db'));
-    speech.stopFailed(groupKey('db'));
+    sender.stopFailed(groupKey('db'));
     tick?.();
     busy.clear();
     tick?.();
-    expect(said).toEqual(['p:db p:web', 'p:db p:web', 'f:db p:web']);
+    expect(reports).toEqual(['p:db p:web', 'p:db p:web', 'f:db p:web']);
   });
 
   it.each(['the record of the end', 'the inventory'])(
@@ -121,68 +121,68 @@ describe('the guardian', () => {
     (missing) => {
       if (missing === 'the inventory') knowsAll = false;
       else sound = false;
-      const speech = speechOf();
-      speech.setCredentials(voice);
-      speech.begin();
+      const sender = createSender();
+      sender.setCredentials(credentials);
+      sender.begin();
       groups.clear();
       tick?.();
-      expect([said, tick]).toEqual([['p:*'], undefined]);
+      expect([reports, tick]).toEqual([['p:*'], undefined]);
     },
   );
 
   it('makes later hosts refuse starts of the ended incarnation, but not of the next one', () => {
-    const first = speechOf();
-    first.setCredentials(voice);
+    const first = createSender();
+    first.setCredentials(credentials);
     expect(first.isIncarnationEnded()).toBe(false);
     first.begin();
-    const next = speechOf();
-    next.daemonConnected(voice);
+    const next = createSender();
+    next.daemonConnected(credentials);
     expect([first.isIncarnationEnded(), next.isIncarnationEnded()]).toEqual([true, true]);
-    next.setCredentials({ ...voice, generation: 8, incarnation: 'second' });
+    next.setCredentials({ ...credentials, generation: 8, incarnation: 'second' });
     expect(next.isIncarnationEnded()).toBe(false);
   });
 
   it('sends nothing to a peer that cannot read reports, and stops when another incarnation takes over', () => {
-    const speech = speechOf();
-    const { listener: _, ...unheard } = voice;
-    speech.setCredentials(unheard);
-    speech.begin();
-    expect([said, ended]).toEqual([[], undefined]);
-    speech.setCredentials(voice);
-    speech.begin();
-    speech.setCredentials({ ...voice, generation: 8, incarnation: 'second' });
-    expect([said.length, tick]).toEqual([1, undefined]);
+    const sender = createSender();
+    const { listener: _, ...unheard } = credentials;
+    sender.setCredentials(unheard);
+    sender.begin();
+    expect([reports, ended]).toEqual([[], undefined]);
+    sender.setCredentials(credentials);
+    sender.begin();
+    sender.setCredentials({ ...credentials, generation: 8, incarnation: 'second' });
+    expect([reports.length, tick]).toEqual([1, undefined]);
   });
 
   it('goes on reporting while a new daemon is starting, and does not count that daemon as ended', () => {
-    const speech = speechOf();
-    speech.setCredentials(voice);
-    speech.begin();
-    speech.daemonConnected(undefined);
+    const sender = createSender();
+    sender.setCredentials(credentials);
+    sender.begin();
+    sender.daemonConnected(undefined);
     tick?.();
-    expect([said.length, speech.isForPredecessor(), speech.isIncarnationEnded()]).toEqual([2, true, false]);
+    expect([reports.length, sender.isForPredecessor(), sender.isIncarnationEnded()]).toEqual([2, true, false]);
   });
 
   it('reports to the peer that the previous incarnation knew, but not to one that has stopped reading reports', () => {
-    const speech = speechOf();
-    const { listener: _, ...unheard } = { ...voice, generation: 8, incarnation: 'second' };
-    speech.setCredentials(voice);
-    speech.setCredentials(unheard);
-    speech.begin();
-    expect([said.length, ended]).toEqual([1, 'second']);
-    speech.setCredentials({ ...voice, incarnation: 'third' });
-    speech.setCredentials({ ...unheard, incarnation: 'third' });
-    speech.begin();
-    expect(said).toHaveLength(1);
+    const sender = createSender();
+    const { listener: _, ...unheard } = { ...credentials, generation: 8, incarnation: 'second' };
+    sender.setCredentials(credentials);
+    sender.setCredentials(unheard);
+    sender.begin();
+    expect([reports.length, ended]).toEqual([1, 'second']);
+    sender.setCredentials({ ...credentials, incarnation: 'third' });
+    sender.setCredentials({ ...unheard, incarnation: 'third' });
+    sender.begin();
+    expect(reports).toHaveLength(1);
   });
 
   it('keeps to the datagram size that the previous incarnation knew', () => {
-    const speech = speechOf();
-    const { listener: _, ...unheard } = { ...voice, generation: 8, incarnation: 'second' };
+    const sender = createSender();
+    const { listener: _, ...unheard } = { ...credentials, generation: 8, incarnation: 'second' };
     groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
-    speech.setCredentials({ ...voice, datagramBytes: 548 });
-    speech.setCredentials(unheard);
-    speech.begin();
+    sender.setCredentials({ ...credentials, datagramBytes: 548 });
+    sender.setCredentials(unheard);
+    sender.begin();
     expect(sent.length).toBeGreaterThan(1);
     expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(548);
   });

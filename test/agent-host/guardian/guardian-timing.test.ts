@@ -46,10 +46,10 @@ it('never waits past the deadline, and less than a millisecond short of it', () 
       fc.nat(100_000_000),
       (beat, deadtime, margin, now) => {
         const clockwork = at(beat, deadtime, margin);
-        const lookUs = now + waitUs(clockwork, now);
+        const checkUs = now + waitUs(clockwork, now);
         const deadline = guardianDeadlineUs(clockwork);
-        expect(lookUs <= Math.max(now, deadline)).toBe(true);
-        expect(lookUs > deadline - 1000).toBe(true);
+        expect(checkUs <= Math.max(now, deadline)).toBe(true);
+        expect(checkUs > deadline - 1000).toBe(true);
       },
     ),
   );

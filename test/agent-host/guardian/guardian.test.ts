@@ -7,12 +7,12 @@ import type { InventoryEntry, Operation, OperationResult } from '../../../src/po
 
 let guardian: Guardian;
 let entries: InventoryEntry[];
-let deeds: string[];
+let actions: string[];
 let nowMs = 0;
 /** The agent types whose stop and release fail. */
-let stuck: ReadonlySet<string>;
+let failingTypes: ReadonlySet<string>;
 /** The keepalive timestamp in the memory that is shared with the daemon. */
-let notedUs: number | undefined;
+let sharedUs: number | undefined;
 let chains: StopOrderTable | undefined;
 
 const entry = (type: string, index: number): InventoryEntry => ({
@@ -26,16 +26,16 @@ beforeEach(() => {
   vi.useFakeTimers();
   nowMs = Date.now() - 1;
   entries = [entry('IPaddr', 0), entry('web', 1)];
-  deeds = [];
-  stuck = new Set();
-  notedUs = undefined;
+  actions = [];
+  failingTypes = new Set();
+  sharedUs = undefined;
   chains = undefined;
   const clock = { nowUs: () => (Date.now() - nowMs) * 1000, wallSeconds: () => 0 };
   const finish = (operation: Operation, answer: (result: OperationResult) => void): void => {
     const { id, resource } = operation;
-    if (stuck.has(resource.type)) return answer({ id, outcome: 'failed', startedUs: 0, finishedUs: 0 });
+    if (failingTypes.has(resource.type)) return answer({ id, outcome: 'failed', startedUs: 0, finishedUs: 0 });
     entries = entries.filter(({ resource }) => resource.type !== operation.resource.type);
-    deeds.push(`stop ${operation.resource.type}`);
+    actions.push(`stop ${operation.resource.type}`);
     answer({ id, outcome: 'done', startedUs: 0, finishedUs: 0 });
   };
   guardian = createGuardian({
@@ -45,7 +45,7 @@ beforeEach(() => {
     executor: {
       submit: finish,
       release: (operations, answer) => operations.forEach((operation) => void finish(operation, answer)),
-      killInFlight: () => void deeds.push('kill'),
+      killInFlight: () => void actions.push('kill'),
       isBusy: () => false,
     },
     sender: {
@@ -54,16 +54,16 @@ beforeEach(() => {
       stopFailed: () => undefined,
       afterFinalReport: (then) => then(),
     },
-    sharedKeepaliveUs: () => notedUs,
+    sharedKeepaliveUs: () => sharedUs,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => 1000,
     lettingGo: () => chains,
     log: () => undefined,
-    acted: () => void deeds.push('acted'),
-    deadlinePassed: () => void deeds.push('silent'),
-    releaseFailed: () => void deeds.push('could not let go'),
-    nothingLeft: () => void deeds.push('end'),
-    onlyUnmanagedLeft: () => void deeds.push('only unmanaged left'),
+    acted: () => void actions.push('acted'),
+    deadlinePassed: () => void actions.push('silent'),
+    releaseFailed: () => void actions.push('could not let go'),
+    nothingLeft: () => void actions.push('end'),
+    onlyUnmanagedLeft: () => void actions.push('only unmanaged left'),
     isConnected: () => true,
   });
 });
@@ -75,7 +75,7 @@ it('counts from the last keepalive in shared memory, also without messages', asy
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(800);
-  notedUs = 700_000;
+  sharedUs = 700_000;
   await vi.advanceTimersByTimeAsync(750);
   expect(guardian.hasActed()).toBe(false);
   await vi.advanceTimersByTimeAsync(100);
@@ -84,11 +84,11 @@ it('counts from the last keepalive in shared memory, also without messages', asy
 });
 
 it('applies the first deadtime to a keepalive that was stored before it was set', async () => {
-  notedUs = 1000;
+  sharedUs = 1000;
   guardian.setDeadtime(1000, 100);
   guardian.startBegins();
   await vi.advanceTimersByTimeAsync(800);
-  expect(deeds).toEqual([]);
+  expect(actions).toEqual([]);
   await vi.advanceTimersByTimeAsync(200);
   expect(guardian.hasActed()).toBe(true);
 });
@@ -97,7 +97,7 @@ it('applies the old deadtime to a keepalive that was stored before a longer one 
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(500);
-  notedUs = 400_000;
+  sharedUs = 400_000;
   guardian.setDeadtime(60_000, 2000);
   await vi.advanceTimersByTimeAsync(700);
   expect(guardian.hasActed()).toBe(false);
@@ -113,7 +113,7 @@ it('acts by the old deadtime when a new daemon with a longer one has sent no kee
   await vi.advanceTimersByTimeAsync(300);
   expect(guardian.hasActed()).toBe(false);
   await vi.advanceTimersByTimeAsync(150);
-  expect(deeds).toEqual(['silent', 'stop IPaddr', 'kill', 'acted', 'stop web']);
+  expect(actions).toEqual(['silent', 'stop IPaddr', 'kill', 'acted', 'stop web']);
 });
 
 it('reports the passed deadline even if nothing is held, so that the fencing attempts of the daemon end', async () => {
@@ -121,9 +121,9 @@ it('reports the passed deadline even if nothing is held, so that the fencing att
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(800);
-  expect(deeds).toEqual([]);
+  expect(actions).toEqual([]);
   await vi.advanceTimersByTimeAsync(200);
-  expect(deeds).toEqual(['silent']);
+  expect(actions).toEqual(['silent']);
 });
 
 it('informs every new daemon that it has acted, until one of them has sent a keepalive', async () => {
@@ -158,25 +158,25 @@ it('has no old deadtime before the first keepalive', async () => {
 });
 
 it('calls back when everything has been stopped, for a host that wants to exit', async () => {
-  guardian.act(() => deeds.push('done'));
-  expect(deeds).toEqual(['stop IPaddr', 'kill']);
+  guardian.act(() => actions.push('done'));
+  expect(actions).toEqual(['stop IPaddr', 'kill']);
   await vi.advanceTimersByTimeAsync(1);
-  expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'stop web', 'done']);
+  expect(actions).toEqual(['stop IPaddr', 'kill', 'acted', 'stop web', 'done']);
 });
 
 it('reports at once that an address could not be released, because the peer is about to configure it', async () => {
-  stuck = new Set(['IPaddr']);
+  failingTypes = new Set(['IPaddr']);
   guardian.act();
-  expect(deeds).toEqual(['could not let go', 'kill']);
+  expect(actions).toEqual(['could not let go', 'kill']);
 });
 
 it('reports that a resource could not be stopped after the last retry', async () => {
-  stuck = new Set(['web']);
+  failingTypes = new Set(['web']);
   guardian.act();
   await vi.advanceTimersByTimeAsync(9000);
-  expect(deeds).not.toContain('could not let go');
+  expect(actions).not.toContain('could not let go');
   await vi.advanceTimersByTimeAsync(2000);
-  expect(deeds.filter((deed) => deed === 'could not let go')).toEqual(['could not let go']);
+  expect(actions.filter((action) => action === 'could not let go')).toEqual(['could not let go']);
 });
 
 it('releases addresses first, then stops each chain from its end, even past a resource that fails to stop', async () => {
@@ -184,13 +184,13 @@ it('releases addresses first, then stops each chain from its end, even past a re
   entries = ['disk', 'database', 'IPaddr', 'web'].map(alone);
   const after = (...keys: string[]) => ({ after: keys, timeoutMs: 1000 });
   chains = { disk: after('database'), database: after('web'), web: after(), IPaddr: after('web') };
-  stuck = new Set(['web']);
+  failingTypes = new Set(['web']);
   guardian.act();
   await vi.advanceTimersByTimeAsync(1000);
-  expect(deeds).toContain('stop IPaddr');
-  expect(deeds).not.toContain('stop database');
+  expect(actions).toContain('stop IPaddr');
+  expect(actions).not.toContain('stop database');
   await vi.advanceTimersByTimeAsync(15_000);
-  expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop database', 'stop disk']);
+  expect(actions.filter((action) => action.startsWith('stop'))).toEqual(['stop IPaddr', 'stop database', 'stop disk']);
 });
 
 it('acts only once if a daemon connects during the last reading of the socket', async () => {
@@ -200,30 +200,30 @@ it('acts only once if a daemon connects during the last reading of the socket', 
   guardian.setDeadtime(1000, 100);
   await vi.advanceTimersByTimeAsync(1000);
   // Acting twice would kill its own stops, and report them as failed.
-  expect(deeds.filter((deed) => deed === 'kill')).toEqual(['kill']);
+  expect(actions.filter((action) => action === 'kill')).toEqual(['kill']);
 });
 
 it('keeps retrying a stop after a daemon has connected that never sends a keepalive', async () => {
-  stuck = new Set(['web']);
+  failingTypes = new Set(['web']);
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(1000);
   guardian.actionAcknowledged();
   await vi.advanceTimersByTimeAsync(3000);
-  stuck = new Set();
+  failingTypes = new Set();
   await vi.advanceTimersByTimeAsync(1000);
-  expect(deeds).toContain('stop web');
+  expect(actions).toContain('stop web');
 });
 
 it('does not kill its own stops when the deadline passes after an explicit call of act', async () => {
-  stuck = new Set(['web']);
+  failingTypes = new Set(['web']);
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   guardian.act();
   await vi.advanceTimersByTimeAsync(2000);
-  guardian.act(() => deeds.push('done'));
+  guardian.act(() => actions.push('done'));
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'silent', 'could not let go', 'done']);
+  expect(actions).toEqual(['stop IPaddr', 'kill', 'acted', 'silent', 'could not let go', 'done']);
 });
 
 const unmanaged = { after: [], timeoutMs: 1000, isUnmanaged: true } as const;
@@ -234,16 +234,16 @@ it('leaves unmanaged resources running, stops the others, and then lets the watc
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(5000);
-  expect(deeds).toEqual(['silent', 'kill', 'acted', 'stop database', 'only unmanaged left']);
+  expect(actions).toEqual(['silent', 'kill', 'acted', 'stop database', 'only unmanaged left']);
 });
 
 it('keeps the watchdog armed if a managed resource cannot be stopped while an unmanaged one runs', async () => {
   entries.push({ ...entry('database', 0), group: groupKey('managed') });
-  [chains, stuck] = [{ g: unmanaged }, new Set(['database'])];
+  [chains, failingTypes] = [{ g: unmanaged }, new Set(['database'])];
   guardian.setDeadtime(1000, 100);
   guardian.keepaliveSent(1000);
   await vi.advanceTimersByTimeAsync(20_000);
-  expect(deeds).toEqual(['silent', 'kill', 'acted', 'could not let go']);
+  expect(actions).toEqual(['silent', 'kill', 'acted', 'could not let go']);
 });
 
 it('stops what it had left running when a daemon ends maintenance and dies before its first keepalive', async () => {
@@ -255,5 +255,5 @@ it('stops what it had left running when a daemon ends maintenance and dies befor
   guardian.daemonConnected(1000, 100);
   guardian.disconnected();
   await vi.advanceTimersByTimeAsync(1000);
-  expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop web']);
+  expect(actions.filter((action) => action.startsWith('stop'))).toEqual(['stop IPaddr', 'stop web']);
 });

@@ -9,7 +9,7 @@ import type { AgentHost, HostHello } from '../../../src/ports/agents.ts';
 import { script } from '../../contract/agent-host-contract.ts';
 import { isAlive, openRealHarness, type RealHarness, until } from '../../io/agent-host/real-harness.ts';
 
-const patient = { deadtimeMs: 600_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
+const longDeadtime = { deadtimeMs: 600_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
 const lettingGo = { g: { after: [], timeoutMs: 10_000, isUnmanaged: true } } as const;
 const web = script('web');
 const nothing = (): void => undefined;
@@ -25,7 +25,7 @@ async function runWeb(host: AgentHost, ready: (hello: HostHello) => void = nothi
   const result = (): void => {
     isStarted = true;
   };
-  const hello = await host.connect(patient, { result, lost: nothing, ready, guardianActed: nothing });
+  const hello = await host.connect(longDeadtime, { result, lost: nothing, ready, guardianActed: nothing });
   host.keepaliveSent(harness.nowUs());
   host.run({ id: 1, group: groupKey('g'), index: 0, resource: web, action: 'start', timeoutMs: 60_000 });
   await until(() => isStarted);
@@ -37,7 +37,7 @@ it.each([
   [
     'is gone',
     (host: AgentHost) => {
-      host.reconfigure({ guardianSettings: { ...patient, deadtimeMs: 300, marginMs: 30 } });
+      host.reconfigure({ guardianSettings: { ...longDeadtime, deadtimeMs: 300, marginMs: 30 } });
       host.dismiss(true);
     },
   ],
@@ -49,7 +49,7 @@ it.each([
   await until(() => !isAlive(hostPid));
   expect(harness.runs(web)).toBe(true);
   const handlers = { result: nothing, lost: nothing, ready: nothing, guardianActed: nothing };
-  const { inventory } = await harness.createHost().connect(patient, handlers);
+  const { inventory } = await harness.createHost().connect(longDeadtime, handlers);
   expect(inventory).toMatchObject([{ group: 'g', wasRunning: true }]);
 });
 
@@ -65,7 +65,7 @@ it('reports the resources that were left running to a daemon that has no unmanag
   const next = createAgentHost({ ...places, environment: {}, calls: {}, lettingGo: managed, log: { write: nothing } });
   try {
     const handlers = { result: nothing, lost: nothing, ready: nothing, guardianActed: nothing };
-    expect((await next.connect(patient, handlers)).inventory).toMatchObject([{ group: 'g', isLeftRunning: true }]);
+    expect((await next.connect(longDeadtime, handlers)).inventory).toMatchObject([{ group: 'g', isLeftRunning: true }]);
   } finally {
     next.dismiss(true);
   }

@@ -11,7 +11,7 @@ import { openWatchdogDevice } from '../../../src/io/system/watchdog-device.ts';
 
 const settings = { device: '/dev/watchdog', timeoutSeconds: 31, keepaliveMs: 2000 };
 
-let deeds: string[];
+let actions: string[];
 let logged: string[];
 let views: (WatchdogView | undefined)[];
 let nowUs: number;
@@ -24,25 +24,25 @@ let watchdog: Watchdog;
 
 beforeEach(() => {
   noWayOut = false;
-  [deeds, logged, views, nowUs, opens, accepts, takes] = [[], [], [], 1_000_000, true, undefined, true];
+  [actions, logged, views, nowUs, opens, accepts, takes] = [[], [], [], 1_000_000, true, undefined, true];
   watchdog = createWatchdog({
     clock: { nowUs: () => nowUs, wallSeconds: () => 0 },
     log: (level, { code }) => void logged.push(`${level} ${code}`),
     changed: (view) => void views.push(view),
     open(device) {
-      deeds.push(`open ${device}`);
+      actions.push(`open ${device}`);
       if (!opens) return failure('watchdog-unavailable', { device, reason: 'ENOENT' });
       return success({
         timeoutSeconds: () => accepts,
         setTimeoutSeconds(seconds) {
-          deeds.push(`timeout ${seconds}`);
+          actions.push(`timeout ${seconds}`);
           return accepts === undefined ? success(seconds) : { ok: false, problem: 'EINVAL' };
         },
         feed() {
-          deeds.push('tickle');
+          actions.push('tickle');
           return takes ? success(undefined) : failure('watchdog-write', { device, reason: 'EAGAIN' });
         },
-        release: () => void deeds.push('V, close'),
+        release: () => void actions.push('V, close'),
         noWayOut,
       });
     },
@@ -52,14 +52,14 @@ beforeEach(() => {
 describe('the watchdog', () => {
   it('is opened at the first keepalive, and fed at each keepalive and never otherwise', async () => {
     watchdog.configure(settings);
-    expect(deeds).toEqual([]);
+    expect(actions).toEqual([]);
     expect(views.at(-1)).toEqual({ device: '/dev/watchdog', state: 'waiting' });
     watchdog.keepaliveSent();
     watchdog.keepaliveSent();
-    expect(deeds).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle', 'tickle']);
+    expect(actions).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle', 'tickle']);
     expect(views.at(-1)).toEqual({ device: '/dev/watchdog', state: 'armed', timeoutSeconds: 31 });
     await new Promise((resolve) => setImmediate(resolve));
-    expect(deeds.length).toBe(4);
+    expect(actions.length).toBe(4);
     expect(logged).toEqual(['notice watchdog-armed']);
   });
 
@@ -67,19 +67,19 @@ describe('the watchdog', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     watchdog.configureFromNextKeepalive(undefined);
-    expect([deeds.at(-1), watchdog.view()?.state]).toEqual(['tickle', 'armed']);
+    expect([actions.at(-1), watchdog.view()?.state]).toEqual(['tickle', 'armed']);
     watchdog.keepaliveSent();
-    expect([deeds.at(-1), watchdog.view()]).toEqual(['V, close', undefined]);
+    expect([actions.at(-1), watchdog.view()]).toEqual(['V, close', undefined]);
   });
 
   it('is disarmed when nothing is held, and armed again by the next daemon', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     watchdog.release();
-    expect(deeds.at(-1)).toBe('V, close');
+    expect(actions.at(-1)).toBe('V, close');
     watchdog.configure(settings);
     watchdog.keepaliveSent();
-    expect(deeds.slice(-3)).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle']);
+    expect(actions.slice(-3)).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle']);
   });
 
   it('logs a device that cannot be disarmed, both when it is armed and when it is released', () => {
@@ -95,13 +95,13 @@ describe('the watchdog', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     watchdog.stopFeeding();
-    const before = [...deeds];
+    const before = [...actions];
     watchdog.keepaliveSent();
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     watchdog.configure(undefined);
     watchdog.release();
-    expect(deeds).toEqual(before);
+    expect(actions).toEqual(before);
     expect(logged.at(-1)).toBe('critical watchdog-condemned');
     expect(watchdog.view()?.state).toBe('condemned');
   });
@@ -121,7 +121,7 @@ describe('the watchdog', () => {
       watchdog.keepaliveSent();
       nowUs += 2_000_000;
     }
-    expect(deeds).toEqual(['open /dev/watchdog']);
+    expect(actions).toEqual(['open /dev/watchdog']);
     nowUs += 2_000_000;
     watchdog.keepaliveSent();
     expect(logged).toEqual(['error watchdog-unavailable']);
@@ -137,12 +137,12 @@ describe('the watchdog', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     expect(logged).toEqual(['warning watchdog-timeout', 'notice watchdog-armed']);
-    expect(deeds.at(-1)).toBe('tickle');
+    expect(actions.at(-1)).toBe('tickle');
     accepts = 5;
     watchdog.configure({ ...settings, timeoutSeconds: 30 });
     watchdog.keepaliveSent();
     expect(logged.at(-1)).toBe('error watchdog-too-short');
-    expect(deeds.at(-1)).toBe('V, close');
+    expect(actions.at(-1)).toBe('V, close');
   });
 
   it('logs one error while the device cannot be fed', () => {
@@ -156,30 +156,30 @@ describe('the watchdog', () => {
   it('extends the timeout for a planned restart of the daemon, and restores it afterwards', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
-    deeds = [];
+    actions = [];
     watchdog.extendForRestart(30);
     watchdog.configure(settings);
     watchdog.keepaliveSent();
-    expect(deeds).toEqual(['timeout 61', 'tickle', 'timeout 31', 'tickle']);
+    expect(actions).toEqual(['timeout 61', 'tickle', 'timeout 31', 'tickle']);
   });
 
   it('disarms a device for the restart if its timeout cannot be extended', () => {
     accepts = 10;
     watchdog.configure(settings);
     watchdog.keepaliveSent();
-    deeds = [];
+    actions = [];
     watchdog.extendForRestart(30);
-    expect(deeds).toEqual(['timeout 61', 'V, close']);
+    expect(actions).toEqual(['timeout 61', 'V, close']);
     watchdog.configure(settings);
     watchdog.keepaliveSent();
-    expect(deeds.slice(2)).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle']);
+    expect(actions.slice(2)).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle']);
   });
 
   it('is released when ha.cf does not name it any more', () => {
     watchdog.configure(settings);
     watchdog.keepaliveSent();
     watchdog.configure(undefined);
-    expect(deeds.at(-1)).toBe('V, close');
+    expect(actions.at(-1)).toBe('V, close');
     expect(watchdog.view()).toBeUndefined();
   });
 

@@ -107,9 +107,9 @@ it('stays small, and keeps held resources and running operations when the file i
   const inventory = open();
   inventory.begin(operation('start', 'slow'), 'in-flight');
   inventory.end(operation('start', 'kept'), 'done', false);
-  for (let turn = 0; turn < 3000; turn += 1) {
-    inventory.begin(operation('start', 'web', turn), `t${turn}`);
-    inventory.end(operation('stop', 'web', turn), 'done', false);
+  for (let round = 0; round < 3000; round += 1) {
+    inventory.begin(operation('start', 'web', round), `t${round}`);
+    inventory.end(operation('stop', 'web', round), 'done', false);
   }
   expect(statSync(path).size).toBeLessThan(300_000);
   expect(readFileSync(path, 'utf8').split('\n').length).toBeLessThan(3000);

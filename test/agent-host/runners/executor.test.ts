@@ -84,9 +84,9 @@ it('lets a release preempt a start that waits for the network, and all operation
 it('releases every address at once, before any other operation runs', async () => {
   for (const id of [1, 2, 3]) executor.submit(operation(id, 'start', `10.0.0.${id}`), answer);
   await soon(() => expect(results).toHaveLength(3));
-  let turns = 0;
+  let slots = 0;
   setImmediate(() => {
-    turns += 1;
+    slots += 1;
   });
   executor.release(
     [1, 2, 3].map((id) => operation(id + 10, 'stop', `10.0.0.${id}`)),
@@ -94,7 +94,7 @@ it('releases every address at once, before any other operation runs', async () =
   );
   await Promise.resolve().then(() => undefined);
   for (let microtask = 0; microtask < 100; microtask += 1) await undefined;
-  expect(turns).toBe(0);
+  expect(slots).toBe(0);
   expect(network.addresses).toEqual([]);
   expect(results).toHaveLength(6);
 });
@@ -171,7 +171,7 @@ it.each(['stop', 'notify'] as const)('lets a %s preempt a running status query a
 
 it('lets the status decide about a failed stop, but only if it has reported "running" before', async () => {
   const web = oneScript('case $1 in status) cat state ;; stop) echo stopped > state; exit 1 ;; esac');
-  const state = (words: string): void => writeFileSync(join(settings().haDir, 'state'), `${words}\n`);
+  const state = (content: string): void => writeFileSync(join(settings().haDir, 'state'), `${content}\n`);
   const started = (): void => {
     inventory.begin(web(0, 'start'), 'earlier');
     inventory.end(web(0, 'start'), 'done', false);

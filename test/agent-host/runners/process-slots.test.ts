@@ -2,9 +2,9 @@ import { expect, it, vi } from 'vitest';
 import { createProcessSlots } from '../../../src/agent-host/runners/process-slots.ts';
 
 /** Acquires a slot, and records when it is granted. */
-function taking(turns: ReturnType<typeof createProcessSlots>, begun: string[]) {
+function taking(slots: ReturnType<typeof createProcessSlots>, begun: string[]) {
   return async (name: string, canWait = false) => {
-    const end = await turns.acquire(() => canWait);
+    const end = await slots.acquire(() => canWait);
     begun.push(name);
     return end;
   };
@@ -40,13 +40,13 @@ it('lets a status wait until everything else has begun', async () => {
 
 it('serves a waiting status next when another operation waits for its end', async () => {
   const begun: string[] = [];
-  const turns = createProcessSlots(1, 3_600_000);
-  const take = taking(turns, begun);
+  const slots = createProcessSlots(1, 3_600_000);
+  const take = taking(slots, begun);
   const end = await take('a');
   let isOvertaken = false;
   const others = [
     take('status', true),
-    turns.acquire(() => !isOvertaken).then((over) => begun.push('overtaken') && over()),
+    slots.acquire(() => !isOvertaken).then((over) => begun.push('overtaken') && over()),
   ];
   const stop = take('stop');
   isOvertaken = true;

@@ -15,7 +15,7 @@ beforeEach(() => {
   writeFileSync(join(directory, 'resource.d', 'web'), '#!/bin/sh\necho stopped\n', { mode: 0o755 });
 });
 afterEach(() => {
-  letGo();
+  closeScript();
   rmSync(directory, { recursive: true });
 });
 
@@ -52,7 +52,7 @@ function hold(): void {
   held = openSync(join(directory, 'resource.d', 'web'), 'r+');
 }
 
-function letGo(): void {
+function closeScript(): void {
   if (held !== undefined) closeSync(held);
   held = undefined;
 }
@@ -61,7 +61,7 @@ describe('a script that cannot be run at the moment', () => {
   it.each(['start', 'stop'] as const)('is retried until it can, and its %s succeeds', async (action) => {
     hold();
     const { result } = run(action);
-    setTimeout(letGo, 250);
+    setTimeout(closeScript, 250);
     expect(await result).toMatchObject({ outcome: 'done' });
   });
 

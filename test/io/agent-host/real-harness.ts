@@ -58,7 +58,7 @@ esac
 `;
 
 /** The timeout for an awaited condition. It is long, so that a busy machine does not fail a test. */
-const patienceMs = 240_000;
+const waitLimitMs = 240_000;
 
 export async function openRealHarness(): Promise<RealHarness> {
   if (!existsSync(builtHostEntry)) throw new Error(`${builtHostEntry} is missing: run npm run build first`);
@@ -125,7 +125,7 @@ export async function openRealHarness(): Promise<RealHarness> {
 }
 
 export async function until(condition: () => boolean): Promise<void> {
-  const deadline = performance.now() + patienceMs;
+  const deadline = performance.now() + waitLimitMs;
   while (!condition()) {
     if (performance.now() > deadline) throw new Error('what was waited for did not happen');
     await new Promise((resolve) => setTimeout(resolve, 2));

@@ -88,17 +88,23 @@ it('writes metadata with the long and short descriptions that the DTD requires',
 });
 
 it('writes an agent that passes the arguments to its program unchanged', async () => {
-  const [file = '', program = '', said = ''] = ['mine', 'program', 'said'].map((name) => join(directory, name));
+  const [file = '', program = '', argumentsFile = ''] = ['mine', 'program', 'said'].map((name) =>
+    join(directory, name),
+  );
   writeFileSync(file, agentTemplate('mine'), { mode: 0o755 });
-  writeFileSync(program, `#!/bin/sh\necho "$@" >${said}.new; mv ${said}.new ${said}\nexec sleep 1000\n`, {
-    mode: 0o755,
-  });
+  writeFileSync(
+    program,
+    `#!/bin/sh\necho "$@" >${argumentsFile}.new; mv ${argumentsFile}.new ${argumentsFile}\nexec sleep 1000\n`,
+    {
+      mode: 0o755,
+    },
+  );
   const env = { HA_RSCTMP: directory, OCF_RESOURCE_INSTANCE: 'mine', OCF_RESKEY_program: `${program} --only /*` };
   const call = (action: string) => execFileSync(file, [action], { env: { ...process.env, ...env } });
   call('start');
   try {
-    await soon(() => expect(existsSync(said)).toBe(true));
-    expect(readFileSync(said, 'utf8')).toBe('--only /*\n');
+    await soon(() => expect(existsSync(argumentsFile)).toBe(true));
+    expect(readFileSync(argumentsFile, 'utf8')).toBe('--only /*\n');
   } finally {
     call('stop');
   }

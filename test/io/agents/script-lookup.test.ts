@@ -46,14 +46,14 @@ it('follows symbolic links, which init scripts often are', () => {
 });
 
 it('falls back to the OCF agent of the same name if the script is missing, and converts its arguments', () => {
-  const word = { ...script('Filesystem'), args: ['/dev/sdb1', '/srv'] };
-  expect(findAgentFile(word, directories())).toMatchObject({ problem: { code: 'agent-missing' } });
+  const entry = { ...script('Filesystem'), args: ['/dev/sdb1', '/srv'] };
+  expect(findAgentFile(entry, directories())).toMatchObject({ problem: { code: 'agent-missing' } });
   const file = put('ocf/resource.d/heartbeat/Filesystem');
-  expect(findAgentFile(word, directories())).toMatchObject({
+  expect(findAgentFile(entry, directories())).toMatchObject({
     value: { file, convention: 'ocf', parameters: { device: '/dev/sdb1', directory: '/srv' } },
   });
   const wrapper = put('ha.d/resource.d/Filesystem');
-  expect(findAgentFile(word, directories())).toMatchObject({ value: { file: wrapper, convention: 'r1' } });
+  expect(findAgentFile(entry, directories())).toMatchObject({ value: { file: wrapper, convention: 'r1' } });
 });
 
 it('does not fall back to an agent whose program is not installed', () => {

@@ -53,8 +53,8 @@ export function openFenceBench(): FenceBench {
       const file = join(directory, 'stonith', type);
       mkdirSync(join(file, '..'), { recursive: true });
       writeFileSync(file, `#!/bin/sh\nD=${directory}\n${script}`, { mode: 0o755 });
-      const words = parameters.split(/\s+/).filter((word) => word !== '');
-      device = { name: type, type, kind: fenceKindOf(type) ?? 'plugin', parameters: readParameters(words), pair };
+      const tokens = parameters.split(/\s+/).filter((token) => token !== '');
+      device = { name: type, type, kind: fenceKindOf(type) ?? 'plugin', parameters: readParameters(tokens), pair };
       return device;
     },
     use(other) {

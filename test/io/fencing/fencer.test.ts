@@ -254,7 +254,7 @@ describe('the fence dispatcher in the daemon', () => {
 
   test('queries the power state itself if the host is of an older release', async () => {
     const sent: object[] = [];
-    const said: (string | undefined)[] = [];
+    const reported: (string | undefined)[] = [];
     const calls = createFenceDispatcher({
       connection: () => ({ send: (message) => void sent.push(message), canQueryPower: () => false }),
       localFencer: {
@@ -263,10 +263,10 @@ describe('the fence dispatcher in the daemon', () => {
         probe: ({ device }) => Promise.resolve({ device, ok: true, detail: '', power: 'on' }),
       },
       fenced: () => undefined,
-      probed: ({ power }) => void said.push(power),
+      probed: ({ power }) => void reported.push(power),
     });
     calls.probe({ device: 'a', target, timeoutMs: 100, power: true });
-    await soon(() => expect(said).toEqual(['on']));
+    await soon(() => expect(reported).toEqual(['on']));
     expect(sent).toEqual([]);
   });
 
@@ -289,11 +289,11 @@ describe('the fence dispatcher in the daemon', () => {
 });
 
 describe('the reported lines of device output', () => {
-  const device = (words: string): FenceDevice => ({
+  const device = (parameterText: string): FenceDevice => ({
     name: 'd',
     type: 'd',
     kind: 'plugin',
-    parameters: readParameters(words.split(' ')),
+    parameters: readParameters(parameterText.split(' ')),
     pair: { self: nodeName('node1'), peer: target },
   });
 
@@ -341,9 +341,9 @@ describe('the reported lines of device output', () => {
   });
 
   test('are at most 200 bytes, also with multi-byte characters', () => {
-    const words = summarizeDeviceOutput(device('a=b'), 'ü'.repeat(500), '');
-    expect(Buffer.byteLength(words)).toBeLessThanOrEqual(200);
-    expect(words).toMatch(/^ü+\.\.\.$/);
+    const parameterText = summarizeDeviceOutput(device('a=b'), 'ü'.repeat(500), '');
+    expect(Buffer.byteLength(parameterText)).toBeLessThanOrEqual(200);
+    expect(parameterText).toMatch(/^ü+\.\.\.$/);
   });
 });
 

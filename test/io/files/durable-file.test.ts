@@ -94,13 +94,13 @@ describe('durable file on a failing disk', () => {
     const fake = await withOldContent(1);
     await fake.disk('/state').write('record', newer);
     fake.tamper('/state/record', (bytes) => bytes.fill(0));
-    const told: Problem[] = [];
-    const disk = createDurableFiles('/state', { files: fake.files, onDamage: (problem) => told.push(problem) });
+    const reported: Problem[] = [];
+    const disk = createDurableFiles('/state', { files: fake.files, onDamage: (problem) => reported.push(problem) });
     await disk.read('record');
-    expect(told).toEqual([{ code: 'file-damaged-previous-used', fields: { file: '/state/record' } }]);
+    expect(reported).toEqual([{ code: 'file-damaged-previous-used', fields: { file: '/state/record' } }]);
     await fake.files.remove('/state/record');
     await disk.read('record');
-    expect(told).toHaveLength(1);
+    expect(reported).toHaveLength(1);
   });
 });
 

@@ -49,14 +49,14 @@ function write(text: string): void {
 
 describe('the FIFO', () => {
   it('is created for its owner only, and reads from one writer after another', async () => {
-    const { heard, failed } = opened();
+    const { heard: received, failed } = opened();
     const { mode } = statSync(path);
     expect((mode & 0o777).toString(8)).toBe('600');
     write('one ');
     write('two');
-    await soon(() => expect(heard()).toBe('one two'));
+    await soon(() => expect(received()).toBe('one two'));
     write(' three');
-    await soon(() => expect(heard()).toBe('one two three'));
+    await soon(() => expect(received()).toBe('one two three'));
     expect(failed).not.toHaveBeenCalled();
   });
 

@@ -97,11 +97,11 @@ describe('node identity', () => {
     const fake = createFakeDisk();
     await next(fake);
     fake.tamper('/state/hb_generation', damage);
-    const told: Problem[] = [];
-    expect(await next(fake, { onDamage: (problem) => told.push(problem) })).toMatchObject({
+    const reported: Problem[] = [];
+    expect(await next(fake, { onDamage: (problem) => reported.push(problem) })).toMatchObject({
       value: { generation: 1_800_000_002 },
     });
-    expect(told.map(({ code }) => code)).toEqual(['identity-file-damaged']);
+    expect(reported.map(({ code }) => code)).toEqual(['identity-file-damaged']);
   });
 
   it('takes the higher of the two generations, whichever copy was restored from a backup', async () => {
@@ -136,9 +136,9 @@ describe('node identity', () => {
     await next(fake);
     fake.tamper('/state/hb_uuid', tear);
     expect(await readIdentity('/state', fake.files)).toMatchObject({ value: { uuid } });
-    const told: Problem[] = [];
-    expect(await next(fake, { onDamage: (problem) => told.push(problem) })).toMatchObject({ value: { uuid } });
-    expect(told.map(({ code }) => code)).toEqual(['identity-uuid-differs']);
+    const reported: Problem[] = [];
+    expect(await next(fake, { onDamage: (problem) => reported.push(problem) })).toMatchObject({ value: { uuid } });
+    expect(reported.map(({ code }) => code)).toEqual(['identity-uuid-differs']);
     await fake.files.remove('/state/pairbeat-identity');
     expect(await readIdentity('/state', fake.files)).toMatchObject({ value: { uuid } });
   });

@@ -60,7 +60,7 @@ describe('journal', () => {
       appended.push(event(round));
       journal.append(event(round));
       // Lets the asynchronous write begin, but not end.
-      await turns(5);
+      await iterations(5);
       if (round % 3 === 0) journal.flushSync();
     }
     journal.flushSync();
@@ -209,14 +209,14 @@ describe('journal', () => {
   it('buffers records while the disk fails, reports that once, and writes them later', async () => {
     await rm(directory, { recursive: true });
     await writeFile(directory, 'a file where the directory should be');
-    const told: Problem[] = [];
-    const journal = open({ flushIntervalMs: 1, onProblem: (problem) => told.push(problem) });
+    const reported: Problem[] = [];
+    const journal = open({ flushIntervalMs: 1, onProblem: (problem) => reported.push(problem) });
     journal.append(event(1));
-    await soon(() => expect(told.length).toBeGreaterThan(1));
-    const before = told.length;
+    await soon(() => expect(reported.length).toBeGreaterThan(1));
+    const before = reported.length;
     journal.append(event(2));
-    await turns(50);
-    expect(told).toHaveLength(before);
+    await iterations(50);
+    expect(reported).toHaveLength(before);
     await rm(directory);
     await soon(async () => expect((await readRecords(directory)).slice(1)).toEqual([event(1), event(2)]));
   });
@@ -269,8 +269,8 @@ function effect(number: number): JournalRecord {
 }
 
 /** Waits for some iterations of the event loop, without using a timer. */
-async function turns(count: number): Promise<void> {
-  for (let turn = 0; turn < count; turn += 1) await new Promise((resolve) => setImmediate(resolve));
+async function iterations(count: number): Promise<void> {
+  for (let iteration = 0; iteration < count; iteration += 1) await new Promise((resolve) => setImmediate(resolve));
 }
 
 /** One journal per list, as if the daemon had been restarted between them. */

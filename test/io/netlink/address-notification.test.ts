@@ -48,9 +48,9 @@ it.skipIf(!isApart)('the cached address list equals the list of the kernel after
       for (const device of ['eth0', 'eth1']) execFileSync('ip', ['address', 'flush', 'dev', device]);
       agrees();
       for (const { add, device, address } of changes) {
-        const words = ['address', add ? 'add' : 'delete', ...address.split(' '), 'dev', device];
+        const args = ['address', add ? 'add' : 'delete', ...address.split(' '), 'dev', device];
         try {
-          execFileSync('ip', words, { stdio: 'ignore' });
+          execFileSync('ip', args, { stdio: 'ignore' });
         } catch {
           // The address already exists, or is already gone.
         }

@@ -6,16 +6,16 @@ import { encodeRequest, messageType } from '../../../src/io/netlink/messages.ts'
 import type { Libc } from '../../../src/io/system/libc.ts';
 
 /** The notifications that have not been read yet. */
-let notices: (Uint8Array | 'ENOBUFS')[];
+let notifications: (Uint8Array | 'ENOBUFS')[];
 let reads: string[];
 let tables: Tables;
-let notice: () => void;
+let notification: () => void;
 
-const announce = (type: number): void => void notices.push(encodeRequest(type, 0, 0, new Uint8Array(8)));
+const announce = (type: number): void => void notifications.push(encodeRequest(type, 0, 0, new Uint8Array(8)));
 
 beforeEach(() => {
   vi.useFakeTimers();
-  notices = [];
+  notifications = [];
   reads = [];
   let error = '';
   const system = {
@@ -23,7 +23,7 @@ beforeEach(() => {
     bind: () => 0,
     lastError: () => error,
     recvfrom(_fd: number, buffer: Uint8Array) {
-      const next = notices.shift();
+      const next = notifications.shift();
       error = next === undefined ? 'EAGAIN' : 'ENOBUFS';
       if (next === undefined || next === 'ENOBUFS') return -1;
       buffer.set(next);
@@ -41,8 +41,8 @@ beforeEach(() => {
     addresses: read<NetworkAddress>('addresses'),
     routes: read('routes'),
   };
-  tables = cacheTables(system, kernel as Tables, (_system, _withRoutes, told) => {
-    notice = told;
+  tables = cacheTables(system, kernel as Tables, (_system, _withRoutes, onChange) => {
+    notification = onChange;
     return success({ close: () => undefined });
   });
 });
@@ -75,7 +75,7 @@ it.each([
 it('discards all lists after notifications were lost', () => {
   askAll();
   reads = [];
-  notices.push('ENOBUFS');
+  notifications.push('ENOBUFS');
   askAll();
   expect(reads).toEqual(['links', 'addresses', 'routes']);
 });
@@ -84,7 +84,7 @@ it('refills the lists in the background after a change', async () => {
   askAll();
   reads = [];
   announce(messageType.newAddress);
-  notice();
+  notification();
   await vi.advanceTimersByTimeAsync(1000);
   expect(reads).toEqual(['addresses', 'routes']);
   askAll();

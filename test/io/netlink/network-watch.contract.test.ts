@@ -17,7 +17,7 @@ interface Machine {
   address(action: 'add' | 'delete', address: string): void;
 }
 
-const ip = (...words: string[]): void => void execFileSync('ip', words);
+const ip = (...args: string[]): void => void execFileSync('ip', args);
 
 function realMachine(options: Parameters<typeof createNetworkWatch>[0]): Machine {
   ip('link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'far0');
@@ -48,7 +48,11 @@ const isApart = enterOwnNetwork();
 
 describe.each([
   { name: 'netlink', isReal: true, make: () => realMachine({}) },
-  { name: 'netlink without notices', isReal: true, make: () => realMachine({ native: deaf(), intervalMs: 20 }) },
+  {
+    name: 'netlink without notices',
+    isReal: true,
+    make: () => realMachine({ native: withoutNotifications(), intervalMs: 20 }),
+  },
   { name: 'in-memory twin', isReal: false, make: machineInMemory },
 ])('network events: $name', ({ isReal, make }) => {
   let machine: Machine;
@@ -127,9 +131,9 @@ describe.skipIf(!isApart)('network events over netlink', () => {
     const native = libc()!;
     const counting = {
       ...native,
-      sendto(...words: Parameters<typeof native.sendto>) {
+      sendto(...args: Parameters<typeof native.sendto>) {
         questions++;
-        return native.sendto(...words);
+        return native.sendto(...args);
       },
     };
     const machine = realMachine({ native: counting, intervalMs: 10 });
@@ -149,7 +153,7 @@ describe.skipIf(!isApart)('network events over netlink', () => {
 });
 
 /** A C library whose netlink sockets join no group. */
-function deaf(): ReturnType<typeof libc> {
+function withoutNotifications(): ReturnType<typeof libc> {
   const native = libc();
   return native === undefined ? undefined : { ...native, dup3: () => -1 };
 }

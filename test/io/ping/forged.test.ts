@@ -63,9 +63,9 @@ describe('an echo reply', () => {
   }
 
   it('counts if it matches the request', () => {
-    const { inbox, answers, request, look, ping } = asked();
+    const { inbox, answers, request, look: readSocket, ping } = asked();
     inbox.push(replyTo(request, [10, 0, 0, 1]));
-    look();
+    readSocket();
     expect(answers).toEqual(['10.0.0.1']);
     ping.close();
   });
@@ -84,33 +84,33 @@ describe('an echo reply', () => {
     ['another sender', () => {}, [10, 0, 0, 2]],
     ['another type', flipped(0), [10, 0, 0, 1]],
   ])('does not count with %s', (_what, change, source) => {
-    const { inbox, answers, request, look, ping } = asked();
+    const { inbox, answers, request, look: readSocket, ping } = asked();
     inbox.push(replyTo(request, source, change));
-    look();
+    readSocket();
     expect(answers).toEqual([]);
     ping.close();
   });
 
   it('does not count if it is truncated', () => {
-    const { inbox, answers, request, look, ping } = asked();
+    const { inbox, answers, request, look: readSocket, ping } = asked();
     inbox.push(replyTo(request, [10, 0, 0, 1]).slice(0, -1));
-    look();
+    readSocket();
     expect(answers).toEqual([]);
     ping.close();
   });
 
   it('counts once, however often it comes', () => {
-    const { inbox, answers, request, look, ping } = asked();
+    const { inbox, answers, request, look: readSocket, ping } = asked();
     inbox.push(replyTo(request, [10, 0, 0, 1]), replyTo(request, [10, 0, 0, 1]));
-    look();
+    readSocket();
     expect(answers).toEqual(['10.0.0.1']);
     ping.close();
   });
 
   it('never causes an exception, whatever its bytes', () => {
-    const { inbox, answers, look, ping } = asked();
+    const { inbox, answers, look: readSocket, ping } = asked();
     for (let length = 0; length < 64; length++) inbox.push(new Uint8Array(length).fill(0x4f));
-    look();
+    readSocket();
     expect(answers).toEqual([]);
     ping.close();
   });

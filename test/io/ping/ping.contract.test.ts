@@ -10,7 +10,7 @@ import { soon } from '../../soon.ts';
 /** The first address replies. The second is from a reserved range. */
 const here: PingTarget = { address: '127.0.0.1', family: 4 };
 const here6: PingTarget = { address: '::1', family: 6 };
-const nobody: PingTarget = { address: '240.0.0.1', family: 4 };
+const unreachable: PingTarget = { address: '240.0.0.1', family: 4 };
 
 const implementations: readonly { readonly name: string; readonly make: () => Ping }[] = [
   { name: 'sockets', make: () => createPing() },
@@ -59,8 +59,8 @@ describe.each(implementations)('ping port: $name', ({ name, make }) => {
   });
 
   it('reports nothing for an address that does not reply', async () => {
-    const { ping, answers } = open(nobody, here);
-    ping.send([nobody, here]);
+    const { ping, answers } = open(unreachable, here);
+    ping.send([unreachable, here]);
     await soon(() => expect(answers).toEqual(['127.0.0.1']));
   });
 

@@ -123,9 +123,9 @@ it('does not wait for a service that keeps the pipes open, and does not kill it'
   const service = pidIn('child');
   leftovers.push(service);
   // It goes on writing into the pipes.
-  const turns = (): number => statSync(join(directory, 'turns'), { throwIfNoEntry: false })?.size ?? 0;
-  const before = turns();
-  await until(() => turns() > before + 3);
+  const writtenBytes = (): number => statSync(join(directory, 'turns'), { throwIfNoEntry: false })?.size ?? 0;
+  const before = writtenBytes();
+  await until(() => writtenBytes() > before + 3);
   expect(isAlive(service)).toBe(true);
 });
 

@@ -17,8 +17,8 @@ test.each([
   ['an error on standard output', '', 'ERROR: no route\nbye\n', 'no route'],
   ['the last line that says something', 'cannot bind port 80\n ... failed!\n', '', 'cannot bind port 80'],
   ['nothing but that it failed', 'failed!\n', '', 'failed!'],
-])('%s', (_what, errorOutput, output, words) => {
-  expect(summarizeOutput(output, errorOutput)).toContain(words);
+])('%s', (_what, errorOutput, output, summary) => {
+  expect(summarizeOutput(output, errorOutput)).toContain(summary);
 });
 
 test('does not take a program name that contains "error" for a severity label', () => {

@@ -34,9 +34,9 @@ function station(device: string): Station {
   return { network, link, heard: [], problems: [], recovered: [] };
 }
 
-function open({ network, heard, problems, recovered }: Station): ReturnType<Network['open']> {
+function open({ network, heard: received, problems, recovered }: Station): ReturnType<Network['open']> {
   return network.open({
-    datagram: (_link, bytes) => void heard.push(Buffer.from(bytes).toString()),
+    datagram: (_link, bytes) => void received.push(Buffer.from(bytes).toString()),
     linkProblem: (_link, problem) => void problems.push(problem),
     linkRecovered: (link) => void recovered.push(link),
   });

@@ -43,9 +43,9 @@ describe('clock', () => {
   it('reads whole nanoseconds and seconds in both byte layouts of struct timespec', () => {
     for (const longBytes of [4, 8]) {
       const clockGettime = (_: number, timespec: Uint8Array): number => {
-        const words = new Int32Array(timespec.buffer);
-        words[0] = 1_234_567;
-        words[longBytes / 4] = 999_999_999;
+        const integers = new Int32Array(timespec.buffer);
+        integers[0] = 1_234_567;
+        integers[longBytes / 4] = 999_999_999;
         return 0;
       };
       expect(createClock({ ...libc()!, longBytes, clockGettime }).nowUs()).toBe(1_234_567_999_999);

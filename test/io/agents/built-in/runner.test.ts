@@ -113,8 +113,8 @@ it('reports that a refused start left nothing running', async () => {
 
 it.each(['300.1.1.1/24/eth0', '10.0.0.9/24/eth0/10.0.0.255/x'])(
   'stops %s, which can never have started, so that an invalid entry does not block the group',
-  async (word) => {
-    const wrong = { written: word, kind: 'script', type: 'IPaddr', args: [word] } as const;
+  async (entry) => {
+    const wrong = { written: entry, kind: 'script', type: 'IPaddr', args: [entry] } as const;
     const { runner } = setUp();
     expect(await runner.run(operation('start', { resource: wrong }))).toMatchObject({ outcome: 'failed' });
     expect(await runner.run(operation('stop', { resource: wrong }))).toMatchObject({ outcome: 'done' });
