@@ -11,7 +11,7 @@ function planFor(onFail: string, presence: CrmPresence, failure: Partial<CrmFail
   const operations = `<operations><op id="o" name="${operation}" interval="${interval}" on-fail="${onFail}"/></operations>`;
   const prefers = '<rsc_location id="l" rsc="web" node="node1" score="100"/>';
   const cib = cibOf(dummy('web', operations), { 'start-failure-is-fatal': 'false', ...options }, prefers);
-  const onFailOperations = {
+  const completeFailure = {
     resource: 'web',
     task: operation,
     intervalMs: operation === 'monitor' ? 10_000 : 0,
@@ -21,7 +21,7 @@ function planFor(onFail: string, presence: CrmPresence, failure: Partial<CrmFail
     ...failure,
   };
   const question = ask(
-    node('node1', { web: presence }, { failures: [onFailOperations as CrmFailure] }),
+    node('node1', { web: presence }, { failures: [completeFailure as CrmFailure] }),
     node('node2', { web: 'stopped' }),
   );
   const { tasks, fence } = new PlanService(cib, environment).answer({ ...question, canFence: true }, nowS);

@@ -4,7 +4,7 @@ import { PeerStore } from '../../src/planner/peer-store.ts';
 function withSilentPeer() {
   const timers = new Set<() => void>();
   const greetings: Uint8Array[] = [];
-  const store = { state: { apart: { fenced: false, quorum: false, held: 0 } }, handle: () => undefined };
+  const store = { state: { precedenceSinceSync: { fenced: false, quorum: false, held: 0 } }, handle: () => undefined };
   const later = (_: number, run: () => void) => {
     timers.add(run);
     return () => void timers.delete(run);

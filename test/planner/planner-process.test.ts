@@ -35,10 +35,16 @@ it('saves the configuration for a restarted daemon, readable only by its owner',
 
 it('removes the saved configuration if the current one cannot be written', () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
-  saveLastConfigured(folder, { calls: {} } as never);
-  expect(lastConfigured(folder)).toEqual({ calls: {} });
+  const configured = {
+    configuration: { digest: '', resources: [], requiresFencing: false, isStartFailureFatal: true },
+    calls: {},
+    fencing: { devices: [], peerCanFence: false },
+    alerts: [],
+  };
+  saveLastConfigured(folder, configured);
+  expect(lastConfigured(folder)).toEqual(configured);
   mkdirSync(join(folder, 'crm-configured.json.new'));
-  expect(() => saveLastConfigured(folder, { calls: {} } as never)).toThrow();
+  expect(() => saveLastConfigured(folder, configured)).toThrow();
   expect(lastConfigured(folder)).toBeUndefined();
   rmSync(folder, { recursive: true });
 });

@@ -74,7 +74,7 @@ it.each<[string, Parameters<typeof why>, RegExp]>([
   [
     'It is not restarted when it dies',
     [['primitive web Dummy meta is-managed=false'], ['web_monitor_10000@alpha=7'], 'web'],
-    /left alone.*not managed[\s\S]*is-managed=true/,
+    /does not act on it.*not managed[\s\S]*is-managed=true/,
   ],
   [
     'It failed three times and went away',

@@ -20,7 +20,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     writeFileSync(mark, '');
     process.exit(1);
   }
-  process.stdout.write(JSON.stringify({ type: 'planned', plan: { id: question.id } }) + '\\n');
+  process.stdout.write(JSON.stringify({ type: 'planned', plan: { id: question.id, tasks: [], idle: [] } }) + '\\n');
 }
 `;
 
@@ -61,7 +61,7 @@ for await (const line of lines) {
   const { type, question } = JSON.parse(line);
   if (type !== 'ask') continue;
   for (const until = Date.now() + 2000; Date.now() < until; ) process.kill(process.pid, 'SIGSTOP');
-  process.stdout.write(JSON.stringify({ type: 'planned', plan: { id: question.id } }) + '\\n');
+  process.stdout.write(JSON.stringify({ type: 'planned', plan: { id: question.id, tasks: [], idle: [] } }) + '\\n');
 }
 `;
 
