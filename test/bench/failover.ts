@@ -3,6 +3,7 @@
  * `--peers`, the established products run too, alternating cycle by cycle, so that the machine's noise affects all of
  * them equally.
  */
+import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { enterLab } from '../lab/enter.ts';
 import { loadAverage } from '../lab/probe.ts';
@@ -11,8 +12,8 @@ import { Bench, type BenchEvent, benchEvents, type Sample } from './cycle.ts';
 import { heartbeat3 } from './heartbeat3.ts';
 import { keepalived } from './keepalived.ts';
 import { pacemaker } from './pacemaker.ts';
-import { pairbeat } from './pairbeat.ts';
-import { pairbeatCrm } from './pairbeat-crm.ts';
+import { pairbeat, pairbeatBuild } from './pairbeat.ts';
+import { pairbeatCrm, pairbeatCrmBuild } from './pairbeat-crm.ts';
 import { formatTable, summarize } from './statistics.ts';
 
 interface Options {
@@ -22,6 +23,7 @@ interface Options {
   readonly observer: boolean;
   readonly events: string[];
   readonly only?: string[];
+  readonly baseline?: string;
   readonly peers?: boolean;
   readonly crm?: boolean;
   readonly pacemaker?: boolean;
@@ -42,12 +44,13 @@ interface Row {
 }
 
 const program = new Command('bench:failover')
-  .description('outage of a client at crash, standby, graceful stop and failback')
+  .description("measure a client's outage at a crash, a standby, a clean stop and a failback")
   .option('--runs <number>', 'runs of each event', '15')
   .option('--timers <keepalive/deadtime...>', 'in milliseconds', ['10/30', '100/300'])
-  .option('--rest <seconds>', 'between a start and the next event', '3')
-  .option('--no-observer', 'nobody looks for two owners, which takes processor time from everybody')
+  .option('--rest <seconds>', 'the pause between a start and the next event', '3')
+  .option('--no-observer', 'do not watch for two owners, which saves processor time')
   .option('--events <event...>', 'crash (with failback), standby, stop (with failback)', ['crash', 'standby', 'stop'])
+  .option('--baseline <directory>', 'measure another build in the same run, given as its dist directory')
   .option('--peers', 'measure heartbeat 3.0.6 and keepalived in the same run')
   .option('--crm', 'measure crm mode in the same run')
   .option('--pacemaker', 'measure Pacemaker and Corosync in the same run')
@@ -86,9 +89,13 @@ async function measure(timers: Timers, options: Options): Promise<Row[]> {
 
 function chosen(options: Options): ContenderFactory[] {
   const { only, crm = false, peers = false, pacemaker: withPacemaker = false } = options;
+  const hasBaseline = options.baseline !== undefined;
+  const baselineBin = resolve(options.baseline ?? '', 'bin');
   const all: ReadonlyArray<readonly [ContenderFactory, boolean]> = [
     [pairbeat, true],
+    [pairbeatBuild('baseline', baselineBin), hasBaseline],
     [pairbeatCrm, crm],
+    [pairbeatCrmBuild('baseline-crm', baselineBin), hasBaseline && crm],
     [keepalived, peers],
     [heartbeat3, peers],
     [pacemaker, withPacemaker],
@@ -135,7 +142,7 @@ function printTable(rows: readonly Row[]): void {
     'max',
     'strayed',
     'two owners ms',
-    'machine stood ms',
+    'machine stall ms',
     'of keepalived',
   ];
   console.log(formatTable(header, cells, 3));

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Pair } from '../lab/pair.ts';
 import { type ContenderFactory, sharedAddress } from './contender.ts';
-import { contenderOf, pairbeat } from './pairbeat.ts';
+import { contenderOf, missingBuild } from './pairbeat.ts';
 
 export const addressCib = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration>
 <crm_config><cluster_property_set id="cib-bootstrap-options"><nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -15,21 +15,27 @@ export const addressCib = `<cib admin_epoch="0" epoch="1" num_updates="0" valida
 </configuration><status/></cib>
 `;
 
-export const pairbeatCrm: ContenderFactory = {
-  name: 'pairbeat-crm',
-  unavailable: pairbeat.unavailable,
-  create: (lab, timers) => {
-    const pair = new Pair(lab, {
-      ...timers,
-      haresources: '',
-      authkeys: 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n',
-      extra: ['realtime on', 'crm respawn'],
-    });
-    for (const host of lab.hosts) {
-      const directory = join(host.stateDirectory, 'crm');
-      mkdirSync(directory, { recursive: true, mode: 0o700 });
-      writeFileSync(join(directory, 'cib.xml'), addressCib, { mode: 0o600 });
-    }
-    return { ...contenderOf(pair), name: 'pairbeat-crm' };
-  },
-};
+/** Returns the contender for the programs in `binDirectory`, or for this build. */
+export function pairbeatCrmBuild(name: string, binDirectory?: string): ContenderFactory {
+  return {
+    name,
+    unavailable: () => missingBuild(binDirectory),
+    create: (lab, timers) => {
+      const options = {
+        ...timers,
+        haresources: '',
+        authkeys: 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n',
+        extra: ['realtime on', 'crm respawn'],
+      };
+      const pair = new Pair(lab, options, binDirectory);
+      for (const host of lab.hosts) {
+        const directory = join(host.stateDirectory, 'crm');
+        mkdirSync(directory, { recursive: true, mode: 0o700 });
+        writeFileSync(join(directory, 'cib.xml'), addressCib, { mode: 0o600 });
+      }
+      return contenderOf(name, pair);
+    },
+  };
+}
+
+export const pairbeatCrm: ContenderFactory = pairbeatCrmBuild('pairbeat-crm');

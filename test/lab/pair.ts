@@ -16,16 +16,22 @@ const bin = join(import.meta.dirname, '..', '..', 'bin');
 
 /** Returns the argument array that runs one of the product's programs. */
 export function program(name: string, ...args: readonly string[]): string[] {
-  return [process.execPath, join(bin, `${name}.js`), ...args];
+  return programIn(bin, name, args);
+}
+
+function programIn(binDirectory: string, name: string, args: readonly string[]): string[] {
+  return [process.execPath, join(binDirectory, `${name}.js`), ...args];
 }
 
 export class Pair {
   readonly lab: Lab;
   readonly options: SeedOptions;
+  private readonly binDirectory: string;
   private readonly daemons = new Map<string, LabProcess>();
 
-  /** Configures both hosts. */
-  constructor(lab: Lab, options: SeedOptions) {
+  /** Configures both hosts. `binDirectory` selects another build of the programs. */
+  constructor(lab: Lab, options: SeedOptions, binDirectory = bin) {
+    this.binDirectory = binDirectory;
     this.lab = lab;
     this.options = options;
     for (const host of lab.hosts) installSeed(host, options);
@@ -33,7 +39,7 @@ export class Pair {
 
   /** Starts the daemon in the foreground, as a service manager does. */
   async start(host: Host): Promise<LabProcess> {
-    const daemon = await host.spawn(program('heartbeat', '-f'));
+    const daemon = await host.spawn(programIn(this.binDirectory, 'heartbeat', ['-f']));
     this.daemons.set(host.name, daemon);
     return daemon;
   }
@@ -66,7 +72,7 @@ export class Pair {
   }
 
   run(host: Host, name: string, ...args: readonly string[]): Promise<ExecResult> {
-    return host.exec(program(name, ...args), { timeoutMs: waitTimeoutMs });
+    return host.exec(programIn(this.binDirectory, name, args), { timeoutMs: waitTimeoutMs });
   }
 
   /** Returns the status, or `undefined` while the daemon does not answer. */
