@@ -1,4 +1,4 @@
-/** Circles of imports: between files, and between folders that lie beside each other. */
+/** Finds import cycles between files, and between sibling folders. */
 import { dirname, join, normalize } from 'node:path';
 import type { Import } from './imports.ts';
 
@@ -12,8 +12,8 @@ export function fileGraph(imports: readonly Import[]): Graph {
 }
 
 /**
- * A folder imports from another one when anything in it does; compared are the two folders at which the paths part. Loose files
- * beside folders are the words that these share, or what puts them together: they belong to neither.
+ * Returns the import graph of sibling folders. An import counts for the two folders at which the paths diverge. Files
+ * that lie directly in the parent folder are ignored, because they hold shared types or combine the subfolders.
  */
 export function folderGraph(files: Graph): Graph {
   const graph = new Map<string, Set<string>>();
@@ -21,7 +21,7 @@ export function folderGraph(files: Graph): Graph {
     for (const target of targets) {
       const [from, to] = [file.split('/'), target.split('/')];
       const at = from.findIndex((part, index) => part !== to[index]);
-      // The first folder is the room: who may import whom there is in imports.ts.
+      // The first folder is the layer. `imports.ts` checks the imports between layers.
       if (at < 1 || at + 1 >= from.length || at + 1 >= to.length) continue;
       edgesOf(graph, from.slice(0, at + 1).join('/')).add(to.slice(0, at + 1).join('/'));
     }
@@ -29,7 +29,7 @@ export function folderGraph(files: Graph): Graph {
   return graph;
 }
 
-/** Each as the way round it, shortest name first; nothing is in two of them. */
+/** Returns each cycle as a path, such as `a > b > a`. */
 export function circlesIn(graph: Graph): string[] {
   const circles: string[] = [];
   const done = new Set<string>();

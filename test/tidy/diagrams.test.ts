@@ -1,4 +1,4 @@
-/** The diagrams in docs/diagrams are drawn from the machines; a machine that changed without its diagram fails here. */
+/** Checks that the diagrams in docs/diagrams match the state machines. `UPDATE_GOLDEN=1` regenerates them. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -16,13 +16,13 @@ it.each([
   ['group', 'The states of a group on one node', groupMachine],
   ['handover', 'The states of a handover', handoverMachine],
   ['fencing', 'The states of a request to fence the peer', fenceRequestMachine],
-] as const)('docs/diagrams/%s.md shows the machine as it is', (name, title, machine) => {
+] as const)('docs/diagrams/%s.md matches its state machine', (name, title, machine) => {
   const path = join(folder, `${name}.md`);
   const legend = legends[name] ?? {};
   expect(Object.keys(legend).sort()).toEqual(Object.keys(machine.states).sort());
   const drawn = diagramOf(machine, title, legend);
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(path, drawn);
   expect(readFileSync(path, 'utf8')).toBe(drawn);
-  // Every state of the machine is in the picture, and so is a transition out of it.
+  // The diagram shows every state with a transition that leaves it.
   for (const state of Object.keys(machine.states)) expect(drawn).toContain(`${state} -->`);
 });

@@ -1,4 +1,4 @@
-/** Draws a machine of the core as a mermaid state diagram, from the machine itself, so that the picture cannot lie. */
+/** Generates a Mermaid state diagram from a state machine of the core, so that the diagram cannot become outdated. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 
 export function diagramOf(machine: AnyStateMachine, title: string, legend: Readonly<Record<string, string>>): string {
@@ -6,7 +6,7 @@ export function diagramOf(machine: AnyStateMachine, title: string, legend: Reado
   const lines = [`  [*] --> ${String(machine.root.initial.target?.[0]?.key)}`];
   for (const state of states) {
     if (state.type === 'final') lines.push(`  ${state.key} --> [*]`);
-    for (const [target, words] of arrowsOf(state)) lines.push(`  ${state.key} --> ${target} : ${words.join(', ')}`);
+    for (const [target, labels] of arrowsOf(state)) lines.push(`  ${state.key} --> ${target} : ${labels.join(', ')}`);
   }
   return [
     ...[`# ${title}`, '', 'Each arrow is labelled with its events, and with its condition in square brackets.', ''],
@@ -16,15 +16,18 @@ export function diagramOf(machine: AnyStateMachine, title: string, legend: Reado
   ].join('\n');
 }
 
-/** What leads from a state to each other one. One arrow for all of it: arrows side by side hide each other's words. */
+/**
+ * Returns the transition labels of a state by target state. Each target gets one arrow, because the labels of parallel
+ * arrows overlap.
+ */
 function arrowsOf(state: AnyStateNode): Map<string, string[]> {
   const arrows = new Map<string, string[]>();
-  const add = (target: string, words: string) => arrows.set(target, [...(arrows.get(target) ?? []), words]);
+  const add = (target: string, label: string) => arrows.set(target, [...(arrows.get(target) ?? []), label]);
   for (const [event, transitions] of state.transitions) {
     for (const transition of transitions) {
       const guard = guardName(transition.guard);
-      const words = [event, guard === undefined ? '' : `[${guard}]`].filter((word) => word !== '').join(' ');
-      add(transition.target?.[0]?.key ?? state.key, words || 'at once');
+      const label = [event, guard === undefined ? '' : `[${guard}]`].filter((part) => part !== '').join(' ');
+      add(transition.target?.[0]?.key ?? state.key, label || 'at once');
     }
   }
   for (const transition of state.always ?? []) {

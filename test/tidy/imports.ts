@@ -1,4 +1,4 @@
-/** Reads the imports of TypeScript files with a real parser, type-only ones included, and says which break the layering. */
+/** Parses the imports of TypeScript files, including type-only imports, and reports those that violate the layering. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
 import { parse } from '@babel/parser';
@@ -7,7 +7,7 @@ export interface Import {
   readonly file: string;
   readonly line: number;
   readonly target: string;
-  /** Types only: nothing of it is left at run time. */
+  /** True for an import of types only, which does not exist at run time. */
   readonly isType: boolean;
 }
 
@@ -15,20 +15,20 @@ export interface Violation extends Omit<Import, 'isType'> {
   readonly rule: string;
 }
 
-/** ShellFixture to the rooms it may import from; a room may always import from itself. */
+/** The layers that each layer may import from. A layer may always import from itself. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/core': [],
   'src/ports': ['src/core'],
   'src/messages': ['src/core'],
   'src/protocol': ['src/messages', 'src/core'],
   'src/io': ['src/ports', 'src/core', 'resource-agents'],
-  // A program of its own. The daemon talks to it through the client in src/io/agent-host, and never imports it.
+  // The agent host is a separate program. The daemon uses the client in src/io/agent-host and never imports the host.
   'src/agent-host': ['src/io', 'src/ports', 'src/core', 'resource-agents'],
   'src/daemon': ['src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
-  // The simulator runs the core with the product's own rules for disks and records; nobody below `bin` knows of it.
+  // The simulator runs the core with the daemon's own code for stored files and journal records.
   'src/simulator': ['src/agent-host', 'src/daemon', 'src/io', 'src/ports', 'src/core'],
   'src/prove': ['src/simulator', 'src/daemon', 'src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
-  // A program of its own: daemon and tools only talk to it.
+  // The planner is a separate program. The daemon and the commands only send it messages.
   'src/planner': ['src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
   'src/client': ['src/protocol', 'src/messages', 'src/core'],
   'src/cli': ['src/admin', 'src/client', 'src/protocol', 'src/messages', 'src/core'],
@@ -62,7 +62,7 @@ const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/cli/heartbeat/daemon': ['src/daemon', 'src/io'],
 };
 
-/** Packages the pure core may use besides its own files. */
+/** The packages that the pure core may import. */
 const corePackages: ReadonlySet<string> = new Set(['xstate', 'ajv', 'json-schema-to-ts']);
 
 const forbiddenInCore: readonly RegExp[] = [
@@ -123,18 +123,18 @@ function isTypeOnly(node: Record<string, unknown>): boolean {
 
 export function layeringViolations(imports: readonly Import[]): Violation[] {
   return imports.flatMap((entry) => {
-    const room = roomOf(entry.file);
-    if (room === undefined) return [{ ...entry, rule: 'a file outside every room' }];
-    if (!entry.target.startsWith('.')) return packageViolation(entry, room);
-    const target = roomOf(normalize(join(dirname(entry.file), entry.target)));
-    if (target === room) return [];
-    if (target !== undefined && allowed[room]?.includes(target)) return [];
+    const layer = layerOf(entry.file);
+    if (layer === undefined) return [{ ...entry, rule: 'a file outside every layer' }];
+    if (!entry.target.startsWith('.')) return packageViolation(entry, layer);
+    const target = layerOf(normalize(join(dirname(entry.file), entry.target)));
+    if (target === layer) return [];
+    if (target !== undefined && allowed[layer]?.includes(target)) return [];
     if (target !== undefined && alsoAllowed[dirname(entry.file)]?.includes(target)) return [];
-    return [{ ...entry, rule: `${room} may not import from ${target ?? 'there'}` }];
+    return [{ ...entry, rule: `${layer} may not import from ${target ?? 'there'}` }];
   });
 }
 
-/** Words that read a clock, randomness or the outside, found in code (comments and strings are not looked at). */
+/** Finds code that reads a clock, random numbers or the environment. Comments and strings are ignored. */
 export function impurities(file: string, text: string): Violation[] {
   const tree = parse(text, { sourceType: 'module', plugins: ['typescript'], tokens: true });
   const code = (tree.tokens ?? []).filter(
@@ -170,15 +170,15 @@ export function readImports(root: string, files: readonly string[]): Import[] {
   return files.flatMap((file) => importsOf(file, readFileSync(join(root, file), 'utf8')));
 }
 
-function packageViolation(entry: Import, room: string): Violation[] {
-  if (room !== 'src/core' && room !== 'src/ports') return [];
-  const isPure = room === 'src/core' && corePackages.has(entry.target);
-  return isPure ? [] : [{ ...entry, rule: `${room} may not import ${entry.target}` }];
+function packageViolation(entry: Import, layer: string): Violation[] {
+  if (layer !== 'src/core' && layer !== 'src/ports') return [];
+  const isPure = layer === 'src/core' && corePackages.has(entry.target);
+  return isPure ? [] : [{ ...entry, rule: `${layer} may not import ${entry.target}` }];
 }
 
-function roomOf(file: string): string | undefined {
+function layerOf(file: string): string | undefined {
   const path = relative('.', file);
-  return Object.keys(allowed).find((room) => path === room || path.startsWith(`${room}/`));
+  return Object.keys(allowed).find((layer) => path === layer || path.startsWith(`${layer}/`));
 }
 
 function walk(node: unknown, visit: (node: Record<string, unknown>) => void): void {

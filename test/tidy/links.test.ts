@@ -1,6 +1,6 @@
 /**
- * Links lead somewhere: every relative link in README.md and docs, with its heading if it names one, and every page of
- * docs that the sources, the example files or the units name. The index reaches every page.
+ * Checks that every relative link in README.md and docs has a target, including its heading, and that every page exists
+ * which the source, the sample files or the units name. The index must list every page.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
@@ -25,7 +25,7 @@ const sources = [
 ].filter((file) => file !== 'test/tidy/links.test.ts');
 
 describe('pages', () => {
-  it('are seen, with links between them', () => {
+  it('are found and contain links', () => {
     expect(pages).toContain('docs/reference/problems.md');
     expect(pages.flatMap((page) => relativeLinks(read(page))).length).toBeGreaterThan(5);
   });
@@ -51,13 +51,13 @@ describe('pages', () => {
     ['[x][1]\n\n[1]: ../nowhere.png', ['../nowhere.png']],
     ['[x](internals/architecture.md#architecture) [y](https://example.org/nowhere.md) `[z](nowhere.md)`', []],
     ['```\n[x](nowhere.md)\n```', []],
-  ])('a planted %j is noticed when it is broken', (text, broken) => {
+  ])('a planted %j is detected when it is broken', (text, broken) => {
     expect(brokenLinks('docs/planted.md', text)).toEqual(broken.map((link) => `docs/planted.md: ${link}`));
   });
 });
 
 describe('sources', () => {
-  it('are seen, with pages named in them', () => {
+  it('are found and name pages', () => {
     expect(sources.flatMap((file) => namedPages(read(file))).length).toBeGreaterThan(10);
   });
 
@@ -89,7 +89,10 @@ function leadsSomewhere(page: string, text: string, link: string): boolean {
   return anchors(path === '' ? text : read(target)).includes(heading);
 }
 
-/** Inline links, pictures and link definitions; not those with a scheme, and nothing inside code. */
+/**
+ * Returns the targets of inline links, images and link definitions. It skips URLs with a scheme and anything inside
+ * code.
+ */
 function relativeLinks(markdown: string): string[] {
   const prose = withoutCode(markdown);
   const found = [
@@ -103,7 +106,10 @@ function withoutCode(markdown: string): string {
   return markdown.replace(/^ *(`{3,}|~{3,})[^\n]*\n[\s\S]*?^ *\1[^\n]*$/gm, '').replace(/(`+)[^\n]*?\1/g, '');
 }
 
-/** As GitHub makes them of headings: lower case, no punctuation, spaces to dashes, a number behind the second. */
+/**
+ * Returns the anchors that GitHub derives from headings: lower case, no punctuation, dashes for spaces, and a number on
+ * repeats.
+ */
 function anchors(markdown: string): string[] {
   const seen = new Map<string, number>();
   const fenceless = markdown.replace(/^ *(`{3,}|~{3,})[^\n]*\n[\s\S]*?^ *\1[^\n]*$/gm, '');

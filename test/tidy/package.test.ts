@@ -1,4 +1,4 @@
-/** What `npm pack` would publish. Uses the files in dist: `npm run build` first. */
+/** Checks what `npm pack` would publish. The test reads `dist`, so run `npm run build` first. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,14 +20,14 @@ describe('the published package', () => {
   const [{ files }] = JSON.parse(stdout) as [{ readonly files: readonly { readonly path: string }[] }];
   const paths = files.map(({ path }) => path);
 
-  it('has every command, the host, the own agents, the examples and the units', () => {
+  it('contains every command, the agent host, the built-in agents, the examples and the units', () => {
     const needed = [...Object.values(manifest.bin), 'dist/bin/agent-host.js', 'dist/bin/agent-face.js'];
     expect(needed.filter((path) => !paths.includes(path))).toEqual([]);
     for (const directory of ['ha.d/', 'systemd/', 'docs/'])
       expect(paths.some((path) => path.startsWith(directory))).toBe(true);
   });
 
-  it('brings its libraries: no registry, no compiler, no script of anybody else', () => {
+  it('bundles its libraries, so that installing needs no registry, compiler or install script', () => {
     expect(manifest.dependencies).toBeUndefined();
     expect(paths).toContain('dist/native/execa.js');
     expect(paths).toContain('dist/native/execa.cjs');
@@ -35,19 +35,19 @@ describe('the published package', () => {
     expect(paths.some((path) => /^dist\/native\/@koromix\/.*\.node$/.test(path))).toBe(true);
   });
 
-  it('has no source maps (their sources are not in it), no tests and no records of the compiler', () => {
+  it('contains no source maps, tests or compiler caches', () => {
     expect(paths.filter((path) => /\.map$|^dist\/test\/|tsbuildinfo/.test(path))).toEqual([]);
   });
 });
 
-it('a build makes every program that a script of package.json starts', () => {
+it('the build creates every program that a script in package.json starts', () => {
   const started = Object.values(manifest.scripts).flatMap((script) => script.match(/\bdist\/\S+\.js/g) ?? []);
   expect(started.length).toBeGreaterThan(10);
   expect(started.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
 describe('npm pack', () => {
-  it('builds from nothing: outputs of files that no longer exist are not published', () => {
+  it('builds from a clean state, so that outputs of deleted files are not published', () => {
     expect(manifest.scripts['prepare']).toBe('node scripts/prepare.mjs');
     const project = mkdtempSync(join(tmpdir(), 'pairbeat-prepare-'));
     try {

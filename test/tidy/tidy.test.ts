@@ -1,6 +1,6 @@
 /**
- * The project's own rules as a test: who may import whom, how pure the core is, how long a file may be. Each rule also
- * has to notice a planted violation, and the test has to have seen files: a rule that looks at nothing passes always.
+ * Enforces the structural rules of the project: the layering, no import cycles, a pure core, and a complete list of
+ * invariants. Each rule must also detect a planted violation, because a rule that examines nothing would always pass.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,8 +12,8 @@ const root = join(import.meta.dirname, '../..');
 const files = sourceFiles(root, ['src', 'resource-agents']);
 
 describe('layering', () => {
-  it('sees the files of every room', () => {
-    for (const room of [
+  it('finds the files of every layer', () => {
+    for (const layer of [
       'src/core',
       'src/ports',
       'src/protocol',
@@ -27,12 +27,12 @@ describe('layering', () => {
       'src/bin',
       'resource-agents',
     ]) {
-      expect(files.filter((file) => file.startsWith(`${room}/`)).length, room).toBeGreaterThan(0);
+      expect(files.filter((file) => file.startsWith(`${layer}/`)).length, layer).toBeGreaterThan(0);
     }
     expect(readImports(root, files).length).toBeGreaterThan(files.length);
   });
 
-  it('points downward only', () => {
+  it('has only imports that point downward', () => {
     expect(
       layeringViolations(readImports(root, files)).map((found) => `${found.file}:${found.line} ${found.rule}`),
     ).toEqual([]);
@@ -46,34 +46,34 @@ describe('layering', () => {
     ['src/client/planted.ts', "const later = import('../daemon/driver.ts');"],
     ['src/daemon/planted.ts', "import { World } from '../simulator/world/world.ts';"],
     ['src/io/planted.ts', "import { describe } from '../messages/catalogue.ts';"],
-  ])('notices a planted import in %s: %s', (file, text) => {
+  ])('detects a planted import in %s: %s', (file, text) => {
     expect(layeringViolations(importsOf(file, text))).toHaveLength(1);
   });
 });
 
-describe('circles', () => {
+describe('import cycles', () => {
   const imports = readImports(root, files);
   const all = fileGraph(imports);
   const atRunTime = fileGraph(imports.filter(({ isType }) => !isType));
 
-  it('are none at run time', () => {
+  it('do not exist at run time', () => {
     expect(atRunTime.size).toBeGreaterThan(300);
     expect(circlesIn(atRunTime)).toEqual([]);
   });
 
-  it('are none between folders', () => {
-    // The simulated world and its checkers look at each other.
+  it('do not exist between folders', () => {
+    // The simulated world and its checkers import each other.
     const folders = new Map([...folderGraph(all)].filter(([name]) => !name.startsWith('src/simulator/')));
     expect(folders.size).toBeGreaterThan(20);
     expect(circlesIn(folders)).toEqual([]);
   });
 
-  it('are none in what the node machine knows, types included', () => {
+  it('do not exist in the node machine, even between types', () => {
     const node = new Map([...all].filter(([name]) => /^src\/core\/(node|journal|transport)\//.test(name)));
     expect(circlesIn(node)).toEqual([]);
   });
 
-  it('would be noticed', () => {
+  it('are detected when they are planted', () => {
     const planted = fileGraph([
       ...importsOf('src/a/one.ts', "import { b } from '../b/two.ts';"),
       ...importsOf('src/b/two.ts', "export { c } from './three.ts';"),
@@ -84,7 +84,7 @@ describe('circles', () => {
     expect(circlesIn(folderGraph(planted))).toEqual(['src/a > src/b > src/a']);
   });
 
-  it('leave the core few files of its own', () => {
+  it('are not hidden by many files directly in src/core', () => {
     expect(files.filter((file) => /^src\/core\/[^/]+$/.test(file)).length).toBeLessThanOrEqual(6);
   });
 });
@@ -104,11 +104,11 @@ describe('purity of the core', () => {
     'async function f() {}',
     'left.localeCompare(right)',
     'process.exit(1)',
-  ])('notices a planted %s', (text) => {
+  ])('detects a planted %s', (text) => {
     expect(impurities('src/core/planted.ts', text).length).toBeGreaterThan(0);
   });
 
-  it('does not stumble over the same words in comments and strings', () => {
+  it('ignores the same names in comments and strings', () => {
     expect(impurities('src/core/fine.ts', "// Date.now() is not read here\nconst text = 'Math.random()';")).toEqual([]);
   });
 });
@@ -125,7 +125,7 @@ describe('invariants', () => {
     expect(numbers.map((match) => match[1])).toEqual(expected);
   });
 
-  it('name an enforcer that exists and a checker that exists, or say since when they will', () => {
+  it('name an existing enforcer and an existing checker', () => {
     const missing = numbers.flatMap(([, number, , enforcer = '', checker = '']) =>
       [enforcer, checker]
         .flatMap((cell) => [...cell.matchAll(/`([^`]+\.ts)`/g)].map((match) => match[1]!))
