@@ -1,19 +1,19 @@
 import { defineConfig } from 'vitest/config';
 
 /**
- * Unit, contract, property and scenario tests. The simulator and the lab have runners of their own (`npm run sim`,
- * `npm run test:lab`; scripts/test.mjs runs all of them).
+ * Configures the unit, contract, property and scenario tests. The simulator and the lab have their own runners
+ * (`npm run sim`, `npm run test:lab`), and scripts/test.mjs runs all of them.
  *
- * Tests of the core, the protocol and the tools share their processes, which is more than twice as fast: what they test
- * leaves nothing behind, and what they change of the process itself they put back. What drives the daemon, the agent host
- * or the simulator has a process for each file, and so must whatever replaces modules (`vi.mock`).
+ * The tests in `shared` run in common worker processes, which is more than twice as fast. They must restore whatever they
+ * change in the process. Every other test file gets its own process. That is necessary for tests that run the daemon, the
+ * agent host or the simulator, and for tests that replace modules with `vi.mock`.
  */
 const shared = ['core', 'protocol', 'scheduler', 'scenarios', 'cli'].map((folder) => `test/${folder}/**/*.test.ts`);
 const crmShell = 'test/cli/crm/**/*.test.ts';
 
 export default defineConfig({
   test: {
-    // Ends a test that hangs. How fast something is, no test asks: the machine may be busy.
+    // The timeout only ends a test that hangs. No test measures speed, because the machine may be busy.
     testTimeout: 300_000,
     hookTimeout: 300_000,
     maxWorkers: 2,
@@ -24,7 +24,7 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          name: 'apart',
+          name: 'isolated',
           include: ['test/**/*.test.ts'],
           exclude: ['test/lab/**/*.lab.test.ts', 'node_modules/**', ...shared],
         },

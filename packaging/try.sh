@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# npm run test:deb -- PACKAGE [EARLIER-PACKAGE]: two Debian 13 hosts with a real systemd, in namespaces of this machine. The package is
-# installed, upgraded while the pair serves, and removed. A client that never stops asking tells who answers it, and what it missed: on a
-# busy machine that may be more than the packages did, so it is shown and not judged.
-# As root; debootstrap fetches the system once, into $TRY_ROOT.
+# `npm run test:deb -- PACKAGE [EARLIER-PACKAGE]` installs, upgrades and removes the package on two Debian 13 hosts with systemd, which run in
+# namespaces. A client sends requests all the time and records which host answers. Its lost requests are printed but do not fail the test,
+# because a busy machine also loses requests.
+# The script needs root. On the first run, debootstrap downloads the system into $TRY_ROOT.
 set -u
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 new=$(realpath "${1:?npm run test:deb -- PACKAGE [EARLIER-PACKAGE]}")
@@ -35,7 +35,7 @@ tidy() {
 } 2>/dev/null
 trap tidy EXIT
 
-# Process 1 of a host is systemd, in namespaces of its own; its disk is the base with a layer of its own.
+# Each host runs systemd as process 1 in its own namespaces. Its disk is an overlay on the shared base system.
 boot() {
 	local name=$1 number=$2 root=$work/$1/root
 	mkdir -p "$work/$name"/{upper,work,root}

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Unpacks the `crm_simulate` of another Debian release into a folder, with everything it needs, and prints the path of a program
-# that runs it. Nothing is installed. The tests of the policy ask it when PAIRBEAT_CRM_SIMULATE names it (docs/internals/scheduler-agreement.md).
+# Unpacks the `crm_simulate` of another Debian release into a folder, with its dependencies, and prints the path of a script
+# that runs it. Nothing is installed. The scheduler tests use it when PAIRBEAT_CRM_SIMULATE holds that path (docs/internals/scheduler-agreement.md).
 #
-#   scripts/other-crm-simulate.sh FOLDER [RELEASE]     RELEASE: sid, trixie, ...; without it sid
+#   scripts/other-crm-simulate.sh FOLDER [RELEASE]     RELEASE is a name such as trixie. The default is sid.
 set -euo pipefail
 
 folder=$(realpath -m "${1:?usage: $0 FOLDER [RELEASE]}")
@@ -12,19 +12,19 @@ mkdir -p "$folder"/{lists/partial,archives/partial,unpacked}
 
 uri=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' 'Label: Debian' | sort -u | head -n 1)
 if [ -z "$uri" ]; then
-  echo 'No archive of Debian is configured here (apt-get update?).' >&2
+  echo 'No Debian archive is configured. Run apt-get update and try again.' >&2
   exit 1
 fi
 keyring=/usr/share/keyrings/debian-archive-keyring.gpg
 echo "deb [signed-by=$keyring] $uri $release main" > "$folder/sources.list"
 
-apart=(
+apt_options=(
   -o "Dir::Etc::sourcelist=$folder/sources.list" -o Dir::Etc::sourceparts=/nonexistent
   -o "Dir::State::lists=$folder/lists" -o "Dir::State::status=$folder/status"
   -o "Dir::Cache::archives=$folder/archives" -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=
 )
-apt-get "${apart[@]}" -qq update >&2
-apt-get "${apart[@]}" -qq -y --download-only --no-install-recommends install pacemaker-cli-utils >&2
+apt-get "${apt_options[@]}" -qq update >&2
+apt-get "${apt_options[@]}" -qq -y --download-only --no-install-recommends install pacemaker-cli-utils >&2
 for package in "$folder"/archives/*.deb; do dpkg-deb -x "$package" "$folder/unpacked"; done
 rm -rf "$folder"/{lists,archives}
 

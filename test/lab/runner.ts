@@ -91,7 +91,7 @@ async function runUntilTrue(test: LabTest, skipIsFailure: boolean, cores: CoreWa
     if (outcome !== 'limit exceeded') return outcome;
     const longestMs = await cores.longestSince(sinceUs);
     if (longestMs < stallMs || attempt === attemptsMax) return 'failed';
-    console.log(`again: a core of this machine stood still for ${longestMs} ms meanwhile`);
+    console.log(`running the test again: a core of this machine stalled for ${longestMs} ms`);
   }
 }
 

@@ -61,7 +61,7 @@ exit 0
   const calls = readFileSync(join(machine, 'calls'), 'utf8').trim().split('\n');
   return {
     code: done.status,
-    said: done.stdout + done.stderr,
+    output: done.stdout + done.stderr,
     calls: calls.filter((call) => !call.startsWith('dpkg-query')),
   };
 }
@@ -72,7 +72,7 @@ const touchesTheDaemon =
 describe('an upgrade', () => {
   it('stops nothing', () => expect(run('prerm', 'upgrade 0.2').calls).toEqual(['']));
 
-  it('has a running daemon replaced in place, and nothing else', () => {
+  it('replaces a running daemon in place and does nothing else', () => {
     const { calls, code } = run('postinst', 'configure 0.1');
     expect(code).toBe(0);
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual(['heartbeat -R']);
@@ -84,14 +84,14 @@ describe('an upgrade', () => {
   });
 
   it('retries while the pair is busy, then keeps the old daemon and reports that', () => {
-    const { calls, code, said } = run('postinst', 'configure 0.1', { 'heartbeat -R': 1 });
+    const { calls, code, output } = run('postinst', 'configure 0.1', { 'heartbeat -R': 1 });
     expect(code).toBe(0);
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([
       'heartbeat -R',
       'heartbeat -R',
       'heartbeat -R',
     ]);
-    expect(said).toContain('the version before goes on running');
+    expect(output).toContain('the previous version and its resources keep running');
   });
 
   it('does not retry after a configuration error', () => {
@@ -111,9 +111,9 @@ describe('an installation', () => {
 
   it('starts nothing without a configuration, and points to the examples', () => {
     put('run/pairbeat.installing', '');
-    const { calls, said } = run('postinst', 'configure', { 'heartbeat -s': 3 });
+    const { calls, output } = run('postinst', 'configure', { 'heartbeat -s': 3 });
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([]);
-    expect(said).toContain('examples');
+    expect(output).toContain('examples');
   });
 
   it('keeps the scripts of a removed Heartbeat, and puts them back after its purge', () => {
@@ -121,9 +121,9 @@ describe('an installation', () => {
     put('etc/ha.d/ha.cf', 'node node1 node2\n');
     run('postinst', 'configure', {}, 'config-files');
     const kept = join(machine, 'var/lib/pairbeat/of-heartbeat');
-    expect(run('postinst', 'triggered x', {}, 'config-files').said).toBe('');
+    expect(run('postinst', 'triggered x', {}, 'config-files').output).toBe('');
     rmSync(join(machine, 'etc/ha.d/resource.d/apache'));
-    expect(run('postinst', 'triggered x', {}, '').said).toContain('they are back');
+    expect(run('postinst', 'triggered x', {}, '').output).toContain('Pairbeat has restored them');
     expect(readFileSync(join(machine, 'etc/ha.d/resource.d/apache'), 'utf8')).toContain('changed here');
     expect(existsSync(kept)).toBe(false);
   });
@@ -131,14 +131,14 @@ describe('an installation', () => {
 
 describe('a removal', () => {
   it('hands over and waits before it stops the unit', () => {
-    const { calls, said } = run('prerm', 'remove');
+    const { calls, output } = run('prerm', 'remove');
     expect(calls).toEqual([
       'systemctl stop pairbeat-serve.service',
       'heartbeat -s',
       'heartbeat -k',
       'systemctl stop heartbeat.service',
     ]);
-    expect(said).toContain('handed to the other node');
+    expect(output).toContain('The resources move to the peer');
   });
 
   it('does not take the programs away from a daemon that could not be stopped', () => {
