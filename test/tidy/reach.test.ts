@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from '@babel/parser';
 import { expect, it } from 'vitest';
-import { fileGraph } from './circles.ts';
+import { fileGraph } from './cycles.ts';
 import { readImports, sourceFiles } from './imports.ts';
 
 const root = join(import.meta.dirname, '../..');

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { circlesIn, fileGraph, folderGraph } from './circles.ts';
+import { cyclesIn, fileGraph, folderGraph } from './cycles.ts';
 import { importsOf, impurities, layeringViolations, readImports, sourceFiles } from './imports.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -58,19 +58,19 @@ describe('import cycles', () => {
 
   it('do not exist at run time', () => {
     expect(atRunTime.size).toBeGreaterThan(300);
-    expect(circlesIn(atRunTime)).toEqual([]);
+    expect(cyclesIn(atRunTime)).toEqual([]);
   });
 
   it('do not exist between folders', () => {
     // The simulated world and its checkers import each other.
     const folders = new Map([...folderGraph(all)].filter(([name]) => !name.startsWith('src/simulator/')));
     expect(folders.size).toBeGreaterThan(20);
-    expect(circlesIn(folders)).toEqual([]);
+    expect(cyclesIn(folders)).toEqual([]);
   });
 
   it('do not exist in the node machine, even between types', () => {
     const node = new Map([...all].filter(([name]) => /^src\/core\/(node|journal|transport)\//.test(name)));
-    expect(circlesIn(node)).toEqual([]);
+    expect(cyclesIn(node)).toEqual([]);
   });
 
   it('are detected when they are planted', () => {
@@ -80,8 +80,8 @@ describe('import cycles', () => {
       ...importsOf('src/b/three.ts', "import type { A } from '../a/other.ts';"),
       ...importsOf('src/a/one.ts', "import { d } from './one.ts';"),
     ]);
-    expect(circlesIn(planted)).toEqual(['src/a/one.ts > src/a/one.ts']);
-    expect(circlesIn(folderGraph(planted))).toEqual(['src/a > src/b > src/a']);
+    expect(cyclesIn(planted)).toEqual(['src/a/one.ts > src/a/one.ts']);
+    expect(cyclesIn(folderGraph(planted))).toEqual(['src/a > src/b > src/a']);
   });
 
   it('are not hidden by many files directly in src/core', () => {

@@ -30,21 +30,21 @@ export function folderGraph(files: Graph): Graph {
 }
 
 /** Returns each cycle as a path, such as `a > b > a`. */
-export function circlesIn(graph: Graph): string[] {
-  const circles: string[] = [];
+export function cyclesIn(graph: Graph): string[] {
+  const cycles: string[] = [];
   const done = new Set<string>();
-  const visit = (name: string, way: readonly string[]): void => {
-    const at = way.indexOf(name);
+  const visit = (name: string, path: readonly string[]): void => {
+    const at = path.indexOf(name);
     if (at >= 0) {
-      circles.push([...way.slice(at), name].join(' > '));
+      cycles.push([...path.slice(at), name].join(' > '));
       return;
     }
     if (done.has(name)) return;
-    for (const next of graph.get(name) ?? []) visit(next, [...way, name]);
+    for (const next of graph.get(name) ?? []) visit(next, [...path, name]);
     done.add(name);
   };
   for (const name of graph.keys()) visit(name, []);
-  return circles;
+  return cycles;
 }
 
 function edgesOf(graph: Map<string, Set<string>>, name: string): Set<string> {
