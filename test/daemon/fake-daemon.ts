@@ -1,6 +1,6 @@
 /**
- * A daemon whose every port is an in-memory twin: the real engine, driver, records and flight recorder, on the timers
- * of the test (`vi.useFakeTimers`). Two of them on one cable are a cluster.
+ * A daemon for tests, with the real engine, driver, records and flight recorder, and an in-memory fake for every port.
+ * It runs on fake timers (`vi.useFakeTimers`). Two of them on one fake cable form a cluster.
  */
 import { createHash } from 'node:crypto';
 import { vi } from 'vitest';
@@ -35,7 +35,7 @@ export interface Texts {
   readonly autoFailback?: string;
 }
 
-/** From the real parser: what the daemon gets. */
+/** Returns a configuration from the real parser. */
 export function configurationOf(node: string, texts: Texts = {}): Configuration {
   const haCf = [
     texts.timing ?? 'keepalive 100ms\ndeadtime 1000ms\nwarntime 500ms\ninitdead 2000ms',
@@ -73,11 +73,11 @@ export function engineOf(configuration: Configuration, generation = 100): Engine
 }
 
 export interface FollowingClock extends Clock {
-  /** The code that runs takes this long. */
+  /** Advances the clock, as if the running code took this long. */
   spend(us: number): void;
 }
 
-/** Follows the timers of the test, and moves on a little whenever it is read, as time does while code runs. */
+/** Creates a clock that follows the fake timers, and advances a little at each reading, as real time does. */
 export function createFollowingClock(): FollowingClock {
   let lastUs = 0;
   const nowUs = (): number => {
@@ -93,7 +93,7 @@ export function createFollowingClock(): FollowingClock {
   };
 }
 
-/** So that deadlines which follow from a datagram are no whole milliseconds. */
+/** The time that receiving takes, so that deadlines after a datagram are not whole milliseconds. */
 const receivingUs = 300;
 
 export const nothingHeld: HostHello = {
@@ -116,10 +116,10 @@ export interface TwinDaemon {
   readonly logged: Problem[];
   readonly faults: unknown[];
   readonly exits: { readonly code: number; readonly keepHost: boolean }[];
-  /** Every effect that a port was asked for, in order. */
+  /** The type of every executed effect, in order. */
   readonly carriedOut: EngineEffect['type'][];
   boot(): Promise<void>;
-  /** The process is gone, without a word. */
+  /** Simulates a crash of the process. */
   kill(): void;
   letters(): string;
 }
@@ -215,7 +215,7 @@ export function createTwinDaemon(node: 'node1' | 'node2', options: TwinOptions =
   };
 }
 
-/** The same ports, each call noted by the effect that asks for it. */
+/** Wraps the ports so that each call is recorded under its effect type. */
 function noted(ports: DriverPorts, carriedOut: EngineEffect['type'][]): DriverPorts {
   const { network, host, log, records, journal } = ports;
   const note = (type: EngineEffect['type']): void => void carriedOut.push(type);
@@ -295,7 +295,7 @@ function noted(ports: DriverPorts, carriedOut: EngineEffect['type'][]): DriverPo
   };
 }
 
-/** One segment, that has begun with a checkpoint. */
+/** Creates an in-memory journal with one segment that begins with a checkpoint. */
 function inMemory(journal: JournalRecord[], checkpoint: () => CheckpointContent): StepSink {
   let begun = false;
   return {
@@ -318,7 +318,7 @@ function timersOf(clock: Clock): VirtualTime {
   };
 }
 
-/** Timers and the clock stand still until `pass`; a turn of the event loop takes no time at all. */
+/** Freezes timers and the clock until `pass` is called. An iteration of the event loop takes no time. */
 export function stopTime(): void {
   vi.useFakeTimers({
     now: 1_000_000,
@@ -349,7 +349,7 @@ export async function bootPair(
   const node1 = createTwinDaemon('node1', { cable, texts, ...options.node1 });
   const node2 = createTwinDaemon('node2', { cable, texts, ...options.node2 });
   await node1.boot();
-  // So that their keepalives do not fall on the same millisecond.
+  // This keeps the two nodes' keepalives from falling on the same millisecond.
   await pass(30);
   await node2.boot();
   await pass(1000);

@@ -1,4 +1,4 @@
-/** The built `heartbeat` as real processes: how it starts, is asked, and ends. Loopback only, one node. */
+/** Tests the built `heartbeat` as real processes, with one node on loopback: start, queries and stop. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -80,7 +80,7 @@ function start(command: string, argv: readonly string[]): Started {
   );
 }
 
-/** The command begins only when the reader of that output has gone. */
+/** Runs a command after the reader of the given output has closed it. */
 async function endUnread(output: 'stdout' | 'stderr', command: string, argv: readonly string[]): Promise<Ended> {
   const gated = ['-c', 'read -r _; exec "$@" < /dev/null', 'sh', process.execPath, ...wordsOf(command, argv)];
   const child = spawn('/bin/sh', gated, { env: environment() });
@@ -105,7 +105,7 @@ function follow(child: ChildProcess & { readonly stdout: Readable; readonly stde
 
 const heartbeat = (...letters: string[]): Started => start('heartbeat', [...letters, ...directories()]);
 
-/** On this machine, where nobody listens any more. */
+/** Returns a local port on which nothing listens. */
 async function closedPort(): Promise<number> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -127,7 +127,7 @@ async function status() {
   return answer.ok ? answer.value : undefined;
 }
 
-/** A daemon in the foreground, answering its tools. */
+/** Starts a daemon in the foreground, and waits until it answers. */
 async function running(): Promise<Started & { readonly hostPid: number }> {
   const daemon = heartbeat('-f');
   const { hostPid } = await until(status);
@@ -171,7 +171,7 @@ function killIfAlive(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // Gone by itself.
+    // The process has already ended.
   }
 }
 
@@ -188,7 +188,7 @@ const nobodyIsAsked = (): Promise<never> => Promise.reject(new Error('nobody is 
 const nobody = { status: nobodyIsAsked, reload: nobodyIsAsked, restart: nobodyIsAsked };
 
 describe('alerts', () => {
-  it('reach an agent in order, while a mail server that is not there holds up nothing', async () => {
+  it('reach an agent in order, and an unreachable mail server does not delay them', async () => {
     const told = join(directory, 'told');
     const agent = join(directory, 'agent.sh');
     writeFileSync(agent, `#!/bin/sh\necho "$CRM_alert_kind $CRM_alert_rsc $CRM_alert_task" >> ${told}\n`, {
@@ -200,7 +200,7 @@ describe('alerts', () => {
     const { child, ended } = await running();
     const lines = (): string[] => (existsSync(told) ? readFileSync(told, 'utf8').trimEnd().split('\n') : []);
     await until(() => lines().length > 1);
-    // What does not run yet when the daemon starts has not failed.
+    // A resource that does not run yet when the daemon starts is not reported as failed.
     expect(lines().slice(0, 2)).toEqual(['node  ', 'resource marker start']);
     const log = () => readFileSync(join(directory, 'ha-log'), 'utf8');
     await until(() => log().includes('alert_mail ops@example.com failed: exit code 1'));
@@ -211,7 +211,7 @@ describe('alerts', () => {
 });
 
 describe('heartbeat -f', () => {
-  it('runs, is asked, and leaves nothing behind after SIGTERM', async () => {
+  it('runs, answers queries, and leaves nothing behind after SIGTERM', async () => {
     const { child, ended, hostPid } = await running();
     expect(await start('cl_status', ['hbstatus']).ended).toMatchObject({
       code: 0,
@@ -219,9 +219,9 @@ describe('heartbeat -f', () => {
     });
     expect(readFileSync(join(runDir, 'heartbeat.pid'), 'utf8')).toBe(`${child.pid}\n`);
     expect(readFileSync(`${runDir}.pid`, 'utf8')).toBe(`${child.pid}\n`);
-    // Between its fork and its exec a script has the command line of the host.
+    // Between its fork and its exec, a script has the agent host's command line.
     expect(livingHosts().filter((pid) => ![hostPid, undefined].includes(parentOf(pid)))).toEqual([hostPid]);
-    // Nobody else is there: after initdead the node starts what it owns.
+    // There is no peer, so the node starts its groups after initdead.
     await until(() => existsSync(join(directory, 'runs')));
     child.kill('SIGTERM');
     expect(await ended).toMatchObject({ code: 0 });
@@ -232,13 +232,13 @@ describe('heartbeat -f', () => {
     expect(await heartbeat('-s').ended).toMatchObject({ code: 3 });
   });
 
-  it('starts before ordinary programs, and with "realtime off" goes on as one of them', async () => {
+  it('starts at raised priority, and returns to normal priority with "realtime off"', async () => {
     const { child, hostPid } = await running();
     expect(readFileSync(`/proc/${child.pid}/environ`, 'latin1')).toContain(`PAIRBEAT_NICE=${getPriority()}`);
     for (const pid of [child.pid!, hostPid]) expect(getPriority(pid)).toBe(getPriority());
   });
 
-  it('goes on when nobody reads its output any more', async () => {
+  it('keeps running when its output is closed', async () => {
     const { child, ended } = await running();
     child.stderr?.destroy();
     child.stdout?.destroy();
@@ -258,7 +258,7 @@ describe('heartbeat -f', () => {
     expect(livingHosts()).toEqual([]);
   });
 
-  it('whose port is in use says so and ends, and so does its host', async () => {
+  it('reports a port that is in use and exits, along with its agent host', async () => {
     const other = createSocket('udp4');
     other.bind(port, '0.0.0.0');
     await once(other, 'listening');
@@ -278,7 +278,7 @@ describe('heartbeat -f', () => {
     await until(() => livingHosts().length === 0);
   });
 
-  it('whose control socket cannot be made ends with an error, and so does its host', async () => {
+  it('exits with an error if a control socket cannot be created, along with its agent host', async () => {
     mkdirSync(join(runDir, 'oper.sock'), { recursive: true });
     const { code, error } = await heartbeat('-f').ended;
     expect(code).toBe(1);
@@ -298,7 +298,7 @@ describe('heartbeat -f', () => {
 });
 
 describe('a second daemon in the same run directory', () => {
-  it('says that one is already running', async () => {
+  it('reports that a daemon is already running', async () => {
     const first = await running();
     expect(await heartbeat('-f').ended).toMatchObject({
       code: 0,
@@ -306,7 +306,7 @@ describe('a second daemon in the same run directory', () => {
     });
   });
 
-  it('takes nothing away from the first one, also where the pid files are missing', async () => {
+  it('does not disturb the first one, even if the pid files are missing', async () => {
     const first = await running();
     const before = await until(status);
     rmSync(join(runDir, 'heartbeat.pid'));
@@ -316,7 +316,7 @@ describe('a second daemon in the same run directory', () => {
     const after = await until(status);
     expect([after.pid, after.hostPid, after.alarms]).toEqual([first.child.pid, first.hostPid, []]);
     expect(before.pid).toBe(after.pid);
-    // The next life of the first one has the next generation: none was used up.
+    // After a restart the first daemon has the next generation, so the second one used none.
     first.child.kill('SIGTERM');
     expect(await first.ended).toMatchObject({ code: 0 });
     const next = await running();
@@ -355,7 +355,7 @@ describe('heartbeat in the background', () => {
     expect(text).toContain('the daemon exited right after its start');
   });
 
-  it('hands its options on', async () => {
+  it('passes its options to the daemon', async () => {
     const script = join(directory, 'heartbeat.mjs');
     const heard = join(directory, 'heard');
     const program = `import { writeFileSync } from 'node:fs'; writeFileSync(${JSON.stringify(heard)}, JSON.stringify([process.cwd(), ...process.argv.slice(2)]));`;
@@ -371,7 +371,7 @@ describe('heartbeat in the background', () => {
   });
 });
 
-describe('a reader that goes away early', () => {
+describe('a reader that closes the pipe early', () => {
   it.each([
     ['heartbeat', ['-D'], 0],
     ['heartbeat', ['-k'], 0],

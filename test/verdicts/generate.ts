@@ -1,7 +1,7 @@
 /**
- * Configuration files at random: lines of every directive with values that are good, nearly good or absurd, then a few
- * mutations of the text. The same seed gives the same files. Most files are valid up to one or two places, because a file
- * with ten mistakes is refused whatever we think of the eleventh.
+ * Generates random configuration files for `npm run test:verdicts`: lines of every directive with valid, almost valid
+ * or absurd values, followed by a few mutations of the text. The same seed gives the same files. Most files have at
+ * most one or two errors, because in a file with many errors a wrong verdict on one of them would go unnoticed.
  */
 import { createRandom, type RandomState, randomBetween } from '../../src/core/base/random.ts';
 
@@ -10,7 +10,7 @@ export interface Job {
   readonly haCf?: string;
   readonly haresources?: string;
   readonly authkeys?: string;
-  /** Of authkeys, octal. */
+  /** The file mode of authkeys, in octal. */
   readonly mode: string;
 }
 
@@ -50,7 +50,7 @@ class Dice {
     while (left.length > 0) taken.push(...left.splice(this.below(left.length), 1));
     return taken;
   }
-  /** With that probability one to three small changes of the bytes. */
+  /** Makes one to three small changes to the text, with the given probability. */
   mutated(text: string, probability: number): string {
     if (!this.chance(probability)) return text;
     let changed = text;
@@ -90,7 +90,7 @@ function haCfText(dice: Dice): string {
   const needed = plainHaCf.split('\n').filter((line) => line !== '');
   const kept = needed.filter(() => !dice.chance(0.06));
   const added = Array.from({ length: 1 + dice.below(4) }, () => directiveLine(dice));
-  // The order of most lines is free; media after their port is what people write.
+  // Most lines may come in any order, but users usually write the links after the port.
   const lines = dice.chance(0.7)
     ? [...added.slice(0, 1), ...kept, ...added.slice(1)]
     : dice.shuffled([...kept, ...added]);

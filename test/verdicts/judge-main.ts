@@ -1,7 +1,7 @@
 /**
- * Inside a lab host: for each job writes the three files to /etc/ha.d, asks the real Heartbeat 3.0.6 (`heartbeat -v` reads
- * and judges them as a start does, and exits with 6 for "not configured") and our own loader, on this very machine.
- * Started as: judge-main JOBS ANSWERS
+ * Runs inside a lab host as `judge-main JOBS ANSWERS`. For each job it writes the three files to /etc/ha.d, and records
+ * the verdicts of our loader and of the real Heartbeat 3.0.6. `heartbeat -v` checks the files as a start does, and
+ * exits with 6 if it refuses them.
  */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ export interface Judged {
   readonly realCode: number;
   readonly realSaid: string;
   readonly ours: 'accepts' | 'refuses';
-  /** What we say that 3.0.6 would do. */
+  /** Our prediction of what Heartbeat 3.0.6 does. */
   readonly predicted: 'accepts' | 'refuses';
   readonly errors: readonly string[];
   readonly refusals: readonly string[];

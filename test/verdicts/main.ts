@@ -1,7 +1,7 @@
 /**
- * `npm run test:verdicts [-- COUNT [SEED]]`: the real Heartbeat 3.0.6 beside us on every recorded text and on COUNT files
- * made at random. Two things must hold: what `check --as-heartbeat` predicts is what 3.0.6 does, and where our own verdict
- * differs, a finding says so whose difference docs/reference/differences.md lists. Needs the Debian package `heartbeat`.
+ * `npm run test:verdicts [-- COUNT [SEED]]` compares Pairbeat with the real Heartbeat 3.0.6 on every recorded text and
+ * on COUNT random files. `check --as-heartbeat` must predict what Heartbeat does. Where our own verdict differs, there
+ * must be a finding that docs/reference/differences.md lists. It needs the Debian package `heartbeat`.
  */
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,7 +35,7 @@ function recordedJobs(): Job[] {
   });
 }
 
-/** The verdict hangs on programs, plugins or devices that this machine may or may not have. */
+/** Matches texts whose verdict depends on the programs, plugins or devices of this machine. */
 const machineDependent =
   /^\s*(?:stonith|stonith_host|crm|pacemaker|crm_daemon_dir|quorum_server|coreroot)\s+(?!off|no\b|false)/m;
 
@@ -76,7 +76,7 @@ function report(judged: readonly Judged[]): number {
   return mistaken.length + unexplained.length;
 }
 
-/** Documented findings that make the verdicts differ, the most frequent first. */
+/** Returns the documented findings that make the verdicts differ, the most frequent first. */
 function reasonsOf(differing: readonly Judged[]): (readonly [string, number])[] {
   const documented = differingCodes();
   const counts = new Map<string, number>();
@@ -88,7 +88,7 @@ function reasonsOf(differing: readonly Judged[]): (readonly [string, number])[] 
   return [...counts].sort((left, right) => right[1] - left[1]);
 }
 
-/** Files judged by one process. */
+/** The number of files that one process checks. */
 const batch = 300;
 
 async function judgeOn(host: Host, jobs: readonly Job[]): Promise<Judged[]> {
@@ -100,7 +100,10 @@ async function judgeOn(host: Host, jobs: readonly Job[]): Promise<Judged[]> {
   return JSON.parse(readFileSync(join(host.stateDirectory, 'answers.json'), 'utf8')) as Judged[];
 }
 
-/** Some of the files name log files anywhere: outside the directories of the lab host nothing can be written. */
+/**
+ * Makes everything outside the lab host's directories read-only, because the generated files may name any path as a log
+ * file.
+ */
 async function protectDisk(host: Host): Promise<void> {
   for (const command of [
     ['mount', '-t', 'tmpfs', 'tmpfs', '/tmp'],

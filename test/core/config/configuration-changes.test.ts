@@ -1,4 +1,4 @@
-/** No line that means something can be added without a reload that names it. */
+/** Tests that a reload reports every added line that has an effect. */
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src/core/config/configuration.ts';
@@ -39,12 +39,12 @@ describe('a line that is added to ha.cf', () => {
     ['apiauth ping uid=a,b gid=c', '+ apiauth ping uid=a,b gid=c'],
     ['serial /dev/ttyS0', '+ serial /dev/ttyS0 19200'],
     ['compression zlib', '+ compression zlib'],
-  ])('that only a restart takes up is named: %s', (line, named) => {
+  ])('is reported as needing a restart: %s', (line, named) => {
     const changes = configurationChanges(before, load(line));
     expect(changes.map(({ sign, line: text, effect }) => `${sign} ${text} ${effect}`)).toContain(`${named} restart`);
   });
 
-  it('that only a restart takes up does not hold before', () => {
+  it('is not applied by a reload if it needs a restart', () => {
     const after = load('respawn hacluster /usr/lib/heartbeat/ipfail\nwatchdog /dev/watchdog');
     expect(reloadableConfiguration(before, after)).toMatchObject({ builtInPrograms: [] });
     expect(reloadableConfiguration(before, after).watchdog).toBeUndefined();

@@ -1,4 +1,4 @@
-/** The table is the source of parser, schema and reference; here it is held against each of them. */
+/** Tests that the parser, the JSON schema and the reference pages agree with the directive table. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
 import { parametersSchema } from '../../../src/core/config/directives/json-schema.ts';
@@ -14,26 +14,26 @@ import {
 import { expectGolden } from '../../golden.ts';
 import { baseHaCf, parse, parseAdded } from './parsing.ts';
 
-/** Every word that heartbeat.md lists for ha.cf, whatever becomes of it. */
+/** Every directive of ha.cf that Heartbeat documents, whether or not Pairbeat implements it. */
 const documented =
   'node keepalive deadtime warntime initdead deadping udpport baud serial bcast mcast mcast6 ucast ucast6 tipc rds hbaping openais ping ping6 ping_group auto_failback nice_failback stonith stonith_host watchdog respawn failfast apiauth hopfudge hbgenmethod uuidfrom realtime rtprio debug debugfile logfile logfacility use_logd conn_logd_time syslogmsgfmt log_badpack use_apphbd coredumps coreroot compression compression_threshold traditional_compression msgfmt max_rexmit_delay autojoin cluster quorum_server env memreserve crm pacemaker crm_daemon_dir crmd_spawns_pengine record_config_changes record_pengine_inputs enable_config_writes normalpoll udp'.split(
     ' ',
   );
 
 describe('the directive table', () => {
-  test('knows every directive of Heartbeat 3.0.6, once', () => {
+  test('lists every directive of Heartbeat 3.0.6 once', () => {
     const names = directives.filter((directive) => directive.file === 'ha.cf').map((directive) => directive.name);
     expect([...names].sort()).toEqual([...documented].sort());
     expect(new Set(names).size).toBe(names.length);
   });
 
-  test('gives a reason for everything that does not do what it says', () => {
+  test('gives a reason for every directive that is not active', () => {
     for (const directive of directives) {
       expect(directive.reason === undefined, directive.name).toBe(directive.status === 'active');
     }
   });
 
-  test('a default that is written down is what holds without it', () => {
+  test('has defaults that give the same result as an absent line', () => {
     const before = parse({ pairbeatConf: '' }).configuration;
     for (const directive of directives) {
       const value = directive.default;
@@ -51,7 +51,7 @@ describe('the directive table', () => {
     }
   });
 
-  test('its JSON schema accepts what the parser accepted and refuses what no directive is', () => {
+  test("has a JSON schema that accepts the parser's output and rejects unknown directives", () => {
     const validate = new Ajv2020().compile(parametersSchema());
     expect(validate(parse().configuration?.parameters), JSON.stringify(validate.errors)).toBe(true);
     expect(validate({ ...parse().configuration?.parameters, keepalive: '1s' })).toBe(false);
@@ -59,8 +59,8 @@ describe('the directive table', () => {
   });
 });
 
-describe('texts made from the tables', () => {
-  test('every finding has words without holes', () => {
+describe('the texts generated from the tables', () => {
+  test('are complete for every finding', () => {
     const fields = new Proxy({}, { get: (_target, name) => (typeof name === 'string' ? name : undefined) });
     for (const code of findingCodes) {
       const text = findingText(code);
@@ -69,7 +69,7 @@ describe('texts made from the tables', () => {
     }
   });
 
-  test('the reference pages say what the tables say', () => {
+  test('match the reference pages', () => {
     expectGolden('docs/reference/ha.cf.md', haCfReference());
     expectGolden('docs/reference/pairbeat.conf.md', pairbeatConfReference());
     expectGolden('docs/reference/findings.md', findingsReference());
@@ -80,7 +80,7 @@ describe('texts made from the tables', () => {
     expectGolden('test/core/config/golden/effective-values.txt', effectiveValuesText(parse().configuration!));
   });
 
-  test('what heartbeat -v prints loads again with the same meaning', () => {
+  test('include an output of heartbeat -v that loads as the same configuration', () => {
     const before = parseAdded(
       'respawn root /bin/true a\napiauth x uid=root,0 gid=haclient\nwatchdog /dev/null\nenv A=1\nmcast eth1 225.0.0.1 694 1 1\nkeepalive 500ms\nudpport 701\nbcast eth1\nping 10.0.0.250\nping6 fd00::1\nping_group g 10.0.0.251 10.0.0.252\n',
     ).configuration!;

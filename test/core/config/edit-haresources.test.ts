@@ -9,7 +9,7 @@ node2 db \\
 `;
 
 describe('an address in haresources', () => {
-  it('is put behind the last address of its group, and nothing else changes', () => {
+  it('is added after the last address of its group, and nothing else changes', () => {
     expect(addAddress(file, '192.168.1.101/24/eth0', 'IPaddr::192.168.1.100/24/eth0')).toMatchObject({
       value: { text: file.replace('eth0 httpd', 'eth0 192.168.1.101/24/eth0 httpd') },
     });
@@ -20,12 +20,12 @@ describe('an address in haresources', () => {
     expect(addAddress(service, '10.0.0.6')).toMatchObject({ value: { text: 'node1 httpd 10.0.0.6 mail\n' } });
   });
 
-  it('is taken out again, which gives the file as it was', () => {
+  it('is removed again, which restores the original file', () => {
     const added = addAddress(file, '10.0.0.6/24', 'db');
     expect(added.ok && removeAddress(added.value.text, '10.0.0.6')).toMatchObject({ value: { text: file } });
   });
 
-  it('is taken out although it could never start', () => {
+  it('can be removed even if it could never start', () => {
     expect(removeAddress('node1 httpd 300.1.1.1/24\n', '300.1.1.1')).toMatchObject({
       value: { text: 'node1 httpd\n' },
     });
@@ -42,7 +42,7 @@ describe('an address in haresources', () => {
     [removeAddress(file, 'nosuch', 'db'), 'address-malformed'],
     [removeAddress(file, '10.0.0.9'), 'address-not-there'],
     [removeAddress(file, '192.168.1.100'), 'address-names-group'],
-  ])('is refused where that makes no sense', (result, code) => {
+  ])('is not added or removed if the request is invalid', (result, code) => {
     expect(result).toMatchObject({ ok: false, problem: { code } });
   });
 });

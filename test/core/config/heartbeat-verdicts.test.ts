@@ -1,8 +1,8 @@
 /**
- * heartbeat-verdicts.json holds what a real Heartbeat 3.0.6 (Debian 1:3.0.6-13) answered to `heartbeat -v` for each
- * text, asked in a namespace that looks like the machine of parsing.ts; beside it our own verdict. `ha.cf+` are lines
- * added to a valid ha.cf, `<<x*6000>>` stands for six thousand x. `depends`: the answer depends on plugins and
- * programs that may or may not be installed.
+ * Compares our verdicts with recorded ones of Heartbeat 3.0.6 (Debian 1:3.0.6-13). heartbeat-verdicts.json has the
+ * result of `heartbeat -v` for each text, recorded in a namespace that resembles the machine in parsing.ts, and our own
+ * verdict. `ha.cf+` are lines added to a valid ha.cf, and `<<x*6000>>` stands for 6000 times x. `depends` means that
+ * the result depends on which plugins and programs are installed.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -24,7 +24,7 @@ type Row = [
 const rows: Row[] = JSON.parse(readFileSync(new URL('./heartbeat-verdicts.json', import.meta.url), 'utf8'));
 
 describe('verdicts of Heartbeat 3.0.6', () => {
-  test('there are several hundred of them, of every kind', () => {
+  test('number several hundred, of every kind', () => {
     expect(rows.length).toBeGreaterThan(400);
     for (const file of ['ha.cf+', 'ha.cf', 'authkeys', 'haresources']) {
       const verdicts = rows.filter((row) => row[0] === file).map((row) => row[3]);
@@ -42,7 +42,7 @@ describe('verdicts of Heartbeat 3.0.6', () => {
     }
   });
 
-  test('every difference is a known one: words that it lacks, or a mistake that it does not see, with the reason', () => {
+  test('differ from ours only where a documented finding explains it', () => {
     for (const [file, text, mode, heartbeat, ours] of rows) {
       if (heartbeat === 'depends' || heartbeat === ours) continue;
       const findings = parseRow(file, text, mode).findings;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseConfiguration } from '../../../src/core/config/parse-configuration.ts';
 import { baseHaCf, baseTexts, parse, parseAdded, spots, testHost } from './parsing.ts';
 
-describe('what ha.cf means', () => {
+describe('the configuration from ha.cf', () => {
   test('defaults are those of Heartbeat', () => {
     const haCf = 'logfile /x\nauto_failback on\nucast eth0 192.168.1.8\nnode node1 node2\n';
     const { configuration } = parse({ haCf });
@@ -53,19 +53,19 @@ describe('what ha.cf means', () => {
     expect(parse({ haCf }).configuration).toMatchObject({ nodes: ['node1', 'node2'], autoFailback: 'on' });
   });
 
-  test('legacy failback, also when nothing is written, is accepted and said', () => {
+  test('legacy failback, which is also the default, is accepted with a warning', () => {
     const parsed = parse({ haCf: 'logfile /x\nnode node1 node2\nbcast eth0\n' });
     expect(parsed.configuration?.autoFailback).toBe('legacy');
     expect(spots(parsed)).toEqual(['ha.cf:0:0 auto-failback-legacy']);
   });
 
-  test('nice_failback on means auto_failback off, unless auto_failback says otherwise', () => {
+  test('nice_failback on means auto_failback off, unless auto_failback is set', () => {
     const start = 'logfile /x\nnode node1 node2\nbcast eth0\nnice_failback on\n';
     expect(parse({ haCf: start }).configuration?.autoFailback).toBe('off');
     expect(parse({ haCf: `${start}auto_failback on\n` }).configuration?.autoFailback).toBe('on');
   });
 
-  test('env lines are collected; the last value of a name holds', () => {
+  test('env lines are collected, and the last value of a name applies', () => {
     expect(parseAdded('env A=1 B=x=y\nenv A=2\n').configuration?.environment).toEqual({ A: '2', B: 'x=y' });
   });
 
@@ -101,7 +101,7 @@ describe('the digest', () => {
     parse({ haCf, ...(haresources === undefined ? {} : { haresources }) }).configuration?.digest;
   const haCf = 'logfile /x\nnode node1 node2\nbcast eth0\nauto_failback on\ndeadtime 30\n';
 
-  test('ignores comments, order, spelling and what belongs to one machine', () => {
+  test('ignores comments, order, spelling and node-local settings', () => {
     const other =
       '# x\nbcast eth1\ndeadtime 30000ms # y\nnode node2,NODE1\nlogfile /y\ndebug 1\nauto_failback yes\nudpport 694\n';
     expect(digest(other)).toBe(digest(haCf));
@@ -117,7 +117,7 @@ describe('the digest', () => {
     expect(digest(text, haresources)).toMatch(/^[0-9a-f]{64}$/);
   });
 
-  test('the lines behind it hold no key', () => {
+  test('is computed from lines that contain no key', () => {
     const meaning = parse().configuration?.digestLines.join('\n');
     expect(meaning).toContain('group node1 IPaddr::192.168.1.100/24/eth0');
     expect(meaning).not.toContain('0123456789abcdef');
@@ -125,7 +125,7 @@ describe('the digest', () => {
 });
 
 describe('findings of ha.cf', () => {
-  test('every independent error is found in one run, each at its word', () => {
+  test('every independent error is found in one run, each at its position', () => {
     const parsed = parseAdded('Keepalive 2\nwarntime 1s\nfoo bar\n  debug on 300\nmcast eth7 1.2.3.4 694 9 0\n');
     expect(spots(parsed)).toEqual([
       'ha.cf:7:1 directive-unknown',
@@ -150,9 +150,9 @@ describe('findings of ha.cf', () => {
     'use_apphbd off\n',
     'hbgenmethod file\n',
     'uuidfrom file\n',
-  ])('%j asks for nothing and nothing is said', (lines) => expect(spots(parseAdded(lines))).toEqual([]));
+  ])('%j requests nothing and gets no finding', (lines) => expect(spots(parseAdded(lines))).toEqual([]));
 
-  test('a medium that is not built is a warning beside another link and refused alone', () => {
+  test('an unsupported medium is a warning if there is another link, and otherwise an error', () => {
     expect(spots(parseAdded('tipc eth0\n'))).toContain('ha.cf:7:1 directive-no-effect');
     const alone = parse({ haCf: 'logfile /x\nnode node1 node2\nauto_failback on\ntipc eth0\n' });
     expect(spots(alone)).toContain('ha.cf:4:1 links-unsupported-only');
@@ -181,16 +181,16 @@ describe('findings of ha.cf', () => {
     expect(parseAdded('initdead 30\n').configuration).toBeDefined();
   });
 
-  test('a time that was not understood is not compared with the others', () => {
+  test('an invalid time is not compared with the others', () => {
     expect(spots(parseAdded('keepalive 1s\ndeadtime 2\n'))).not.toContain('ha.cf:8:10 deadtime-too-small');
   });
 
-  test('a deadtime that leaves a dead daemon no time to be restarted is said', () => {
+  test('a deadtime that leaves no time to restart the daemon gets a warning', () => {
     expect(spots(parseAdded('keepalive 100ms\ndeadtime 300ms\n'))).toContain('ha.cf:8:10 guardian-little-room');
     expect(spots(parseAdded('deadtime 5\n'))).not.toContain('ha.cf:7:10 guardian-little-room');
   });
 
-  test('a service that may still be stopping when the peer starts it is said; addresses are not', () => {
+  test('a script that may still be stopping when the peer starts it gets a warning, an address does not', () => {
     const short = { haCf: `${baseHaCf}keepalive 100ms\ndeadtime 9\n` };
     const haresources = 'node1 10.0.0.1/24 httpd\nnode2 nginx\n';
     expect(spots(parse({ ...short, haresources }))).toContain('haresources:1:19 guardian-scripts');
@@ -208,7 +208,7 @@ describe('findings of ha.cf', () => {
     expect(parse({ pairbeatConf: 'guardian_margin 27\n' }).configuration?.tuning.guardianMarginMs).toBe(27_000);
   });
 
-  test('a directive in the wrong file is sent to the right one', () => {
+  test('a directive in the wrong file gets an error that names the right file', () => {
     expect(spots(parseAdded('stop_timeout 5\n'))).toEqual(['ha.cf:7:1 directive-in-other-file']);
     expect(spots(parse({ pairbeatConf: 'deadtime 5\n' }))).toEqual(['pairbeat.conf:1:1 directive-in-other-file']);
   });
@@ -218,7 +218,7 @@ describe('findings of ha.cf', () => {
     expect(spots(parsed)).toEqual(['ha.cf:0:0 file-unreadable', 'authkeys:1:1 authkeys-key-missing']);
   });
 
-  test('on a machine of another name the nodes are named, with the likely slip', () => {
+  test('an unlisted host name gets an error with the node names and a suggestion', () => {
     const parsed = parse({}, { nodeName: 'nod1' });
     expect(parsed.findings.find((finding) => finding.code === 'node-self-missing')?.fields).toEqual({
       node: 'nod1',
@@ -227,7 +227,7 @@ describe('findings of ha.cf', () => {
     });
   });
 
-  test('what is not known about the machine is not compared', () => {
+  test('unknown facts about the machine are not checked', () => {
     const { nodeName, directory, sha256 } = testHost;
     const haCf = 'logfile /x\nnode node1 node2\nbcast eth9\nauto_failback on\nrespawn nobody9 /no/such\n';
     const parsed = parseConfiguration({ ...baseTexts, haCf }, { nodeName, directory, sha256 });

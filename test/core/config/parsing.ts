@@ -1,4 +1,4 @@
-/** The machine on which the parsers' tests take place: node1 with eth0 and eth1, as in the seed configuration. */
+/** Helpers for the parser tests, with valid base files and a fictitious machine: node1 with eth0 and eth1. */
 import { createHash } from 'node:crypto';
 import type { FileKind, HostFacts } from '../../../src/core/config/host-facts.ts';
 import type { ConfigurationTexts, ParsedConfiguration } from '../../../src/core/config/parse-configuration.ts';
@@ -43,12 +43,12 @@ export function parse(texts: ConfigurationTexts = {}, host: Partial<HostFacts> =
   return parseConfiguration({ ...baseTexts, ...texts }, { ...testHost, ...host });
 }
 
-/** Lines added to a valid ha.cf. */
+/** Parses a valid ha.cf with these lines added. */
 export function parseAdded(lines: string, host: Partial<HostFacts> = {}): ParsedConfiguration {
   return parse({ haCf: `${baseHaCf}${lines}` }, host);
 }
 
-/** `line:column code` of every finding, without the remark that there is one link only. */
+/** Returns `line:column code` for every finding, except the note about a single link. */
 export function spots({ findings }: ParsedConfiguration): string[] {
   return findings
     .filter((finding) => !['link-single', 'authkeys-unknown-to-heartbeat'].includes(finding.code))

@@ -1,4 +1,4 @@
-/** Whatever the files hold, the parsers answer with findings: they never throw, never loop, never tell a key. */
+/** Tests with random input that the parsers never throw, never hang and never reveal a key. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { directiveNames } from '../../../src/core/config/directives.ts';
@@ -8,7 +8,7 @@ import { parseConfiguration } from '../../../src/core/config/parse-configuration
 import { parse, testHost } from './parsing.ts';
 
 const anyText = fc.string({ unit: 'binary', maxLength: 400 });
-/** Text that gets past the lexer: real directive names with words of the right and of the wrong kind. */
+/** Generates text that passes the lexer: real directive names with valid and invalid values. */
 const word = fc.oneof(
   fc.constantFrom(...directiveNames('ha.cf'), ...directiveNames('pairbeat.conf'), 'auth', 'node1', 'node2', 'eth0'),
   fc.constantFrom(
@@ -36,7 +36,7 @@ const likelyText = fc
 const text = fc.oneof(anyText, likelyText);
 
 describe('parsers on arbitrary text', () => {
-  test('every text of the four files is answered, with places inside the text', () => {
+  test('return findings whose positions are inside the text', () => {
     fc.assert(
       fc.property(text, text, text, text, (haCf, haresources, authkeys, pairbeatConf) => {
         const parsed = parseConfiguration({ haCf, haresources, authkeys, pairbeatConf }, testHost);
@@ -62,20 +62,20 @@ describe('parsers on arbitrary text', () => {
     );
   });
 
-  test('a long line in any file is answered at once', () => {
+  test('handle a long line in any file quickly', () => {
     const long = 'a '.repeat(400_000);
     for (const name of ['haCf', 'haresources', 'authkeys', 'pairbeatConf'] as const) {
       expect(parse({ [name]: long }).findings.map((finding) => finding.code)).toContain('line-too-long');
     }
   });
 
-  test('the findings of a file with a thousand errors end', () => {
+  test('limit the findings of a file with a thousand errors', () => {
     const { findings } = parse({ haCf: 'nonsense\n'.repeat(1000) });
     expect(findings.length).toBe(maxFindings + 1);
     expect(findings.map((finding) => finding.code)).toContain('too-many-findings');
   });
 
-  test('no finding shows a key, wherever it stands in authkeys', () => {
+  test('no finding shows a key, wherever it is in authkeys', () => {
     const key = 'Zq7rT0pXw9LmB3vK';
     const damage = fc.array(
       fc.constantFrom('auth', '1', '2', 'sha1', 'sh1', 'crc', '#', '16', '-1', key, `1${key}`, `${key}#`),

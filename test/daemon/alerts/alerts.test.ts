@@ -1,4 +1,4 @@
-/** From an alert to whoever is told: agents with Pacemaker's variables, a mail server and a web server on this machine. */
+/** Tests the delivery of alerts: to agents with Pacemaker's variables, and to a local mail server and web server. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createWebServer, type IncomingMessage } from 'node:http';
 import { type AddressInfo, createServer, type Server } from 'node:net';
@@ -55,7 +55,7 @@ const failed: Alert = {
 };
 const went: Alert = { ...failed, outcome: 'done', exitCode: 0, text: 'httpd on node1: start done' };
 
-/** With these lines in pairbeat.conf. */
+/** Sends an alert with these lines in pairbeat.conf. */
 function tell(
   lines: string,
   alerts: readonly Alert[],
@@ -74,7 +74,7 @@ function agent(body: string): string {
   return file;
 }
 
-it('waits for the step that it tells of, and a fault of its own is a line in the log', async () => {
+it('sends an alert after the current step, and only logs its own errors', async () => {
   const told: string[] = [];
   const log = { write: (_level: string, message: Problem) => void logged.push(message) };
   const later = deferredAlerts(({ kind }) => {
@@ -89,7 +89,7 @@ it('waits for the step that it tells of, and a fault of its own is a line in the
 });
 
 describe('an alert agent', () => {
-  it('finds what Pacemaker documents in its environment, and texts as texts', async () => {
+  it('gets the variables that Pacemaker documents, with texts passed literally', async () => {
     const out = join(directory, 'out');
     const file = agent(`env | grep -E '^(CRM_alert_|email_)' | sort >> ${out}; echo >> ${out}`);
     tell(`alert_agent ${file} ops@example.com email_sender=ha@example.com\n`, [lost, failed]);
@@ -115,7 +115,7 @@ describe('an alert agent', () => {
       expect(second).toContain(`CRM_alert_${line}\n`);
   });
 
-  it('is told of each step, people only of what matters', () => {
+  it('gets every operation, while mails and webhooks get only important alerts', () => {
     const calls: HookCall[] = [];
     const lines = `alert_agent ${agent('exit 0')}\nalert_mail ops@example.com\nalert_webhook https://example.com/hook\n`;
     tell(lines, [went], (call) => void calls.push(call));
@@ -125,7 +125,7 @@ describe('an alert agent', () => {
     expect(calls).toHaveLength(3);
   });
 
-  it('that anybody may change is not run, and one that is missing is named', () => {
+  it('is not run if every user can change it, and is reported if it is missing', () => {
     const open = agent('exit 0');
     writeFileSync(open, '#!/bin/sh\n', { mode: 0o755 });
     const missing = join(directory, 'missing.sh');
@@ -134,7 +134,7 @@ describe('an alert agent', () => {
   });
 });
 
-it('holds up nobody else, and says what it drops', async () => {
+it('does not delay other recipients, and dropped alerts are logged', async () => {
   const slow = agent('sleep 30');
   const calls: HookCall[] = [];
   tell(`alert_agent ${slow} first\nalert_agent ${slow} second\n`, [lost], (call) => void calls.push(call));
@@ -151,7 +151,7 @@ it('holds up nobody else, and says what it drops', async () => {
   });
 });
 
-it('keeps the address of a webhook out of process lists and logs', () => {
+it('keeps the URL of a webhook out of process lists and logs', () => {
   const calls: HookCall[] = [];
   tell('alert_webhook https://example.com/services/T0KEN\n', [lost], (call) => void calls.push(call));
   const [{ args, name, environment }] = calls as [HookCall];
@@ -161,7 +161,7 @@ it('keeps the address of a webhook out of process lists and logs', () => {
   });
 });
 
-/** What the sender is given for this alert. */
+/** Returns the message that the sender process gets for this alert. */
 function messageOf(lines: string, alert: Alert): Message {
   const calls: HookCall[] = [];
   tell(lines, [alert], (call) => void calls.push(call));
@@ -174,7 +174,7 @@ async function listening(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** Takes every mail; what it was told is in `said`, line by line. */
+/** Creates a mail server that accepts every mail and collects the lines that it receives. */
 function mailServer(said: string[]): Server {
   return createServer((socket) => {
     let inData = false;
@@ -197,7 +197,7 @@ function mailServer(said: string[]): Server {
 }
 
 describe('a mail', () => {
-  it('has one recipient and the headers that it should have, whatever a script has said', async () => {
+  it('has one recipient and only the intended headers, whatever a script has printed', async () => {
     const said: string[] = [];
     const port = await listening(mailServer(said));
     const message = messageOf(
@@ -226,7 +226,7 @@ describe('a mail', () => {
     expect(headers.join(' ')).toContain('[pairbeat] PROBLEM node1: httpd on node1: start timeout');
   });
 
-  it('fails in time when the server says nothing', async () => {
+  it('times out if the server does not answer', async () => {
     const port = await listening(createServer(() => {}));
     const message = messageOf(`alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\nalert_timeout 1\n`, lost);
     await expect(sendMail(message, 'ops@example.com')).rejects.toThrow();
@@ -241,7 +241,7 @@ describe('a mail', () => {
 });
 
 describe('a webhook', () => {
-  it('gets the alert as JSON, and is not followed elsewhere', async () => {
+  it('gets the alert as JSON, and redirects are not followed', async () => {
     const asked: { readonly request: IncomingMessage; readonly body: string }[] = [];
     const server = createWebServer((request, response) => {
       let body = '';
@@ -270,7 +270,7 @@ describe('a webhook', () => {
   });
 });
 
-it('takes a misspelt line for a warning: the pair starts all the same', () => {
+it('treats a malformed line as a warning, so that the pair still starts', () => {
   const lines = 'alert_mail operators\nalert_webhook example.com\nalert_agent agent.sh\n';
   const { configuration, findings } = parse({ pairbeatConf: lines });
   expect(configuration?.alerting.targets).toEqual([]);

@@ -11,7 +11,7 @@ afterEach(() => {
   letTimeGo();
 });
 
-/** Who tells is node2. */
+/** Creates a pair in which node2's alerts are collected. */
 async function watchedPair() {
   const alerts: Alert[] = [];
   const ports: TwinOptions['ports'] = ({ journal }, engine) => {
@@ -24,7 +24,7 @@ async function watchedPair() {
   return { nodes, alerts, lines };
 }
 
-it('tells of a takeover in order: the node is lost, its resources start, the group runs', async () => {
+it('reports a takeover in order: the node is lost, its resources start, the group runs', async () => {
   const { nodes, lines } = await watchedPair();
   expect(lines()).toContain('node: node1 is there');
   nodes[0].kill();
@@ -37,7 +37,7 @@ it('tells of a takeover in order: the node is lost, its resources start, the gro
   ]);
 });
 
-it('tells of a service that has died once the core believes it, and never what an unreliable status says', async () => {
+it('reports a failed resource when the core does, and ignores an unreliable status', async () => {
   const { nodes, alerts } = await watchedPair();
   nodes[1].agents.behave('web', 'start-lies');
   nodes[0].kill();
@@ -50,7 +50,7 @@ it('tells of a service that has died once the core believes it, and never what a
   expect(monitors()).toMatchObject([{ resource: 'web', exitCode: 7 }]);
 });
 
-it('tells when an alarm begins and when it is over, and nothing in between', async () => {
+it('reports only the beginning and the end of an alarm', async () => {
   const { nodes, alerts } = await watchedPair();
   alerts.length = 0;
   const [, { engine }] = nodes;

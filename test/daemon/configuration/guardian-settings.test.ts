@@ -3,13 +3,13 @@ import { guardianMarginMs } from '../../../src/core/config/runtime/guardian-marg
 import { guardianSettingsOf } from '../../../src/daemon/configuration/guardian-settings.ts';
 import { parse } from '../../core/config/parsing.ts';
 
-it('gives the guardian the margin of the deadtime by which the peer counts', () => {
+it('derives the margin from the deadtime that the peer applies', () => {
   const configuration = parse({}).configuration!;
   expect(guardianSettingsOf(configuration).marginMs).toBe(guardianMarginMs(configuration.timing.deadtimeMs));
   expect(guardianSettingsOf(configuration, 2000)).toMatchObject({ deadtimeMs: 2000, marginMs: 200 });
 });
 
-it('gives it the margin of pairbeat.conf where that has one', () => {
+it('uses guardian_margin from pairbeat.conf if it is set', () => {
   const configuration = parse({ pairbeatConf: 'guardian_margin 900ms\n' }).configuration!;
   expect(guardianSettingsOf(configuration).marginMs).toBe(900);
 });

@@ -1,4 +1,4 @@
-/** Reading a real directory: file kinds and modes, nodeinfo, the seed configuration, the example that we ship. */
+/** Tests loading real directories: file types and modes, nodeinfo, the seed configuration and the sample files. */
 import {
   chmodSync,
   chownSync,
@@ -49,7 +49,7 @@ describe('loading a directory', () => {
     expect(loaded.configuration?.authentication.keys).toEqual([{ index: 1, method: 'sha256', secret: key }]);
   });
 
-  test('without nodeinfo the name of the machine counts, and --node stands above both', async () => {
+  test('without nodeinfo the host name is used, and --node overrides both', async () => {
     writeAll();
     expect(await codes()).toEqual(['ha.cf node-self-missing']);
     expect((await load('ALPHA')).configuration?.localNode).toBe('alpha');
@@ -111,7 +111,7 @@ describe('loading a directory', () => {
     expect(await codes('alpha')).toEqual(['ha.cf file-unreadable']);
   });
 
-  test('devices of this machine are compared, those of another node are not', async () => {
+  test('devices are checked for this machine, but not for another node', async () => {
     writeAll();
     write('ha.cf', 'logfile /x\nnode alpha beta\nbcast nosuch0\nauto_failback off\n');
     write('nodeinfo', 'alpha\n');
@@ -120,8 +120,8 @@ describe('loading a directory', () => {
   });
 });
 
-describe('what is known about this machine', () => {
-  test('its loopback device, its root user, its executables; nothing that does not exist', () => {
+describe('the facts about this machine', () => {
+  test('include the loopback device, root and executables, and nothing that does not exist', () => {
     const facts = machineFacts(directory);
     expect(facts.interfaces).toContain('lo');
     expect(facts.fileKind?.('/bin/sh')).toBe('executable');
@@ -160,7 +160,7 @@ describe('the seed configuration', () => {
     expect(loaded.findings).toContainEqual(expect.objectContaining({ code: 'crm-mode', line: 21 }));
   });
 
-  test('without crm and pingd it is the classic cluster', async () => {
+  test('without crm and pingd it is a haresources cluster', async () => {
     copySeed();
     const { readFileSync } = await import('node:fs');
     const classic = readFileSync(seed('ha.cf'), 'utf8')
@@ -202,8 +202,8 @@ describe('the example configuration', () => {
   });
 });
 
-describe('what the daemon takes for an own agent', () => {
-  test('is what the agents themselves say', () => {
+describe('the list of built-in agent types', () => {
+  test("matches the agents' own registry", () => {
     expect([...typesOfHaresources].sort()).toEqual([...builtInAgentTypes].sort());
   });
 });

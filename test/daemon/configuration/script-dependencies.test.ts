@@ -1,4 +1,4 @@
-/** A script that exists and cannot run is noticed before it is needed. */
+/** Tests that a missing dependency of a script is found without running the script. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,12 +26,12 @@ test.each([
   expect(needOf(text)).toBe(file);
 });
 
-test('through what the script reads in', () => {
+test('is found through the files that the script sources', () => {
   writeFileSync(join(directory, 'map'), 'OCF_DIR=/no/such/\nrun() {\n  . $OCF_DIR/.ocf-shellfuncs\n}\n');
   expect(needOf(`#!/bin/sh\n. ${directory}//map\n`)).toBe('/no/such/.ocf-shellfuncs');
 });
 
-test('what lies in the directory that is looked at, under the name that it has on the other machine', () => {
+test('is looked up in the checked directory if its path is under /etc/ha.d', () => {
   writeFileSync(join(directory, 'copied'), '');
   const script = join(directory, 'script');
   writeFileSync(script, '#!/bin/sh\n. /etc/ha.d/copied\n. /etc/ha.d/no-such\n');
@@ -43,6 +43,6 @@ test.each([
   ['what the script asks for first', '#!/bin/sh\nif [ -r /no/such/default ]; then\n  . /no/such/default\nfi\n'],
   ['what cannot be known', '#!/bin/sh\n. "$SOMEWHERE/functions"\n'],
   ['another language', '#!/usr/bin/env python3\nsource = 1\n'],
-])('%s is no complaint', (_what, text) => {
+])('%s is not reported', (_what, text) => {
   expect(needOf(text)).toBeUndefined();
 });

@@ -1,4 +1,7 @@
-/** `apiauth` at the control sockets: who is refused, with what words, and under which name tools come. */
+/**
+ * Tests `apiauth` on the control sockets: which callers are refused, with which message, and the client names of
+ * commands.
+ */
 import { spawnSync } from 'node:child_process';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
@@ -29,8 +32,8 @@ const only = (rule: Partial<ClientAccess['rules'][number]>): ClientAccess => ({
   ownerUid: 0,
 });
 
-describe('a tool', () => {
-  it('is refused with words and an exit code of its own when no rule admits its user', async () => {
+describe('a command', () => {
+  it('is refused with a message and a distinct exit code if no rule admits its user', async () => {
     const daemon = await fake({}, { credentials: () => alice, access: only({ uids: [7] }) });
     const answer = await ask(daemon.runDir, 'standby', { scope: 'all' });
     if (answer.ok) throw new Error('it was admitted');
@@ -49,7 +52,7 @@ describe('a tool', () => {
     expect(daemon.logged[0]?.fields['who']).toBe(`${name} of uid 1001 (pid 7) on oper.sock`);
   });
 
-  it('that says no name, or one that is none, is anon', async () => {
+  it('without a valid client name is anon', async () => {
     const access = { ...only({}), rules: [{ client: 'anon', uids: [7], gids: [] }] };
     const daemon = await fake({}, { credentials: () => alice, access });
     for (const client of [undefined, 'x'.repeat(65), 'a b', 7]) {
@@ -66,7 +69,7 @@ describe('a tool', () => {
 });
 
 describe('the name of a client', () => {
-  it('is that of its command, wherever it lies', () => {
+  it('is that of its command, without the path', () => {
     expect(['/usr/local/bin/cl_status', '/x/dist/src/bin/hb_standby.js', '/x/bin/pairbeat.ts'].map(clientName)).toEqual(
       ['cl_status', 'hb_standby', 'pairbeat'],
     );
@@ -75,14 +78,14 @@ describe('the name of a client', () => {
 });
 
 describe('the rules of ha.cf', () => {
-  it('are resolved to the numbers of this machine; who is unknown admits nobody', () => {
+  it("are resolved to this machine's IDs, and unknown names are dropped", () => {
     const { rules } = clientAccess([{ client: 'x', users: ['root', '17', 'no-such-user'], groups: ['root', '90'] }]);
     expect(rules).toEqual([{ client: 'x', uids: [0, 17], gids: [0, 90] }]);
   });
 });
 
 describe('the kernel', () => {
-  it('names the groups of who asks', async () => {
+  it("reports the caller's groups", async () => {
     const daemon = await fake({}, { credentials: (fd) => (seen = peerCredentials(fd)) });
     let seen: ReturnType<typeof peerCredentials>;
     await ask(daemon.runDir, 'status', {});

@@ -25,7 +25,7 @@ function administration(peerStatus = 'active', problem?: Problem) {
 }
 
 describe('weight and site', () => {
-  it('are said to both nodes', async () => {
+  it('are sent to both nodes', async () => {
     const { setNode, commands } = administration();
     expect((await setNode({ node: 'Node2', weight: '50' }, 'root')).ok).toBe(true);
     expect((await setNode({ node: 'node1', site: 'cellar' }, 'root')).ok).toBe(true);
@@ -42,7 +42,7 @@ describe('weight and site', () => {
     ['weight-invalid', { node: 'node2', weight: '1000001' }],
     ['site-invalid', { node: 'node2', site: 'two words' }],
     ['site-invalid', { node: 'node2' }],
-  ])('%s: nothing is said of %j', async (code, change) => {
+  ])('%s: nothing is sent for %j', async (code, change) => {
     const { setNode, commands } = administration();
     expect(await setNode({ site: '', ...change }, 'root')).toMatchObject({ problem: { code } });
     expect(commands).toEqual([]);

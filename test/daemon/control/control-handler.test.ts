@@ -52,7 +52,7 @@ function call(verb: string, args: object = {}, gone = new AbortController().sign
 afterEach(() => void vi.useRealTimers());
 
 describe('the verbs of the control sockets', () => {
-  it('that only ask are answered from what is there', async () => {
+  it('answer queries from the current state', async () => {
     const { handle } = handlerWith();
     expect(await handle(...call('status'))).toEqual(success(healthy));
     expect(await handle(...call('parameters'))).toEqual(success({ keepalive: '2' }));
@@ -69,7 +69,7 @@ describe('the verbs of the control sockets', () => {
     ['cleanup', {}, { verb: 'cleanup' }],
     ['cleanup', { group: 'web' }, { verb: 'cleanup', group: 'web' }],
     ['acknowledgeSplit', {}, { verb: 'acknowledgeSplit' }],
-  ])('%s %j reaches the core with the name of who asked', async (verb, args, command) => {
+  ])("%s %j reaches the core with the caller's description", async (verb, args, command) => {
     const { handle, driver } = handlerWith();
     expect(await handle(...call(verb, args))).toMatchObject({ ok: true });
     expect(driver.command).toHaveBeenCalledExactlyOnceWith(command, 'root (pid 1) on admin.sock');
@@ -85,7 +85,7 @@ describe('the verbs of the control sockets', () => {
     );
   });
 
-  it('that are refused, or fail at the end, say why', async () => {
+  it('return the reason for a refusal or a later failure', async () => {
     const refused = handlerWith(done(refusal));
     expect(await refused.handle(...call('standby', { scope: 'all' }))).toEqual({ ok: false, problem: refusal });
     const failed = handlerWith({ accepted: Promise.resolve(undefined), finished: Promise.resolve(refusal) });
@@ -95,7 +95,7 @@ describe('the verbs of the control sockets', () => {
     });
   });
 
-  it('`reloadKeys` reads authkeys again, for who asked', async () => {
+  it('`reloadKeys` reads authkeys again on behalf of the caller', async () => {
     const { handle, reloadKeys } = handlerWith();
     expect(await handle(...call('reloadKeys', { dryRun: true }))).toMatchObject({ ok: true, value: { signsWith: 1 } });
     expect(reloadKeys).toHaveBeenCalledExactlyOnceWith({ dryRun: true, who: 'root (pid 1) on admin.sock' });
@@ -107,7 +107,7 @@ describe('the verbs of the control sockets', () => {
     expect(driver.requestStop).toHaveBeenCalledOnce();
   });
 
-  it('`watch` gives a status now and twice a second, until the tool has gone', async () => {
+  it('`watch` returns a status at once and twice a second, until the client disconnects', async () => {
     const { handle, status } = handlerWith();
     const gone = new AbortController();
     const stream = handle(...call('watch', {}, gone.signal)) as AsyncIterable<unknown>;
@@ -120,7 +120,7 @@ describe('the verbs of the control sockets', () => {
     expect(status).toHaveBeenCalledTimes(2);
   });
 
-  it('about nodes go to their administration, with the name of who asked', async () => {
+  it("pass node changes to the administration, with the caller's description", async () => {
     const { handle, administration } = handlerWith();
     const who = 'root (pid 1) on admin.sock';
     expect(await handle(...call('setNode', { node: 'node2', weight: '7' }))).toEqual(success({ state: 'done' }));
@@ -130,7 +130,7 @@ describe('the verbs of the control sockets', () => {
     expect(administration.deleteNodes).toHaveBeenCalledWith(['node2'], who);
   });
 
-  it('about helpers are answered from here, by the peer, or not in time', async () => {
+  it('answer client queries locally or through the peer, or time out', async () => {
     const asked = (node: string, client = 'ipfail', progress?: CommandProgress) =>
       handlerWith(progress).handle(...call('clientStatus', { node, client, timeoutMs: 20 }));
     expect(await asked('NODE1')).toEqual(success({ state: 'online' }));

@@ -23,7 +23,7 @@ afterEach(async () => {
   for (const daemon of daemons.splice(0)) await daemon.end();
 });
 
-/** A client without manners: raw lines in, parsed lines out. */
+/** Connects a raw client, which writes arbitrary lines and parses the answers. */
 function rawClient(daemon: FakeDaemon, name = 'status.sock') {
   const socket = createConnection({ path: join(daemon.runDir, name), allowHalfOpen: true });
   sockets.push(socket);
@@ -72,11 +72,11 @@ describe('the control sockets', () => {
     expect(existsSync(join(daemon.runDir, 'admin.sock'))).toBe(false);
   });
 
-  it('replace what a dead daemon left behind', async () => {
+  it('replace the stale sockets of a dead daemon', async () => {
     const daemon = await fake({});
     const runDir = temporaryDirectory();
     const path = join(runDir, 'status.sock');
-    // A bound socket whose owner has closed its descriptor without unlinking it: rename saves it from the unlink.
+    // Leaves a stale socket file: renaming it keeps `close` from unlinking it.
     const dead = createServer();
     await new Promise<void>((resolve) => dead.listen(join(runDir, 'x'), resolve));
     renameSync(join(runDir, 'x'), path);
@@ -89,7 +89,7 @@ describe('the control sockets', () => {
     expect(daemon.faults).toEqual([]);
   });
 
-  it('are not taken from a living daemon', async () => {
+  it('are not taken from a running daemon', async () => {
     const daemon = await fake({});
     expect(await createControlServer({ ...quiet, runDir: daemon.runDir })).toMatchObject({
       problem: { code: 'already-running' },
@@ -97,7 +97,7 @@ describe('the control sockets', () => {
     expect((await ask(daemon.runDir, 'parameters', {})).ok).toBe(true);
   });
 
-  it('do not replace a file that is no socket, nor follow a link in place of the directory', async () => {
+  it('do not replace a file that is not a socket, nor follow a symbolic link as the directory', async () => {
     const runDir = temporaryDirectory();
     writeFileSync(join(runDir, 'oper.sock'), 'precious');
     expect(await createControlServer({ ...quiet, runDir })).toMatchObject({ problem: { code: 'socket-path-taken' } });
@@ -157,7 +157,7 @@ describe('a request', () => {
     ['a misspelt argument', { v: 1, id: 3, verb: 'status', args: { verbose: 1 } }, 3, 'invalid-arguments'],
     ['no id', { v: 1, verb: 'status', args: {} }, 0, 'request-malformed'],
     ['no object', [1, 2], 0, 'request-malformed'],
-  ])('with %s is refused by a code of its own and never reaches the handler', async (_name, request, id, code) => {
+  ])('with %s is refused with a distinct code and never reaches the handler', async (_name, request, id, code) => {
     const daemon = await fake({});
     const client = rawClient(daemon);
     client.send(request);
@@ -165,7 +165,7 @@ describe('a request', () => {
     expect(daemon.asked).toEqual([]);
   });
 
-  it("of an operator is logged with the kernel's word on who asked", async () => {
+  it("of an operator is logged with the caller's credentials from the kernel", async () => {
     const daemon = await fake({}, { credentials: peerCredentials });
     await ask(daemon.runDir, 'standby', { scope: 'local' });
     const uid = process.getuid?.();
@@ -177,7 +177,7 @@ describe('a request', () => {
     expect(daemon.asked[0]?.who).toBe(who);
   });
 
-  it('that would have a node fenced takes root: "terminate" is an order, not a remark', async () => {
+  it('that sets the attribute "terminate" requires root, because it fences a node', async () => {
     const wish = { name: 'terminate', value: 'true', node: 'node2' };
     const operator = await fake({}, { credentials: () => ({ pid: 1, uid: 4711 }) });
     expect(await ask(operator.runDir, 'attribute', wish)).toMatchObject({ problem: { code: 'cib-root-needed' } });
@@ -194,7 +194,7 @@ describe('a request', () => {
     expect(daemon.faults).toHaveLength(1);
   });
 
-  it('may be the only one: a client that says it is done still gets its answer, then the end', async () => {
+  it('is answered even if the client has already closed its side', async () => {
     let answer = () => {};
     const asked = new Promise<void>((resolve) => {
       answer = resolve;
@@ -209,7 +209,7 @@ describe('a request', () => {
 });
 
 describe('a client that misbehaves', () => {
-  it('by sending an endless line is told so and disconnected', async () => {
+  it('by sending an endless line gets an error and is disconnected', async () => {
     const client = rawClient(await fake({}, { limits: { frameBytes: { read: 1000, operate: 1000, admin: 1000 } } }));
     await client.line(0);
     client.socket.write('x'.repeat(5000));
@@ -217,7 +217,7 @@ describe('a client that misbehaves', () => {
     await client.ended;
   });
 
-  it('by sending garbage is told so and disconnected, others are served on', async () => {
+  it('by sending garbage gets an error and is disconnected, while others are still served', async () => {
     const daemon = await fake({});
     const good = rawClient(daemon);
     const bad = rawClient(daemon);
@@ -256,7 +256,7 @@ describe('a client that misbehaves', () => {
     expect(daemon.server.counters()).toMatchObject({ controlSlowReaders: 1, controlClients: 0 });
   });
 
-  it('by coming in crowds is turned away, while the other sockets keep their room', async () => {
+  it('by opening too many connections is refused, while the other sockets stay available', async () => {
     const daemon = await fake({}, { limits: { clientsPerSocket: 2 } });
     await Promise.all([rawClient(daemon).line(0), rawClient(daemon).line(0)]);
     expect(await rawClient(daemon).line(0)).toMatchObject({ id: 0, ok: false, problem: { code: 'too-many-clients' } });
@@ -270,7 +270,7 @@ describe('a client that misbehaves', () => {
     expect(await client.line(1)).toMatchObject({ id: 3, problem: { code: 'too-many-requests' } });
   });
 
-  it('by connecting and saying nothing is disconnected', async () => {
+  it('by staying idle is disconnected', async () => {
     const client = rawClient(await fake({}, { limits: { idleMs: 30 } }));
     await client.line(0);
     await client.ended;
@@ -278,7 +278,7 @@ describe('a client that misbehaves', () => {
 });
 
 describe('the client', () => {
-  it('streams until the daemon says that was all', async () => {
+  it('streams until the daemon ends the stream', async () => {
     async function* three() {
       yield success({ n: 1 });
       yield success({ n: 2 });
@@ -300,20 +300,20 @@ describe('the client', () => {
     );
   });
 
-  it('says that no daemon runs, for a missing directory and for a socket nobody listens on', async () => {
+  it('reports that no daemon runs if the directory is missing or the socket has no listener', async () => {
     expect(await ask('/nonexistent/run', 'status', {})).toMatchObject({ problem: { code: 'daemon-not-running' } });
     const directory = temporaryDirectory();
     expect(await ask(directory, 'status', {})).toMatchObject({ problem: { code: 'daemon-not-running' } });
     rmSync(directory, { recursive: true });
   });
 
-  it('does not talk to a socket that anybody could have put there (CVE-2018-16877)', async () => {
+  it('does not use a socket that any user could have created (CVE-2018-16877)', async () => {
     const daemon = await fake({});
     chmodSync(daemon.runDir, 0o777);
     expect(await ask(daemon.runDir, 'status', {})).toMatchObject({ problem: { code: 'run-directory-unsafe' } });
   });
 
-  it('takes an empty directory of another owner for one in which nothing runs', async () => {
+  it('reports that no daemon runs for an empty directory of another owner', async () => {
     const directory = temporaryDirectory();
     chmodSync(directory, 0o777);
     expect(await ask(directory, 'status', {})).toMatchObject({ problem: { code: 'daemon-not-running' } });
@@ -334,7 +334,7 @@ describe('the client', () => {
     expect(await ask(dying.runDir, 'status', {})).toMatchObject({ problem: { code: 'connection-lost' } });
   });
 
-  it('refuses a daemon that speaks only versions it does not know', async () => {
+  it('refuses a daemon that supports only unknown protocol versions', async () => {
     const runDir = temporaryDirectory();
     const future = createServer((socket) => {
       socket.on('error', () => {});

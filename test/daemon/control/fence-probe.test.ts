@@ -1,4 +1,4 @@
-/** Asking fence devices for an administrator: every device once, and what nobody answers is said as such. */
+/** Tests the fence device test that an administrator requests. */
 import { expect, test, vi } from 'vitest';
 import { createFenceProber } from '../../../src/daemon/control/fence-probe.ts';
 import type { FenceProbe } from '../../../src/ports/agents.ts';
@@ -6,7 +6,7 @@ import { parseAdded } from '../../core/config/parsing.ts';
 
 const { configuration } = parseAdded('stonith_host * fence_a ip=1\nstonith_host * fence_b ip=2\n');
 
-test('every device is asked, and tells how it is', async () => {
+test('tests every device and returns its result', async () => {
   const asked: FenceProbe[] = [];
   let nowUs = 1000;
   const host = { probeFenceDevice: (probe: FenceProbe) => void asked.push(probe) };
@@ -29,7 +29,7 @@ test('every device is asked, and tells how it is', async () => {
     expect(result).toEqual({ ok: true, value: { node: 'node1', peer: 'node2', devices: expected, delayMs: 2000 } });
 });
 
-test('one that is busy fencing is not waited for without end', async () => {
+test('times out on a device that is busy fencing', async () => {
   vi.useFakeTimers();
   try {
     const prober = createFenceProber(configuration!, 'node2', { probeFenceDevice: () => undefined });
@@ -43,7 +43,7 @@ test('one that is busy fencing is not waited for without end', async () => {
   }
 });
 
-test('without a fence device in ha.cf there is nothing to ask', async () => {
+test('fails if ha.cf has no fence device', async () => {
   const prober = createFenceProber(parseAdded('').configuration!, 'node2', { probeFenceDevice: () => undefined });
   expect(await prober.run()).toMatchObject({ ok: false, problem: { code: 'fencing-not-configured' } });
 });

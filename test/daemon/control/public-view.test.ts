@@ -1,4 +1,4 @@
-/** What a user of the machine who does not operate the cluster may read. */
+/** Tests which parts of the status a user who is not an operator can read. */
 import { expect, test } from 'vitest';
 import { configurationFor, statusFor } from '../../../src/daemon/control/public-view.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
@@ -20,7 +20,7 @@ const status: StatusReport = {
   configurationDifference: { onlyHere: [`env PASSWORD=${secret}`], onlyThere: [], omitted: 0 },
 };
 
-test('strangers see who runs what and that something failed, and no argument, no word of an agent', () => {
+test('other users see placement and failures, but no resource arguments or agent output', () => {
   const seen = statusFor({ isOperator: false }, status);
   expect(JSON.stringify(seen)).not.toContain(secret);
   expect(seen.groups[0]).toMatchObject({
@@ -34,7 +34,7 @@ test('operators see everything', () => {
   expect(statusFor({ isOperator: true }, status)).toBe(status);
 });
 
-test('the files are for operators; whether they are equal is for everybody', () => {
+test('only operators see the configuration lines, but every user sees the digests', () => {
   const report = {
     node: 'node1',
     digest: 'ab',

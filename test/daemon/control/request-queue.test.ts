@@ -14,7 +14,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Wants `count` requests served, each of this cost. */
+/** Enqueues a client with `count` requests of the given cost. */
 function ask(socket: string, name: string, count: number, cost = 1): void {
   let left = count;
   turns.enqueue(socket, {
@@ -29,25 +29,25 @@ function ask(socket: string, name: string, count: number, cost = 1): void {
 
 const servedOf = (name: string): number => served.filter((each) => each === name).length;
 
-describe('the turns of requests', () => {
-  it('come at once for somebody who asks little', () => {
+describe('the request queue', () => {
+  it('serves a few requests at once', () => {
     ask('status.sock', 'tool', 3);
     expect(servedOf('tool')).toBe(3);
   });
 
-  it('are few in one turn of the event loop, however much is asked', () => {
+  it('serves only a few requests per iteration of the event loop', () => {
     ask('status.sock', 'greedy', 1000);
     expect(servedOf('greedy')).toBeLessThanOrEqual(4);
   });
 
-  it('are limited in a second, for all together', () => {
+  it('limits the requests per second for all clients together', () => {
     for (let client = 0; client < 30; client += 1) ask('status.sock', `greedy ${client}`, 1000);
     vi.advanceTimersByTime(3000);
     expect(served.length).toBeGreaterThan(280);
     expect(served.length).toBeLessThanOrEqual(20 + 300 + 4);
   });
 
-  it('go round the sockets first, so that a crowd on one does not keep those of another waiting', () => {
+  it('rotates between the sockets, so that a flood on one does not delay the others', () => {
     for (let client = 0; client < 30; client += 1) ask('status.sock', `greedy ${client}`, 1000);
     vi.advanceTimersByTime(1000);
     ask('admin.sock', 'root', 5);
@@ -55,7 +55,7 @@ describe('the turns of requests', () => {
     expect(servedOf('root')).toBe(5);
   });
 
-  it('go round the clients of a socket', () => {
+  it('rotates between the clients of a socket', () => {
     ask('status.sock', 'greedy', 1000);
     vi.advanceTimersByTime(1000);
     ask('status.sock', 'tool', 3);
@@ -63,7 +63,7 @@ describe('the turns of requests', () => {
     expect(servedOf('tool')).toBe(3);
   });
 
-  it('count a large request as many', () => {
+  it('counts a large request as several', () => {
     ask('admin.sock', 'greedy', 1000, 10);
     vi.advanceTimersByTime(1000);
     expect(served.length).toBeLessThanOrEqual(13);

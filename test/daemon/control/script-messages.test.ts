@@ -42,7 +42,7 @@ function messages(problem?: Problem) {
   return { say, pass, commands, logged, kept, receipts, administration };
 }
 
-describe('what scripts write into the FIFO', () => {
+describe('a message in the FIFO', () => {
   it.each([
     [undefined, ['7-1.5']],
     [{ code: 'attribute-name-invalid', fields: { name: 'a' } }, []],
@@ -52,21 +52,21 @@ describe('what scripts write into the FIFO', () => {
     expect(receipts).toEqual(wanted);
   });
 
-  it('by hand as hb_standby does, is a command', async () => {
+  it('in the format of hb_standby becomes a command', async () => {
     const { say, commands, logged } = messages();
     await say('>>>\nt=ask_resources\nrsc_hold=all\ninfo=me\n<<<\n');
     expect(commands).toEqual([{ verb: 'standby', scope: 'all' }]);
     expect(logged).toEqual([]);
   });
 
-  it('is refused in the log, in the words of the command', async () => {
+  it("that is refused is logged with the command's reason", async () => {
     const { say, logged } = messages(failure('peer-not-there', { peer: 'node2' }).problem);
     await say('>>>\nt=hb_takeover\nrsc_hold=all\n<<<\n');
     expect(logged).toMatchObject([{ code: 'fifo-command-refused', fields: { verb: 'takeover' } }]);
     expect(String(logged[0]?.fields['reason'])).toContain('node2 is dead');
   });
 
-  it('about nodes goes to their administration', async () => {
+  it('about nodes goes to the node administration', async () => {
     const { say, administration, logged } = messages();
     await say('>>>\nt=setweight\nnode=node2\nweight=5\n<<<\n>>>\nt=delnode\nnodelist=node2 \n<<<\n');
     expect(administration.setNode).toHaveBeenCalledWith(
@@ -78,7 +78,7 @@ describe('what scripts write into the FIFO', () => {
     expect(logged).toMatchObject([{ code: 'fifo-command-refused', fields: { verb: 'addNode' } }]);
   });
 
-  it('about what is to last goes to the configuration', async () => {
+  it('with a permanent attribute goes to the CIB', async () => {
     const { say, kept, commands, logged } = messages();
     await say('>>>\nt=pbpermanent\nname=db-status\nnode=node1\nvalue=LATEST\n<<<\n');
     expect(kept).toEqual([{ node: 'node1', name: 'db-status', value: 'LATEST' }]);
@@ -88,7 +88,7 @@ describe('what scripts write into the FIFO', () => {
     expect(commands).toEqual([]);
   });
 
-  it('to forge the protocol, or badly, reaches nobody', async () => {
+  it('that is malformed or forges a protocol message is dropped', async () => {
     const { say, commands, logged } = messages();
     await say('>>>\nt=status\nst=dead\n<<<\n>>>\nt=shutdone\n<<<\nnonsense\n');
     expect(commands).toEqual([]);
@@ -99,7 +99,7 @@ describe('what scripts write into the FIFO', () => {
     ]);
   });
 
-  it('and never ends is given up after five seconds', async () => {
+  it('that stays incomplete is abandoned after five seconds', async () => {
     const { say, logged, commands } = messages();
     await say('>>>\nt=hel');
     await vi.advanceTimersByTimeAsync(4999);
@@ -110,7 +110,7 @@ describe('what scripts write into the FIFO', () => {
     expect(commands).toHaveLength(1);
   });
 
-  it('in a flood is dropped beyond fifty a second, and counted', async () => {
+  it('beyond fifty per second is dropped and counted', async () => {
     const { say, pass, commands, logged } = messages();
     await say('>>>\nt=hello\n<<<\n'.repeat(70));
     expect(commands).toHaveLength(50);

@@ -1,4 +1,4 @@
-/** Between the planner and the core: what becomes of an answer that comes late, or after an objection. */
+/** Tests how the daemon handles the planner's answers, including late ones and those after an error. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ import { engineOf } from '../fake-daemon.ts';
 let handlers: PlannerHandlers;
 let fed: string[];
 let folder: string;
-/** The values that the planner was told to be owed. */
+/** The values of the pending attributes in each call to the planner. */
 let told: string[][];
 let crm: CrmMode;
 const resource = { id: 'web', agent: 'ocf:heartbeat:Dummy', call: 'c1', startTimeoutMs: 1000, stopTimeoutMs: 1000 };
@@ -69,7 +69,7 @@ function connect(live: LiveConfiguration): void {
   crm.connect({ driver: { feed }, live, host: { reconfigure }, engine: engineOf(live.configuration) });
 }
 
-it('takes up a configuration that came after the start had ceased to wait for it', async () => {
+it('applies a configuration that arrives after the start has stopped waiting', async () => {
   const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
   const opened = crm.open();
   await vi.advanceTimersByTimeAsync(60_000);
@@ -83,12 +83,12 @@ it('takes up a configuration that came after the start had ceased to wait for it
 });
 
 it.each([true, false])(
-  'goes by what an earlier daemon was told while nobody answers (its host is there: %s)',
+  "uses the previous daemon's configuration until the planner answers (agent host running: %s)",
   async (isWatched) => {
     const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
     crm = crmMode({ last: configured, hasRunningAgentHost: isWatched });
     const opened = crm.open();
-    // A guardian that waits for a keepalive does not wait for a planner.
+    // With a running agent host, the start must not wait for the planner.
     await vi.advanceTimersByTimeAsync(isWatched ? 0 : 60_000);
     await opened;
     const live = createLiveConfiguration(crm.apply(configuration!));
@@ -102,7 +102,7 @@ it.each([true, false])(
   },
 );
 
-it('has permanent attributes committed, and leaves those that are not to the next daemon', () => {
+it('passes permanent attributes to the planner, and leaves uncommitted ones to the next daemon', () => {
   void crm.open();
   expect(told).toEqual([]);
   crm.keepPermanent({ node: 'node1', name: 'db-status', value: 'OLD' });
@@ -118,7 +118,7 @@ it('has permanent attributes committed, and leaves those that are not to the nex
   expect(told.at(-1)).toEqual([]);
 });
 
-it('tries a stop once: what follows is for the configuration to say', () => {
+it('does not retry a failed stop, because the CIB decides what follows', () => {
   const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
   const { tuning } = withResources(configuration!, configured.configuration);
   expect([configuration!.tuning.stopRetryMax, tuning.stopRetryMax]).toEqual([10, 1]);

@@ -1,4 +1,4 @@
-/** What to do if the other node were gone is known before it is. */
+/** Tests the cache of the precomputed plan for a failure of the peer. */
 import { beforeEach, expect, it } from 'vitest';
 import type { CrmPlan, CrmQuestion } from '../../../src/core/node/crm-plan.ts';
 import { FailoverPlanCache } from '../../../src/daemon/crm/failover-plan-cache.ts';
@@ -10,7 +10,7 @@ let nowMs: number;
 let foresight: FailoverPlanCache;
 const plan: CrmPlan = { id: 0, tasks: [{ task: 'start', resource: 'web', node: 'node2', after: [] }], idle: [] };
 const own = node('node2', { web: 'stopped' });
-/** As the core asks when the other one has fallen silent. */
+/** The request that the core makes when the peer has fallen silent. */
 const silence: CrmQuestion = { ...ask(own, node('node1', {}, { state: 'gone' })), id: 7 };
 
 beforeEach(() => {
@@ -25,7 +25,7 @@ beforeEach(() => {
   });
 });
 
-it('answers at once, by the number of the question that the core asks', () => {
+it("returns the cached plan with the ID of the core's request", () => {
   foresight.refresh();
   foresight.refresh();
   expect(asked).toHaveLength(1);
@@ -33,14 +33,14 @@ it('answers at once, by the number of the question that the core asks', () => {
   expect(foresight.cachedPlanFor(silence)).toEqual({ ...plan, id: 7 });
 });
 
-it('has no answer to another situation', () => {
+it('has no plan for a different situation', () => {
   foresight.refresh();
   foresight.acceptPlan(plan);
   const failed = { ...silence, nodes: [node('node2', { web: 'stop-failed' }), silence.nodes[1]!] };
   expect(foresight.cachedPlanFor(failed)).toBeUndefined();
 });
 
-it('asks nothing while something is under way, or the core waits for its own answer', () => {
+it('requests nothing while an operation is in progress or the core waits for a plan', () => {
   situation = ask(own, node('node1', { web: 'changing' }));
   foresight.refresh();
   situation = ask(own, node('node1', { web: 'running' }));
@@ -52,7 +52,7 @@ it('asks nothing while something is under way, or the core waits for its own ans
   expect(asked).toHaveLength(1);
 });
 
-it('asks anew when time alone has changed the answer', () => {
+it('requests a new plan when the cached one has expired', () => {
   foresight.refresh();
   foresight.acceptPlan({ ...plan, recheckInMs: 5000 });
   nowMs = 5000;
@@ -62,7 +62,7 @@ it('asks anew when time alone has changed the answer', () => {
   expect(asked).toHaveLength(2);
 });
 
-it('does not take the answer to an earlier question for that to the last one', () => {
+it('ignores the answer to an outdated request', () => {
   foresight.refresh();
   situation = ask(node('node2', { web: 'stop-failed' }), node('node1', { web: 'running' }));
   foresight.refresh();
@@ -74,7 +74,7 @@ it('does not take the answer to an earlier question for that to the last one', (
   expect(foresight.cachedPlanFor(later)).toEqual({ ...plan, id: 7 });
 });
 
-it('asks a new planner anew', () => {
+it('repeats its request to a new planner', () => {
   foresight.refresh();
   foresight.clear();
   foresight.refresh();

@@ -1,4 +1,4 @@
-/** Tools at the configuration of a running cluster, and of one that does not run: the built programs, one node on loopback. */
+/** Tests the built commands against the CIB of a running and of a stopped cluster, with one node on loopback. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -71,7 +71,7 @@ function valueIn<Value>(result: Result<Value>): Value {
   return result.value;
 }
 
-it('changes the configuration while the cluster runs, and it is in force at once', async () => {
+it('changes the configuration of a running cluster, with immediate effect', async () => {
   await begin();
   const cib = await open();
   expect(cib).toMatchObject({ name: 'the cluster', isLive: true });
@@ -92,7 +92,7 @@ it('changes the configuration while the cluster runs, and it is in force at once
   );
 });
 
-it('reads and changes what is stored where no cluster runs, and the cluster begins with that', async () => {
+it('reads and changes the stored configuration of a stopped cluster, which then starts with it', async () => {
   const stored = storedCib(stateDir, join(bin, 'planner.js'));
   expect(stored.isLive).toBe(false);
   const { text, base } = valueIn(await stored.read());
@@ -104,7 +104,7 @@ it('reads and changes what is stored where no cluster runs, and the cluster begi
   expect(status.groups.map(({ key }) => key)).toEqual(['web']);
 });
 
-it('reads at once what a script has just handed over, wherever it looks', async () => {
+it('shows an attribute that a script has just set, through every command', async () => {
   const stored = storedCib(stateDir, join(bin, 'planner.js'));
   const { text: first, base } = valueIn(await stored.read());
   valueIn(await stored.commit(first, base, 'test'));
@@ -121,7 +121,7 @@ it('reads at once what a script has just handed over, wherever it looks', async 
     expect(call(attribute, ...wanted, '-v', value)).toBe('0');
     expect(call(attribute, ...wanted, '-G', '-q')).toBe(`${value}\n0`);
   }
-  // This one asks the planner.
+  // This command queries the planner.
   expect(call(process.execPath, join(bin, 'crm_attribute.js'), ...wanted, '-G', '-q')).toBe('LATEST\n0');
   const { text } = valueIn(await (await open()).read());
   expect(text).toContain('name="db-status" value="LATEST"');

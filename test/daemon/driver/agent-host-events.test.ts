@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createAgentHostEvents } from '../../../src/daemon/driver/agent-host-events.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 
-it('keeps what the host says before the boot, and tells it afterwards in order and at the present time', () => {
+it("queues the agent host's reports until the boot, and then delivers them in order with the current time", () => {
   const told: unknown[] = [];
   let nowUs = 1;
   const news = createAgentHostEvents((event) => told.push(event), { nowUs: () => nowUs });

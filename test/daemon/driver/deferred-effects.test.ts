@@ -21,14 +21,14 @@ function waiting(isMoving: boolean): EngineEffect[] {
   return done;
 }
 
-it('writes log lines in their order as soon as nothing else is to be done', async () => {
+it('writes log lines in order as soon as the driver is idle', async () => {
   const done = waiting(false);
   expect(done).toEqual([]);
   await pass(1);
   expect(done).toEqual([line('first'), line('second')]);
 });
 
-it('has them wait for as long as an address takes to move', async () => {
+it('holds them back while an address moves', async () => {
   const done = waiting(true);
   await pass(14);
   expect(done).toEqual([]);

@@ -25,7 +25,7 @@ afterEach(() => {
 
 const canWait = (type: string): boolean => ['log', 'clusterEvent', 'ping'].includes(type);
 
-/** A node whose peer is never heard: after initdead it starts what it owns, on silence. */
+/** Boots a node whose peer never appears. After initdead it starts its groups without fencing. */
 async function alone(options: Parameters<typeof createTwinDaemon>[1] = {}): Promise<TwinDaemon> {
   const daemon = createTwinDaemon('node1', options);
   started.push(daemon);
@@ -42,7 +42,7 @@ async function pair(options: Parameters<typeof bootPair>[0] = {}): Promise<reado
 const codes = (daemon: TwinDaemon): string[] => daemon.logged.map(({ code }) => code);
 
 describe('the driver', () => {
-  it('carries effects out one by one in the order in which the core gives them, and what can wait once nothing else is to be done', async () => {
+  it("executes effects in the core's order, and deferred effects when it is idle", async () => {
     const daemon = createTwinDaemon('node1');
     started.push(daemon);
     const twin = engineOf(configurationOf('node1'));
@@ -60,14 +60,14 @@ describe('the driver', () => {
     const waiting = types.filter(canWait);
     for (const event of events) daemon.driver.feed(event);
     expect(daemon.carriedOut.slice(0, pressing.length)).toEqual(pressing);
-    // A stop is a move, and has the processors first.
+    // A stop counts as a move, so deferred effects are held back for a moment.
     await pass(20);
     expect(daemon.carriedOut.filter(canWait).slice(0, waiting.length)).toEqual(waiting);
     expect(new Set(pressing).size).toBeGreaterThan(3);
     expect(waiting.length).toBeGreaterThan(3);
   });
 
-  it('keeps the order when a port answers before the other effects of the step are carried out', async () => {
+  it('keeps the order when a port answers before the other effects of the step are executed', async () => {
     const order: string[] = [];
     const daemon = createTwinDaemon('node1', {
       ports: ({ host, clock }) => ({
@@ -91,19 +91,19 @@ describe('the driver', () => {
     });
     started.push(daemon);
     await daemon.boot();
-    // The questions at boot: all asked before any answer is taken.
+    // All status queries at boot are sent before any answer is processed.
     expect(order).toEqual(['run 1', 'run 2', 'run 3', 'result 1', 'result 2', 'result 3']);
     expect(daemon.faults).toEqual([]);
   });
 
-  it('makes two nodes a pair in which each runs its own', async () => {
+  it('joins two nodes into a pair in which each runs its own groups', async () => {
     const [node1, node2] = await pair();
     expect([node1.letters(), node2.letters()]).toEqual(['running stopped', 'stopped running']);
     expect(node1.agents.running()).toEqual(['IPaddr::10.0.0.100/24/eth0', 'web']);
     expect([...node1.faults, ...node2.faults]).toEqual([]);
   });
 
-  it('meets the deadline of silence within a fraction of a millisecond', async () => {
+  it('detects the end of the deadtime within a fraction of a millisecond', async () => {
     const [node1, node2] = await pair();
     node2.kill();
     await pass(1500);
@@ -115,9 +115,9 @@ describe('the driver', () => {
     expect(node1.letters()).toBe('running running');
   });
 
-  it('waits for a keepalive with one timer, and not turn by turn', async () => {
+  it('waits for a keepalive with one timer instead of polling', async () => {
     const daemon = await alone();
-    // What runs here already is asked and answered, and the answer said.
+    // Lets the status queries at boot finish.
     await pass(20);
     const immediates = vi.spyOn(globalThis, 'setImmediate');
     await pass(70);
@@ -126,7 +126,7 @@ describe('the driver', () => {
     expect(daemon.carriedOut.filter((type) => type === 'keepaliveSent').length).toBeGreaterThan(1);
   });
 
-  it('sends a keepalive that is due between two events, for which Node would let it wait', async () => {
+  it("sends a due keepalive between two events, without waiting for Node's timer", async () => {
     let aheadUs = 0;
     const daemon = await alone({
       ports: ({ clock }) => ({ clock: { ...clock, nowUs: () => clock.nowUs() + aheadUs } }),
@@ -139,14 +139,14 @@ describe('the driver', () => {
     expect(keepalives()).toBe(before + 1);
   });
 
-  it('does nothing any more once it is closed', async () => {
+  it('does nothing once it is closed', async () => {
     const loadAverage = vi.fn(() => '');
     const daemon = await alone({ ports: () => ({ loadAverage }) });
     await pass(1500);
     expect(loadAverage.mock.calls.length).toBeGreaterThan(1);
     const timers = vi.getTimerCount();
     daemon.kill();
-    // The one for the next deadline.
+    // The timer for the next deadline is gone.
     expect(vi.getTimerCount()).toBe(timers - 1);
     loadAverage.mockClear();
     const before = daemon.carriedOut.length;
@@ -156,7 +156,7 @@ describe('the driver', () => {
     expect(loadAverage).not.toHaveBeenCalled();
   });
 
-  it('that is closed by a port leaves the rest of the step, and what waits behind it', async () => {
+  it('drops the rest of the step and all queued steps when a port closes it', async () => {
     const daemon = createTwinDaemon('node1', {
       ports: ({ network }) => ({
         network: {
@@ -172,12 +172,12 @@ describe('the driver', () => {
     await daemon.boot();
     expect(daemon.carriedOut.filter((type) => type === 'transmit')).toHaveLength(1);
     const afterwards = daemon.carriedOut.slice(daemon.carriedOut.indexOf('transmit') + 1);
-    // What the steps before had to tell is told all the same.
+    // The deferred effects of earlier steps are still executed.
     expect(afterwards.filter((type) => !canWait(type))).toEqual([]);
     expect(JSON.stringify(daemon.journal)).not.toContain('stopRequested');
   });
 
-  it('has told everything before whoever ends the process does anything else', async () => {
+  it('executes all deferred effects before the process exits', async () => {
     const told = (): number => daemon.carriedOut.filter((type) => type === 'clusterEvent').length;
     let toldAtExit = 0;
     const exit = (): void => queueMicrotask(() => (toldAtExit = told()));
@@ -229,9 +229,9 @@ describe('a command', () => {
     expect(await finished).toMatchObject({ code: 'peer-gone' });
   });
 
-  it('beyond the bound makes the oldest be given up, with an answer', async () => {
+  it('beyond the limit abandons the oldest one, with an answer', async () => {
     const daemon = await alone();
-    // A driver that is closed takes no step any more: what is asked of it has no end of its own.
+    // A closed driver runs no steps, so its commands never finish by themselves.
     daemon.kill();
     const [first, second] = Array.from({ length: 257 }, () => daemon.driver.command({ verb: 'cleanup' }, 'root'));
     expect(await first?.accepted).toEqual({ code: 'request-forgotten', fields: { limit: 256 } });
@@ -242,7 +242,7 @@ describe('a command', () => {
 });
 
 describe('the disk', () => {
-  it('that fails to take a record is logged and told to the core', async () => {
+  it('that fails to write a record is logged and reported to the core', async () => {
     const problem = failure('disk-full', { file: 'x' });
     const daemon = await alone({ records: { save: async () => problem } });
     await pass(2500);
@@ -261,7 +261,7 @@ describe('the disk', () => {
     expect([...daemon.engine.node.alarms.keys()]).toEqual([]);
   });
 
-  it('that does not take the generation of the peer keeps the peer unbelieved, and is asked again', async () => {
+  it("that fails to write the peer's generation leaves the peer unaccepted, and is retried", async () => {
     let asked = 0;
     const savePeerGeneration = async (): Promise<Result<void>> => {
       asked += 1;
@@ -286,12 +286,12 @@ describe('the disk', () => {
   });
 });
 
-describe('after an own pause', () => {
+describe('after a stall', () => {
   async function pausedNode(nextGeneration: () => Promise<Result<number>>) {
     const daemon = await alone({ records: { nextGeneration } });
     await pass(2500);
     expect(daemon.letters()).toBe('running running');
-    // The process stood still for five seconds: no timer ran, and then something wakes it.
+    // The process stalls for five seconds, during which no timer runs.
     vi.setSystemTime(Date.now() + 5000);
     daemon.driver.feed({
       to: 'node',
@@ -302,7 +302,7 @@ describe('after an own pause', () => {
     return daemon;
   }
 
-  it('asks for a new generation once, and tells both machines', async () => {
+  it('requests a new generation once, and passes it to both state machines', async () => {
     let asked = 0;
     const daemon = await pausedNode(async () => success(4711 + asked++));
     expect(asked).toBe(1);
@@ -315,7 +315,7 @@ describe('after an own pause', () => {
     expect(daemon.faults).toEqual([]);
   });
 
-  it('cannot go on without a new generation on disk', async () => {
+  it('fails if the new generation cannot be written', async () => {
     const daemon = await pausedNode(async () => failure('disk-full', { file: 'hb_generation' }));
     expect(daemon.faults).toHaveLength(1);
     expect(codes(daemon)).toContain('disk-full');
@@ -328,7 +328,7 @@ describe('after an own pause', () => {
 describe('a broken invariant', () => {
   const impossible: EngineEvent = { to: 'node', event: { type: 'stopRequested', nowUs: 1 } };
 
-  it('ends in `fault`, once, and nothing is carried out afterwards', async () => {
+  it('calls `fault` once, and nothing is executed afterwards', async () => {
     const loadAverage = vi.fn(() => '');
     const daemon = await alone({ ports: () => ({ loadAverage }) });
     await pass(150);
@@ -364,7 +364,7 @@ describe('a broken invariant', () => {
     expect(daemon.carriedOut.slice(before)).toEqual(['transmit']);
   });
 
-  it('in a port leaves in the journal what the core had decided', async () => {
+  it("in a port leaves the core's decision in the journal", async () => {
     let breaks = false;
     const ports = ({ host }: DriverPorts): Partial<DriverPorts> => ({
       host: {
@@ -390,7 +390,7 @@ describe('a broken invariant', () => {
     });
   });
 
-  it('met in what a port answers ends everything as well', async () => {
+  it("while handling a port's answer also ends the driver", async () => {
     const daemon = createTwinDaemon('node1', {
       ports: ({ host }) => ({
         host: {

@@ -1,10 +1,10 @@
-/** Fields of a message reach the hooks as data, and cannot steer them. */
+/** Tests that the fields of a message reach hooks only as data. */
 import { expect, test } from 'vitest';
 import type { ClusterEvent } from '../../../src/core/node/effects.ts';
 import { hookEnvironment } from '../../../src/daemon/hooks/hook-environment.ts';
 import { parse } from '../../core/config/parsing.ts';
 
-test('names in capitals, which steer the scripts of root, cannot come from the other node', () => {
+test("the peer cannot set upper-case variables, which control root's scripts", () => {
   const fields = { src: 'node2', st: 'active', BIN: '/tmp/evil', DIR: '/tmp', FUNCS: '/tmp/f', Bin: 'x' };
   const event = { fields, formerStatus: '' } as unknown as ClusterEvent;
   const environment = hookEnvironment(event, { configuration: parse().configuration!, alone: false });

@@ -23,7 +23,7 @@ it('is empty without rc.d', () => {
   expect(readHookList(haDir)).toEqual({ files: new Map(), problems: [] });
 });
 
-it('runs what an administrator added, and never what the package of Heartbeat installed under its five names', () => {
+it("runs an administrator's hooks, but never the five scripts of Heartbeat's resource manager", () => {
   const own = ['ifstat', 'starting'].map((name) => script(name));
   for (const name of ['status', 'ip-request', 'ip-request-resp', 'ask_resources', 'hb_takeover']) script(name);
   expect(list()).toEqual({ ifstat: [own[0]], starting: [own[1]] });
@@ -42,13 +42,13 @@ it('compares types in lower case, as harc did', () => {
   expect(list()).toEqual({ ifstat: [file] });
 });
 
-it('leaves back-up files and files that are not executable alone', () => {
+it('skips backup files and files that are not executable', () => {
   for (const name of ['ifstat~', 'ifstat.bak', '.ifstat.swp', 'status.dpkg-old', 'status.d/x.bak']) script(name);
   script('notes', 0o644);
   expect(readHookList(haDir)).toEqual({ files: new Map(), problems: [] });
 });
 
-it('does not run what everybody may write, and says so', () => {
+it('reports a world-writable file and does not run it', () => {
   const file = script('ifstat', 0o777);
   expect(readHookList(haDir).files.size).toBe(0);
   expect(readHookList(haDir).problems).toEqual([
@@ -56,7 +56,7 @@ it('does not run what everybody may write, and says so', () => {
   ]);
 });
 
-it('leaves out a link that leads to itself, and says so', () => {
+it('reports a symbolic link to itself and skips it', () => {
   script('status');
   const file = join(haDir, 'rc.d', 'ifstat');
   symlinkSync(file, file);

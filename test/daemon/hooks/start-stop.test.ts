@@ -29,7 +29,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-it('calls the script with the moment and the code, and waits for its end', async () => {
+it('calls the script with the phase and the exit code, and waits for it', async () => {
   writeFileSync(file, '#!/bin/sh\n', { mode: 0o755 });
   let over = false;
   const run = startStop.run('post-stop', 6).then(() => {
@@ -44,7 +44,7 @@ it('calls the script with the moment and the code, and waits for its end', async
   expect(calls[1]?.args).toEqual(['pre-start']);
 });
 
-it('waits for nothing where there is no script, or one that is not meant to be run', async () => {
+it('does not wait if the script is missing or not executable', async () => {
   await startStop.run('pre-start');
   writeFileSync(file, '#!/bin/sh\n', { mode: 0o644 });
   await startStop.run('pre-start');
@@ -52,7 +52,7 @@ it('waits for nothing where there is no script, or one that is not meant to be r
   expect(logged).toEqual([]);
 });
 
-it('does not run what everybody may write to, and says so', async () => {
+it('reports a world-writable script and does not run it', async () => {
   writeFileSync(file, '#!/bin/sh\n');
   chmodSync(file, 0o777);
   await startStop.run('pre-stop');

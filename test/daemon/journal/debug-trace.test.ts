@@ -51,7 +51,7 @@ test('everything goes to the journal; the log gets decisions from level 2 and pa
   }
 });
 
-test('a new key is never among it', () => {
+test('never logs a new key', () => {
   const one = traced(255);
   one.play();
   expect(one.text()).toContain('keysChanged');

@@ -35,7 +35,7 @@ function recorder(haresources?: string) {
     sink: { append: (record) => void records.push(record), isSegmentDue: () => false, beginSegment: () => {} },
     describeLine: ({ code, fields }) => `${code} ${Object.values(fields).join(' ')}`.trim(),
   });
-  /** A step of the node machine of which nothing follows. */
+  /** Records a step of the node machine that has no effects. */
   const step = (event: NodeEvent): void => {
     flight.witness.before(engine.node, event);
     flight.witness.decided?.(event, []);
@@ -114,7 +114,7 @@ describe('datagrams', () => {
     ]);
   });
 
-  it('have gaps across the borders of seconds, and counts of their own second', () => {
+  it('have gaps that span seconds, and counts for their own second only', () => {
     const { flight, records } = recorder();
     for (const nowUs of [10 * second, 10 * second + 900_000, 11 * second + 500_000, 12 * second + 500_000])
       flight.event(nowUs, datagram(nowUs));
@@ -124,7 +124,7 @@ describe('datagrams', () => {
     ]);
   });
 
-  it('come with what became of them, by reason', () => {
+  it('are recorded with the reasons for any rejections', () => {
     const { flight, engine, records } = recorder();
     flight.event(10 * second, datagram(10 * second));
     Object.assign(engine.transport.accounts.counters, { received: 5, 'bad-mac': 3 });
@@ -146,7 +146,7 @@ describe('datagrams', () => {
 });
 
 describe('milestones', () => {
-  it('join the answer of an operation to what was asked', () => {
+  it("match an operation's result with its request", () => {
     const { flight, records, step } = recorder();
     flight.effect(1000, operation(7, 'start', 1));
     flight.effect(1000, operation(8, 'stop', 2));
@@ -174,7 +174,7 @@ describe('milestones', () => {
     ]);
   });
 
-  it('are not made of questions and announcements', () => {
+  it('are not recorded for status calls and announcements', () => {
     const { flight, kinds, step } = recorder();
     flight.effect(1000, operation(1, 'status'));
     flight.effect(1000, operation(2, 'announce'));
@@ -183,7 +183,7 @@ describe('milestones', () => {
     expect(kinds().filter((kind) => kind !== 'effect')).toEqual(['event', 'event']);
   });
 
-  it('make the last failover while they come in', () => {
+  it('yield the last failover as they arrive', () => {
     const { flight, step } = recorder();
     flight.milestone({ kind: 'peerSilent', us: 2 * second, node: node2, lastHeardUs: second });
     expect(flight.lastFailover(3 * second)).toBeUndefined();
@@ -198,7 +198,7 @@ describe('milestones', () => {
     });
   });
 
-  it('of more operations than are ever under way are bounded', () => {
+  it('remember only a limited number of pending operations', () => {
     const { flight, records, step } = recorder();
     for (let id = 1; id <= 2001; id++) flight.effect(id, operation(id, 'stop'));
     for (const id of [2000, 2001]) step(result(id, 5000));
@@ -206,8 +206,8 @@ describe('milestones', () => {
   });
 });
 
-describe('what is kept', () => {
-  it('leaves out the ticking of clocks', () => {
+describe('the journal', () => {
+  it('leaves out clock updates', () => {
     const { flight, records } = recorder();
     flight.event(1, { to: 'transport', event: { type: 'environment', wallSeconds: 1, loadAverage: '' } });
     flight.event(1, { to: 'transport', event: { type: 'socketsDrained', nowUs: 1, token: 1 } });
@@ -221,7 +221,7 @@ describe('what is kept', () => {
     expect(kinds()).toEqual(['boot', 'event']);
   });
 
-  it('goes on from a state that was written down while a step was being carried out', () => {
+  it('continues from a checkpoint that was written during a step', () => {
     const { flight, engine, records } = recorder();
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
     const events: NodeEvent[] = [
@@ -231,7 +231,7 @@ describe('what is kept', () => {
     for (const event of events) {
       flight.witness.before(engine.node, event);
       const effects = stepNode(engine.node, event);
-      // The disk was full, and takes records again.
+      // The disk was full, and now accepts records again.
       if (event.type === 'boot') records.push({ kind: 'checkpoint', us: 5, ...structuredClone(flight.checkpoint()) });
       flight.witness.after(engine.node, event, effects);
     }
@@ -243,7 +243,7 @@ describe('what is kept', () => {
   it.each([
     [32, true],
     [33, false],
-  ])('has a digest of the state with %i groups: %s, for it must not hold up a keepalive', (count, isDigested) => {
+  ])('has a state digest with %i groups: %s, because it must not delay a keepalive', (count, isDigested) => {
     const groups = Array.from({ length: count }, (_, at) => `node1 web${at}\n`);
     const { engine, flight, step, kinds } = recorder(groups.join(''));
     step({ type: 'timer', nowUs: 11 * second });
@@ -252,7 +252,7 @@ describe('what is kept', () => {
     expect(kinds().includes('digest')).toBe(isDigested);
   });
 
-  it('has the digest of a decision wait while an address is on its way to this node', () => {
+  it('postpones the state digest while an address is moving to this node', () => {
     const { engine, flight, kinds } = recorder();
     const { node } = engine;
     const event = { type: 'timer', nowUs: second } as const;
@@ -283,7 +283,7 @@ describe('what is kept', () => {
     ]);
   });
 
-  it('says of new keys only that there are some', () => {
+  it('records a key change without the keys', () => {
     const { flight, records } = recorder();
     const keys = [{ index: 2, method: 'sha256', secret }] as const;
     flight.event(1, {
@@ -294,7 +294,7 @@ describe('what is kept', () => {
   });
 });
 
-it('a fault of the recorder ends the recording of steps, and nothing else', () => {
+it('an error in the recorder ends only the recording of steps', () => {
   const faults: Problem[] = [];
   const records: JournalRecord[] = [];
   const engine = engineOf(configurationOf('node1'));
@@ -314,7 +314,7 @@ it('a fault of the recorder ends the recording of steps, and nothing else', () =
   expect(records).toHaveLength(1);
 });
 
-describe('a pair that lives, fails over and hands over', () => {
+describe('a pair that runs, fails over and hands over', () => {
   let nodes: readonly TwinDaemon[] = [];
   beforeEach(async () => {
     stopTime();
@@ -334,7 +334,7 @@ describe('a pair that lives, fails over and hands over', () => {
     letTimeGo();
   });
 
-  it('leaves a journal with the whole story', () => {
+  it('leaves a journal with all its failovers', () => {
     const kinds = new Set(nodes[0]?.journal.map(({ kind }) => kind));
     expect([...kinds].sort()).toEqual(
       [
@@ -343,7 +343,7 @@ describe('a pair that lives, fails over and hands over', () => {
       ].sort(),
     );
     expect(nodes[0]?.recorder.timeline(nodes[0].clock.nowUs(), 100).failovers.map(({ kind }) => kind)).toEqual([
-      // The stop at the end is none: there was nobody left to hand over to.
+      // The final stop is not a failover, because there was no peer to hand over to.
       'crash',
       'standby',
       'start',
@@ -360,7 +360,7 @@ describe('a pair that lives, fails over and hands over', () => {
     }
   });
 
-  it('leaves records that come back from the disk as they were', () => {
+  it('leaves records that are read back from disk unchanged', () => {
     for (const node of nodes) {
       const lines = node.journal.map((record) => encodeLine(record)?.toString('utf8').trimEnd() ?? '');
       expect(lines.map(decodeLine)).toEqual(node.journal);
@@ -373,7 +373,7 @@ describe('a pair that lives, fails over and hands over', () => {
     }
   });
 
-  it('leaves a journal from which both nodes are made again', () => {
+  it('leaves a journal from which both nodes can be replayed', () => {
     for (const { journal, recorder, faults } of nodes) {
       recorder.flush();
       const replay = createReplay();
@@ -385,7 +385,7 @@ describe('a pair that lives, fails over and hands over', () => {
     }
   });
 
-  it('has in it when which message went out, for whoever compares the clocks of both nodes', () => {
+  it("records when each message was sent, so that the nodes' clocks can be aligned", () => {
     const packets = nodes[0]!.journal.filter((record) => record.kind === 'packets');
     expect(packets.every(({ said }) => (said?.sequence ?? 0) > 0 && said?.generation === 100)).toBe(true);
     expect(packets.every(({ said, us }) => us - (said?.us ?? 0) < second)).toBe(true);

@@ -1,4 +1,4 @@
-/** authkeys read again by a running daemon: all of it or nothing, and never a word of a secret. */
+/** Tests reloading authkeys in a running daemon: the change is atomic, and no secret is shown. */
 import { chmodSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -41,7 +41,7 @@ function daemon() {
 const both = `auth 2\n1 sha1 ${secrets[0]}\n2 aes256gcm ${secrets[1]}\n`;
 
 describe('changed keys', () => {
-  it('hold from then on, and are told without their secrets', async () => {
+  it('take effect, and are reported without their secrets', async () => {
     write(both);
     const { ask, engine, logged } = daemon();
     const report = await ask();
@@ -63,7 +63,7 @@ describe('changed keys', () => {
     expect(logged).toHaveLength(1);
   });
 
-  it('are only judged in a dry run', async () => {
+  it('are only checked in a dry run', async () => {
     write(both);
     const { ask, engine, fed } = daemon();
     expect(await ask({ dryRun: true })).toMatchObject({ ok: true, value: { changed: true, signsWith: 2 } });
@@ -76,7 +76,7 @@ describe('changed keys', () => {
     ['a method that does not exist', 'auth 1\n1 rot13 x\n', 0o600, /no method/],
     ['a file for everybody', both, 0o644, /mode 0644/],
     ['no key at all', '', 0o600, /no `auth` line/],
-  ])('with %s are refused, the old ones stay, the log says why', async (_what, text, mode, reason) => {
+  ])('with %s are refused and logged, and the old keys stay active', async (_what, text, mode, reason) => {
     write(text, mode);
     const { ask, engine, logged, fed } = daemon();
     const before = engine.transport.authentication;
@@ -97,7 +97,7 @@ describe('changed keys', () => {
     expect(await ask()).toMatchObject({ ok: false, problem: { code: 'authkeys-invalid' } });
   });
 
-  it('that would cut the pair are refused unless the operator insists', async () => {
+  it('that would disconnect the peer are refused unless forced', async () => {
     write(`auth 2\n2 aes256gcm ${secrets[1]}\n`);
     const { ask, engine, logged } = daemon();
     engine.transport.peer!.signsWith = 1;

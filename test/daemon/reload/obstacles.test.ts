@@ -1,4 +1,4 @@
-/** What haresources names from now on must be able to start here; what is in force already is not asked about. */
+/** Tests that a reload checks whether new resources can start, and does not check those that are already configured. */
 
 import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
@@ -15,7 +15,7 @@ it('finds a new resource that cannot start, with its group and the reason', asyn
   expect(await findObstacle(state, [typo, web], never)).toEqual(obstacle);
 });
 
-it('does not ask about what is in force, in another spelling or in another group either', async () => {
+it('does not check a configured resource, even in another spelling or group', async () => {
   const { state } = LoneNode.settled();
   const spelled = { ...vip.resources[0]!, written: 'IPaddr::10.0.0.1' };
   const groups = [
@@ -25,7 +25,7 @@ it('does not ask about what is in force, in another spelling or in another group
   expect(await findObstacle(state, groups, never)).toBeUndefined();
 });
 
-it('says whether the machine has the address because a group of this node holds it', async () => {
+it('passes on whether a configured group accounts for the address', async () => {
   const { state } = LoneNode.settled();
   const asked: [string, boolean][] = [];
   const moved = { ...resourceOf('10.0.0.1'), args: ['10.0.0.1/24/eth1'], written: '10.0.0.1/24/eth1' };

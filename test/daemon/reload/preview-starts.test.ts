@@ -1,4 +1,4 @@
-/** A dry run names every group that a reload would start, whatever the way to it. */
+/** Tests that a dry run names every group that a reload would start, directly or indirectly. */
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../src/core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../../src/core/node/settings.ts';
@@ -17,22 +17,22 @@ const silentWithoutDevice = (): Pair => {
   return pair.crash('node2').run(2000);
 };
 
-describe('the starts that a reload would bring', () => {
-  it('are none where everything runs, and nothing of the node is changed by asking', () => {
+describe('the predicted starts of a reload', () => {
+  it('are empty if everything runs, and the prediction does not change the node', () => {
     const pair = pairWith();
     expect(startsWith(pair, undefined)).toEqual([]);
     expect(pair.run(500).states).toBe('running stopped | stopped running');
   });
 
-  it('are none where fencing is taken away in the middle of a silence', () => {
+  it('are empty if fencing is removed while the peer is silent', () => {
     expect(startsWith(silentWithoutDevice(), undefined)).toEqual([]);
   });
 
-  it('are those of a silent peer that a new device would switch off first', () => {
+  it('include the groups of a silent peer that a new device would fence', () => {
     expect(startsWith(silentWithoutDevice(), fencing)).toEqual([{ group: 'web', fenced: true }]);
   });
 
-  it('are those of a node that waits for its peer, which a new device may find off', () => {
+  it('include the groups of a node that waits for its peer, if a new device may find the peer off', () => {
     const pair = pairWith({ devices: [] }, 'off').boot('node1').run(2000);
     expect(startsWith(pair, fencing)).toEqual([
       { group: 'vip', fenced: true },

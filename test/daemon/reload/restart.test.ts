@@ -1,4 +1,4 @@
-/** `heartbeat -R` while nobody is there who could acknowledge a longer deadtime. */
+/** Tests `heartbeat -R` without a peer that could acknowledge a longer deadtime. */
 import { expect, it } from 'vitest';
 import { prepareRestart } from '../../../src/daemon/reload/restart.ts';
 import { configurationOf, engineOf } from '../fake-daemon.ts';
@@ -26,12 +26,12 @@ async function restartAlone(initdeadMs: number) {
   return { result, promised };
 }
 
-it('lets the guardian wait as long as a node that comes back waits before it starts anything', async () => {
+it('lets the guardian wait for up to initdead', async () => {
   expect(await restartAlone(3000)).toMatchObject({ result: { ok: true }, promised: [3000] });
   expect(await restartAlone(120_000)).toMatchObject({ result: { ok: true }, promised: [31_000] });
 });
 
-it('is refused, and says what works, where that is too short', async () => {
+it('is refused with advice if initdead is too short', async () => {
   const { result, promised } = await restartAlone(2000);
   expect(result).toMatchObject({ problem: { code: 'restart-alone-too-short' } });
   expect(promised).toEqual([]);

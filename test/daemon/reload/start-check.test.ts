@@ -1,4 +1,4 @@
-/** Asked of this very machine: nothing is started. */
+/** Tests the start check against the real machine. Nothing is started. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ it.each([
   expect(await why(word)).toMatch(reason);
 });
 
-it('has nothing against what can start, nor against an address that a group holds here', async () => {
+it('accepts resources that can start, and an address that a group holds on this node', async () => {
   expect(await why('webserver')).toBeUndefined();
   expect(await why('127.0.0.1/8/lo', true)).toBeUndefined();
   expect(await why('127.0.0.99/8/lo')).toBeUndefined();

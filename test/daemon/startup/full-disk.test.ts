@@ -1,4 +1,4 @@
-/** A start beside a full disk: first the room that was kept for it, then patience. */
+/** Tests a start on a full disk, which first uses the reserve file and then waits. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,18 +19,18 @@ const full = (): Result<never> => failure('disk-full', { file: 'hb_generation' }
 const start = (answers: Result<string>[]) =>
   retryWhileDiskFull(directory, log, () => Promise.resolve(answers.shift() ?? success('started')));
 
-test('the room that was kept is given up, and the start goes on at once', async () => {
+test('the reserve file is deleted, and the start continues at once', async () => {
   keepReserve(directory);
   expect(await start([full()])).toEqual(success('started'));
   expect(existsSync(join(directory, 'reserve'))).toBe(false);
   expect(logged).toEqual([]);
 });
 
-test('without it the start waits, says so once, and comes back by itself', async () => {
+test('without a reserve the start logs once, waits, and continues when there is space', async () => {
   expect(await start([full(), full()])).toEqual(success('started'));
   expect(logged).toEqual(['start-waits-for-disk']);
 });
 
-test('no other fault is waited for', async () => {
+test('any other error fails the start at once', async () => {
   expect(await start([failure('identity-damaged', {})])).toMatchObject({ problem: { code: 'identity-damaged' } });
 });

@@ -5,7 +5,7 @@ import { type EngineEffect, stepEngine, stepTimers } from '../../../src/core/eng
 import { warmUp } from '../../../src/daemon/startup/warm-up.ts';
 import { configurationOf } from '../fake-daemon.ts';
 
-/** What the engine does in the rehearsal: the mocks watch the real one. */
+/** Spies on the real engine, to see what the warm-up makes it do. */
 vi.mock('../../../src/core/engine.ts', async (original) => {
   const real = await original<typeof import('../../../src/core/engine.ts')>();
   return { ...real, stepEngine: vi.fn(real.stepEngine), stepTimers: vi.fn(real.stepTimers) };
@@ -40,22 +40,23 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
-describe('the rehearsal of a takeover', () => {
-  it('goes the whole way that a real one goes: silence, drain, start, all of it', async () => {
+describe('the warm-up', () => {
+  it('covers the whole path of a takeover: silence, socket drain and start', async () => {
     const { pauses, effects } = await played(configurationOf('node1'));
     const types = new Set(effects.map(({ type }) => type));
     for (const step of ['transmit', 'persistPeerGeneration', 'drainSockets', 'operation', 'record'] as const)
       expect(types).toContain(step);
-    // Given up in no round: each ended because everything ran here.
+    // No round reached the event limit; each ended because all groups were running.
     expect(pauses).toBeLessThan(rounds * eventsMax);
     const takeovers = effects.filter(
       (effect) => effect.type === 'operation' && effect.evidence?.kind === 'unprotected' && effect.evidence.peerSeen,
     );
-    // Of three owners one has taken all three resources before it crashes, one has its own, one leaves.
+    // In every three rounds, one owner crashes with all three resources, one crashes with its own, and one stops
+    // cleanly.
     expect(takeovers).toHaveLength((rounds / 3) * (3 + 1));
   });
 
-  it('goes through the planned moves as well: there and back, and a graceful stop', async () => {
+  it('also covers a standby, a takeover and a clean stop', async () => {
     const { effects } = await played(configurationOf('node1'));
     const released = effects.flatMap((effect) =>
       effect.type === 'record' && effect.record.kind === 'handoverReleased' ? [effect.record.from] : [],
@@ -64,7 +65,7 @@ describe('the rehearsal of a takeover', () => {
     expect(effects.filter(({ type }) => type === 'exit')).toHaveLength(rounds / 3);
   });
 
-  it('touches neither its configuration nor anything outside', async () => {
+  it('changes neither the configuration nor anything else', async () => {
     const touched = vi.fn(() => {
       throw new Error('the rehearsal left the stage');
     });
@@ -76,7 +77,7 @@ describe('the rehearsal of a takeover', () => {
     write.mockRestore();
   });
 
-  it('lets real work pass between any two events', async () => {
+  it('yields between any two events', async () => {
     let before = 0;
     let most = 0;
     await warmUp(configurationOf('node1'), async () => {
@@ -91,13 +92,13 @@ describe('the rehearsal of a takeover', () => {
     ['no groups', ''],
     ['50 groups', Array.from({ length: 50 }, (_, at) => `node${(at % 2) + 1} script${at}::a another${at}\n`).join('')],
     ['groups of the other node alone', 'node2 web\n'],
-  ])('comes to an end within its bound with %s', async (_name, haresources) => {
+  ])('ends within its limit with %s', async (_name, haresources) => {
     const { pauses } = await played(configurationOf('node1', { haresources }));
     expect(pauses).toBeGreaterThan(60);
     expect(pauses).toBeLessThanOrEqual(rounds * eventsMax);
   });
 
-  it('does nothing where there is nobody to take over from', async () => {
+  it('does nothing without a peer', async () => {
     const alone = { ...configurationOf('node1'), nodes: ['node1' as NodeName] };
     expect(await played(alone)).toEqual({ pauses: 0, effects: [] });
   });

@@ -19,8 +19,8 @@ function disk() {
   return { begun, told, write };
 }
 
-describe('writes to a disk that does not keep up', () => {
-  it('of one file: one is under way and only the newest waits, however many there were', () => {
+describe('writes to a slow disk', () => {
+  it('of one file are coalesced: one is in progress, and only the newest waits', () => {
     const { begun, told, write } = disk();
     for (const text of ['a', 'b', 'c', 'd']) write('split.json', text);
     expect(begun.map(({ text }) => text)).toEqual(['a']);
@@ -33,14 +33,14 @@ describe('writes to a disk that does not keep up', () => {
     expect(begun.map(({ text }) => text)).toEqual(['a', 'd', 'e']);
   });
 
-  it('of different files do not wait for each other here', () => {
+  it('of different files do not wait for each other', () => {
     const { begun, write } = disk();
     write('split.json', 'a');
     write('peers.json', 'b');
     expect(begun.map(({ name }) => name)).toEqual(['split.json', 'peers.json']);
   });
 
-  it('may be asked for again by the one who is told', () => {
+  it('can be requested again from a callback', () => {
     const begun: Begun[] = [];
     const writes: CoalescingWriter = new CoalescingWriter((name, bytes, done) => {
       begun.push({ name, text: new TextDecoder().decode(bytes), done });

@@ -27,11 +27,11 @@ const cache = (uuidOf = (node: string) => uuids[node] ?? '', files = realFileOpe
 const told = (fields: Record<string, string>) => ({ fields, formerStatus: '' });
 
 describe('weight and site of the nodes', () => {
-  it('are what Heartbeat has where nobody has told them', () => {
+  it("have Heartbeat's defaults", () => {
     expect(cache().weightAndSiteOf('node2')).toEqual({ weight: 100, site: '' });
   });
 
-  it('are learned from the messages, kept in the form of Heartbeat, and read again', async () => {
+  it("are updated from messages, stored in Heartbeat's format, and read back", async () => {
     const first = cache();
     first.onClusterEvent(told({ t: 'setweight', node: 'NODE2', weight: '50', src: 'node1' }));
     first.onClusterEvent(told({ t: 'setsite', node: 'node2', site: 'cellar', src: 'node1' }));
@@ -55,7 +55,7 @@ describe('weight and site of the nodes', () => {
     expect(() => file('hostcache')).toThrow('ENOENT');
   });
 
-  it('go with a removed node, and it is no longer removed once it is heard', async () => {
+  it('are discarded for a deleted node, which is restored when it reappears', async () => {
     writeFileSync(join(stateDir, 'hostcache'), line1 + line2);
     const host = cache();
     host.remove('node2');
@@ -70,7 +70,7 @@ describe('weight and site of the nodes', () => {
     expect([file('hostcache').includes('node2'), file('delhostcache')]).toEqual([true, '']);
   });
 
-  it('survive a disk that is full, with a word in the log', async () => {
+  it('survive a full disk, which is logged', async () => {
     const full = {
       ...realFileOperations,
       rename: () => Promise.reject(Object.assign(new Error('x'), { code: 'ENOSPC' })),
@@ -83,8 +83,8 @@ describe('weight and site of the nodes', () => {
   });
 });
 
-describe('a host cache that somebody wrote', () => {
-  it('may leave out weight and site; what is not a line of it is counted', () => {
+describe('a host cache from another program', () => {
+  it('may omit weight and site, and invalid lines are counted', () => {
     const text = `${line2}Node3\t33333333333333333333333333333333\nnode4\tshort\t5\n\u0000\u0001\n\nnode5 no tabs\n`;
     const { entries, ignored } = parseHostCache(text);
     expect(entries.map(({ name, place }) => [name, place.weight, place.site])).toEqual([
@@ -94,7 +94,7 @@ describe('a host cache that somebody wrote', () => {
     expect(ignored).toBe(3);
   });
 
-  it('is complained about once and used as far as it goes', () => {
+  it('gets one warning, and its valid lines are used', () => {
     writeFileSync(join(stateDir, 'hostcache'), `nonsense\n${line2}`);
     expect(cache().weightAndSiteOf('node2').weight).toBe(50);
     expect(logged).toMatchObject([{ code: 'host-cache-unreadable', fields: { lines: 1 } }]);

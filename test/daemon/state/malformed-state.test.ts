@@ -1,8 +1,7 @@
 /**
- * Every file that a node reads at its start, in every state in which one can be found: the node starts with what is true,
- * or it refuses with a reason. It never begins with a lower generation, never forgets a failed stop, never waits for
- * something that lies in place of a file. The host's own inventory has the same table beside its code
- * (test/io/agent-host/inventory-file.test.ts).
+ * Tests every file that a node reads at startup with every kind of damage. The node either starts with correct data or
+ * refuses with a reason. It never uses a lower generation, never forgets a failed stop, and never blocks on a special
+ * file. test/io/agent-host/inventory-file.test.ts does the same for the agent host's inventory.
  */
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
@@ -24,7 +23,7 @@ import { describe as describeProblem } from '../../../src/messages/catalogue.ts'
 
 type Damage = (path: string) => void;
 
-/** What can lie in place of a file. Lengths and bits are gone through in tests of their own below. */
+/** The ways in which a file can be damaged or replaced. Truncation and flipped bits have their own tests below. */
 const damages: Readonly<Record<string, Damage>> = {
   empty: (path) => fs.writeFileSync(path, ''),
   'cut off': (path) => fs.truncateSync(path, Math.floor(fs.statSync(path).size / 2)),
@@ -65,7 +64,7 @@ beforeEach(() => {
 afterEach(() => fs.rmSync(directory, { recursive: true }));
 const at = (name: string): string => join(directory, name);
 
-/** A refusal has words of its own, with the file in them. */
+/** Expects a refusal whose message names the file. */
 function expectRefusal(result: Result<unknown>): void {
   expect(result.ok).toBe(false);
   if (result.ok) return;
@@ -77,7 +76,7 @@ function expectRefusal(result: Result<unknown>): void {
 describe('the identity of a node', () => {
   const firstGeneration = 1_800_000_000;
   const begin = (told: Problem[] = []): ReturnType<typeof nextGeneration> =>
-    // A clock that has been set back: whoever believes it begins with a lower generation.
+    // The clock has been set back, so a generation taken from it would be lower.
     nextGeneration(directory, { wallSeconds: () => 1000, onDamage: (problem) => told.push(problem) });
   const known = async (): Promise<string> => {
     const first = await nextGeneration(directory, { wallSeconds: () => firstGeneration - 1 });
@@ -87,7 +86,7 @@ describe('the identity of a node', () => {
   const identityFiles = ['hb_generation', 'hb_uuid', 'pairbeat-identity'];
   const each = identityFiles.flatMap((file) => damageNames.map((damage) => [file, damage] as const));
 
-  it.each(each)('%s is %s: never a lower generation, never another uuid in silence', async (file, damage) => {
+  it.each(each)('%s is %s: the generation never drops, and the UUID never changes silently', async (file, damage) => {
     const uuid = await known();
     damages[damage]!(at(file));
     const told: Problem[] = [];
@@ -97,7 +96,7 @@ describe('the identity of a node', () => {
     if (damage !== harmless) expect(told).not.toEqual([]);
   });
 
-  it.each(damageNames)('all of it is %s: it refuses to guess', async (damage) => {
+  it.each(damageNames)('all files are %s: the start is refused', async (damage) => {
     const uuid = await known();
     for (const file of identityFiles) damages[damage]!(at(file));
     const next = await begin();
@@ -105,7 +104,7 @@ describe('the identity of a node', () => {
     else expectRefusal(next);
   });
 
-  it('is cut off at any length: the generation still grows', async () => {
+  it('is truncated at any length: the generation still grows', async () => {
     for (let length = 0; length < 16; length += 1) {
       fs.rmSync(directory, { recursive: true });
       fs.mkdirSync(directory);
@@ -116,7 +115,7 @@ describe('the identity of a node', () => {
   });
 });
 
-describe('the records that decisions wait for', () => {
+describe('the records in the state directory', () => {
   const bootId = fs.readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   const groups = JSON.stringify({ bootId, groups: ['web'] });
   const contents: Readonly<Record<string, string>> = {
@@ -145,7 +144,7 @@ describe('the records that decisions wait for', () => {
   };
   const each = files.flatMap((file) => damageNames.map((damage) => [file, damage] as const));
 
-  it.each(each)('%s is %s, and there is no copy: it does not start without what is in it', async (file, damage) => {
+  it.each(each)('%s is %s, and there is no copy: the start is refused', async (file, damage) => {
     await write(file, contents[file]!);
     damages[damage]!(at(file));
     const records = await open();
@@ -153,18 +152,21 @@ describe('the records that decisions wait for', () => {
     else expectRefusal(records);
   });
 
-  it.each(each)('%s is %s, beside a good copy: that is used and said, or it does not start', async (file, damage) => {
-    await write(file, contents[file]!);
-    await write(file, contents[file]!);
-    damages[damage]!(at(file));
-    const told: Problem[] = [];
-    const records = await open(told);
-    if (!records.ok) return expectRefusal(records);
-    expect(isRemembered(records, file)).toBe(true);
-    if (damage !== harmless) expect(told.map(({ code }) => code)).toEqual(['file-damaged-previous-used']);
-  });
+  it.each(each)(
+    '%s is %s, and there is a good copy: the copy is used and logged, or the start is refused',
+    async (file, damage) => {
+      await write(file, contents[file]!);
+      await write(file, contents[file]!);
+      damages[damage]!(at(file));
+      const told: Problem[] = [];
+      const records = await open(told);
+      if (!records.ok) return expectRefusal(records);
+      expect(isRemembered(records, file)).toBe(true);
+      if (damage !== harmless) expect(told.map(({ code }) => code)).toEqual(['file-damaged-previous-used']);
+    },
+  );
 
-  it('any bit of one is changed, or it ends at any length: never read as something else', async () => {
+  it('a flipped bit or a truncation is never read as different content', async () => {
     await write('failed-stops.json', groups);
     const good = fs.readFileSync(at('failed-stops.json'));
     for (let bit = 0; bit < good.length * 8; bit += 11) {
@@ -180,7 +182,7 @@ describe('the records that decisions wait for', () => {
   });
 });
 
-describe('what nothing depends on', () => {
+describe('files that the start does not depend on', () => {
   const log = () => {
     const codes: string[] = [];
     return { codes, write: (_level: unknown, { code }: Problem) => void codes.push(code) };
@@ -194,7 +196,7 @@ describe('what nothing depends on', () => {
     expect(cache.weightAndSiteOf('node1').weight).toBe(100);
   });
 
-  it.each(damageNames)('the FIFO is %s: said, and the node goes on without it', (damage) => {
+  it.each(damageNames)('the FIFO is %s: this is logged, and the node runs without it', (damage) => {
     fs.writeFileSync(at('fifo'), 'x');
     damages[damage]!(at('fifo'));
     const opened = openFifo(at('fifo'), { data: () => {}, failed: () => {} });
@@ -202,7 +204,7 @@ describe('what nothing depends on', () => {
     else expectRefusal(opened);
   });
 
-  it.each(damageNames)('the journal is %s: a new segment begins, or the journal is lost and that is said', (damage) => {
+  it.each(damageNames)('the journal is %s: a new segment begins, or the loss is logged', (damage) => {
     const path = at('journal');
     const options = { directory: path, maxBytes: 10_000, segments: 4, nowUs: () => 1, wallSeconds: () => 1 };
     fs.mkdirSync(path);
@@ -217,7 +219,7 @@ describe('what nothing depends on', () => {
     expect(fs.readFileSync(join(path, 'journal-0000000008.ndjson'), 'utf8')).toContain('"kind":"event"');
   });
 
-  it('a file is where the journal should be: said once', () => {
+  it('a file is in place of the journal directory: this is logged once', () => {
     fs.writeFileSync(at('journal'), '');
     const problems: Problem[] = [];
     const options = { directory: at('journal'), maxBytes: 10_000, segments: 4, nowUs: () => 1, wallSeconds: () => 1 };
@@ -228,7 +230,7 @@ describe('what nothing depends on', () => {
     expect(problems.map(({ code }) => code)).toContain('file-wrong-type');
   });
 
-  it.each(damageNames)('the pid files and nodeinfo are %s: as if they were not there', (damage) => {
+  it.each(damageNames)('the pid files and nodeinfo are %s: they count as missing', (damage) => {
     for (const name of ['heartbeat.pid', 'nodeinfo']) {
       fs.writeFileSync(at(name), '1234567');
       damages[damage]!(at(name));
@@ -237,13 +239,16 @@ describe('what nothing depends on', () => {
     expect(nodeNameIn(directory).length).toBeLessThan(5000);
   });
 
-  it.each(damageNames)("the host's identity and its programs are %s: nobody is killed by mistake", async (damage) => {
-    const files = hostFiles(directory);
-    for (const path of [files.identity, files.services]) {
-      fs.writeFileSync(path, JSON.stringify({ pid: process.pid, startTime: 1, processes: [] }));
-      damages[damage]!(path);
-    }
-    if (damage !== harmless) expect(recordedHost(files)).toBeUndefined();
-    expect(await createRespawnRecord(files.services).endLeftovers()).toBe(0);
-  });
+  it.each(damageNames)(
+    'the records of the agent host and its programs are %s: no wrong process is killed',
+    async (damage) => {
+      const files = hostFiles(directory);
+      for (const path of [files.identity, files.services]) {
+        fs.writeFileSync(path, JSON.stringify({ pid: process.pid, startTime: 1, processes: [] }));
+        damages[damage]!(path);
+      }
+      if (damage !== harmless) expect(recordedHost(files)).toBeUndefined();
+      expect(await createRespawnRecord(files.services).endLeftovers()).toBe(0);
+    },
+  );
 });

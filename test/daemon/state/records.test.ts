@@ -17,7 +17,7 @@ async function opened(disk: Disk): Promise<Records> {
   return records.value;
 }
 
-/** What the disk port hands out: its checksum verifies, so anything may be in it. */
+/** Returns a disk with a file whose checksum is valid and whose content is arbitrary. */
 async function holding(name: string, text: string): Promise<{ readonly twin: FakeDisk; readonly disk: Disk }> {
   const twin = createFakeDisk();
   const disk = twin.disk(directory);
@@ -37,7 +37,7 @@ describe('records', () => {
     expect(await records.nextGeneration()).toEqual(success(101));
   });
 
-  it('come back in the next life of the daemon, also after a power loss', async () => {
+  it('are read by the next daemon, even after a power loss', async () => {
     const twin = createFakeDisk();
     const records = await opened(twin.disk(directory));
     expect(await records.savePeerGeneration('node2', uuid(2), 7)).toMatchObject({ ok: true });
@@ -56,7 +56,7 @@ describe('records', () => {
     });
   });
 
-  it('of running groups hold for one boot of the machine; a SPLIT until it is acknowledged', async () => {
+  it('of running groups last for one boot, and a split brain until it is acknowledged', async () => {
     const twin = createFakeDisk();
     const disk = twin.disk(directory);
     const earlier = new TextEncoder().encode(JSON.stringify({ bootId: 'an earlier boot', groups: ['web'] }));
@@ -64,7 +64,7 @@ describe('records', () => {
     expect(await opened(disk)).toMatchObject({ stickyStopFailures: [], takenOnSilence: [], splitGroups: ['web'] });
   });
 
-  it('of unmanaged groups come back for one boot of the machine, with who and when', async () => {
+  it('of unmanaged groups last for one boot, with the operator and the time', async () => {
     const unmanaged = [{ group: 'web', who: 'root', at: '2026-01-02T03:04:05Z' }];
     const disk = createFakeDisk().disk(directory);
     await (await opened(disk)).save('unmanaged.json', JSON.stringify({ unmanaged }));
@@ -75,7 +75,7 @@ describe('records', () => {
     expect(await openRecords(disk, nextGeneration)).toMatchObject({ problem: { code: 'record-unreadable' } });
   });
 
-  it('of a peer that is off hold for one boot, and until a newer incarnation of it was accepted', async () => {
+  it('of a fenced peer last for one boot, and until a newer incarnation of the peer is accepted', async () => {
     const fenced = {
       by: 'device',
       name: 'ipmi',
@@ -100,7 +100,7 @@ describe('records', () => {
     expect(await openRecords(disk, nextGeneration)).toMatchObject({ problem: { code: 'record-unreadable' } });
   });
 
-  it('name the boot that they are of, whatever the content says', async () => {
+  it('carry the current boot ID, whatever the content has', async () => {
     const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     await records.save('failed-stops.json', JSON.stringify({ groups: ['web'], bootId: 'another' }));
@@ -108,7 +108,7 @@ describe('records', () => {
     expect(read.ok && JSON.parse(new TextDecoder().decode(read.value))).toEqual({ bootId, groups: ['web'] });
   });
 
-  it('tell when the disk does not take them', async () => {
+  it('return an error if the write fails', async () => {
     const twin = createFakeDisk();
     const records = await opened(twin.disk(directory));
     twin.failWrites('ENOSPC');
@@ -119,7 +119,7 @@ describe('records', () => {
     expect(await records.save('split.json', '{"groups":[]}')).toMatchObject({ ok: false });
   });
 
-  it('whose checksum does not verify are not taken for empty', async () => {
+  it('with an invalid checksum are not treated as empty', async () => {
     const { twin, disk } = await holding('peers.json', '[]');
     twin.tamper(`${directory}/peers.json`, (bytes) => bytes.slice(0, -1));
     expect(await openRecords(disk, nextGeneration)).toMatchObject({ ok: false, problem: { code: 'file-damaged' } });
@@ -138,7 +138,7 @@ describe('records', () => {
     ['failed-stops.json', '{"groups":[1]}'],
     ['taken-on-silence.json', '{"groups":"web"}'],
     ['split.json', '{"groups":{}}'],
-  ])('are refused when %s holds %s: an empty record would forget what it says', async (name, text) => {
+  ])('are refused if %s contains %s, instead of being treated as empty', async (name, text) => {
     const { disk } = await holding(name, text);
     expect(await openRecords(disk, nextGeneration)).toEqual({
       ok: false,
@@ -148,7 +148,7 @@ describe('records', () => {
 });
 
 describe('the generations of peers', () => {
-  it('are in the order in which the peers were last new: the last uuid of a name is its present one', async () => {
+  it('are ordered by their last update, so the last UUID of a node is its current one', async () => {
     const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     await records.savePeerGeneration('node2', uuid(1), 5);
@@ -160,7 +160,7 @@ describe('the generations of peers', () => {
     ]);
   });
 
-  it('are kept of 32 peers, the latest ones', async () => {
+  it('are kept for the latest 32 peers', async () => {
     const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     for (let number = 1; number <= 40; number++) await records.savePeerGeneration('node2', uuid(number), number);

@@ -24,6 +24,6 @@ it('shows when the peer will be fenced without wait_for_all', () => {
   expect(reportOf(node)).toMatchObject({ next: 'fence', remainingMs: 19_000 });
 });
 
-it('shows nothing when the peer has been heard', () => {
+it('shows nothing once the peer has been seen', () => {
   expect(reportOf(LoneNode.settled())).toBeUndefined();
 });

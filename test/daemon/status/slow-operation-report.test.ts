@@ -1,4 +1,4 @@
-/** What is waited for: said after a minute, with the process that an administrator can end. */
+/** Tests the status of an operation that has been running for more than a minute. */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ import { LoneNode, ms } from '../../core/node/lone-node.ts';
 const runDir = mkdtempSync(join(tmpdir(), 'under-way-'));
 afterEach(() => rmSync(runDir, { recursive: true, force: true }));
 
-it('names the resource, how long it has taken, its limit, and the process group of its script', () => {
+it("names the resource, the elapsed time, the timeout and the script's process group", () => {
   const node = new LoneNode({ startTimeoutMs: 3_600_000 });
   node.answer = ({ action, index }) => (action === 'start' && index === 1 ? 'hold' : 'done');
   node.boot().heard().peerReports().peerReports();

@@ -31,7 +31,7 @@ function statusOf({ engine, configuration, clock, recorder }: TwinDaemon, failed
   });
 }
 
-/** Everything but the counts of packets; times to a tenth of a second, which is what these situations are apart. */
+/** Compares a status with its golden file, without packet counters and with times rounded to a tenth of a second. */
 function golden(name: string, status: StatusReport): void {
   const { counters: _counters, ...rest } = status;
   const rounded = JSON.stringify(
@@ -59,7 +59,7 @@ describe('status', () => {
     expect(nodes.map((node) => statusOf(node).configuration.statusExitCode)).toEqual([undefined, 'zero']);
   });
 
-  it('says on both nodes what keeps them from meeting, as plainly as the log', async () => {
+  it('shows on both nodes why they cannot form a cluster, as the log does', async () => {
     const other = { texts: { authkeys: 'auth 1\n1 sha256 another-key-on-this-node-77aa\n' } };
     const nodes = await bootPair({ node2: other });
     started.push(...nodes);
@@ -73,7 +73,7 @@ describe('status', () => {
     }
   });
 
-  it('of a pair in which each runs its own', async () => {
+  it('of a pair in which each node runs its own groups', async () => {
     const [node1] = await pair();
     const status = statusOf(node1);
     golden('joint', status);
@@ -81,7 +81,7 @@ describe('status', () => {
     expect(status.counters).toMatchObject({ controlClients: 3 });
   });
 
-  it('before the peer was ever heard: nothing is said in its name', async () => {
+  it('before the peer has been seen, which claims nothing about the peer', async () => {
     const daemon = createTwinDaemon('node1');
     started.push(daemon);
     await daemon.boot();
@@ -96,19 +96,19 @@ describe('status', () => {
     expect(peerOf(statusOf(daemon)).status).toBe('dead');
   });
 
-  it('of a node that took over on silence: what the dead peer said is stale, and no statement any more', async () => {
+  it("after a takeover without fencing, in which the dead peer's last report no longer counts", async () => {
     const [node1, node2] = await pair();
     node2.kill();
     await pass(2000);
     const status = statusOf(node1);
     golden('peer-silent', status);
-    // S20
+    // S20 (honest status)
     expect(theirs(status)).toEqual(['unknown', 'unknown']);
     expect(status.protection.state).toBe('UNPROTECTED');
     expect(status.lastFailover).toMatchObject({ kind: 'crash', from: 'node2' });
   });
 
-  it('of a node whose peer has stopped and said so', async () => {
+  it('of a node whose peer has left cleanly', async () => {
     const [node1, node2] = await pair();
     node2.driver.requestStop();
     await pass(500);
@@ -140,7 +140,7 @@ describe('status', () => {
     expect(status.groups[0]?.holdings).toEqual({ node1: 'start-failed', node2: 'running' });
   });
 
-  it('of a node whose peer does not hear it', async () => {
+  it('of a node whose peer does not receive its packets', async () => {
     const [node1] = await pair();
     for (const { id } of node1.configuration.links) node1.station.failSending(id, 'ENETDOWN');
     await pass(2500);
@@ -149,7 +149,7 @@ describe('status', () => {
     expect(status.protection.state).toBe('CANNOT FAIL OVER');
   });
 
-  it('of a node with a link of its own that does not work', async () => {
+  it('of a node with a failed local link', async () => {
     const [node1] = await pair();
     const status = statusOf(node1, ['bcast/eth0']);
     golden('own-link-failed', status);
@@ -158,7 +158,7 @@ describe('status', () => {
     expect(other).toEqual([true, true]);
   });
 
-  it('after an own pause: nothing that the peer said before counts', async () => {
+  it("after a stall, in which the peer's earlier reports no longer count", async () => {
     const [node1] = await pair();
     node1.driver.feed({ to: 'node', event: { type: 'guardianActed', nowUs: node1.clock.nowUs(), inventory: [] } });
     const status = statusOf(node1);
@@ -168,7 +168,7 @@ describe('status', () => {
     expect(status.protection.state).toBe('CANNOT FAIL OVER');
   });
 
-  it('names every group in words that an administrator can act on', async () => {
+  it('describes every group in terms that an administrator can act on', async () => {
     const [node1] = await pair();
     const [own] = statusOf(node1).groups;
     expect(own).toMatchObject({ key: address, owner: 'node1', resources: [address, 'web'] });

@@ -24,7 +24,7 @@ function scene() {
   return { said, alarms, services: createRespawnPrograms(host, alarms) };
 }
 
-it('says what is to run once for each list, also an empty one', () => {
+it('sends each list of programs to the agent host once, even an empty one', () => {
   const { said, services } = scene();
   const list = [a];
   services.begin(list);
@@ -33,7 +33,7 @@ it('says what is to run once for each list, also an empty one', () => {
   expect(said).toEqual(['/a', '']);
 });
 
-it('stops all, waits for that, and starts nothing any more', async () => {
+it('stops all programs, waits for them, and starts none afterwards', async () => {
   const { said, services } = scene();
   services.begin([a]);
   services.onViews([view('running')]);
@@ -45,14 +45,14 @@ it('stops all, waits for that, and starts nothing any more', async () => {
   expect(said).toEqual(['/a', '']);
 });
 
-it('does not wait longer than it is told to, and not at all for nothing', async () => {
+it('waits no longer than the timeout, and not at all without programs', async () => {
   const { services } = scene();
   await services.stopAll(60_000);
   services.onViews([view('running')]);
   await services.stopAll(1);
 });
 
-it('keeps an alarm for each program that was given up, for as long as it is', () => {
+it('has an alarm for each program for as long as it is given up', () => {
   const { services, alarms } = scene();
   services.onViews([view('given-up'), view('given-up', '/b'), view('running', '/c')]);
   const [first] = alarms.list();

@@ -22,14 +22,14 @@ function scene(keepaliveMs: number, intervalMs: number | undefined) {
   };
 }
 
-it('says that it lives with the first keepalive and then twice in the interval, never without one', () => {
+it('sends WATCHDOG=1 at the first keepalive and then twice per interval, never without a keepalive', () => {
   const one = scene(500, 5000);
   for (let at = 0; at <= 10_000; at += 500) one.keepaliveAt(at);
   expect(one.said.filter((state) => state === 'WATCHDOG=1').length).toBe(5);
   expect(one.said.some((state) => state.startsWith('WATCHDOG_USEC'))).toBe(false);
 });
 
-it('asks for more patience where keepalives are rarer than that', () => {
+it('extends the timeout if keepalives are too rare for it', () => {
   const one = scene(10_000, 5000);
   one.keepaliveAt(0);
   one.keepaliveAt(10_000);
@@ -40,13 +40,13 @@ it('asks for more patience where keepalives are rarer than that', () => {
   ]);
 });
 
-it('says nothing of it when nobody asked', () => {
+it('sends no WATCHDOG=1 if the watchdog is off', () => {
   const one = scene(500, undefined);
   one.keepaliveAt(0);
   expect(one.said).toEqual(['STATUS=one']);
 });
 
-it('tells the status when it has changed, at most once a second', () => {
+it('sends the status when it has changed, at most once a second', () => {
   const one = scene(100, undefined);
   one.keepaliveAt(0, 'one');
   one.keepaliveAt(900, 'two');

@@ -1,4 +1,7 @@
-/** stonith and stonith_host: which devices this node may use, what is said about them, and that no secret is. */
+/**
+ * Tests `stonith` and `stonith_host` lines: which devices this node uses, the findings about them, and that no secret
+ * is shown.
+ */
 import { describe, expect, test } from 'vitest';
 import { nodeName } from '../../../../src/core/base/types.ts';
 import type { Configuration } from '../../../../src/core/config/configuration.ts';
@@ -25,12 +28,12 @@ function withFile(file: Partial<FenceFile>): Partial<HostFacts> {
   return { fenceFile: () => ({ mode: 0o100600, ownerId: 0, runningId: 0, ...file }) };
 }
 
-describe('who may use a device', () => {
-  test('without a line there is no fencing at all', () => {
+describe('the selection of fence devices', () => {
+  test('disables fencing if there is no stonith line', () => {
     expect(parse().configuration).not.toHaveProperty('fencing');
   });
 
-  test('lines for this machine and for every one count, in the order of the file; others do not', () => {
+  test('uses the lines for this node and for *, in file order', () => {
     const parsed = parseAdded(
       'stonith_host node2 external/a x\nstonith_host node1 fence_x ip=1.2.3.4\nstonith_host * wti_nps node1 node2\nstonith_host NODE1 fence_x ip=5.6.7.8\n',
     );
@@ -59,14 +62,14 @@ describe('who may use a device', () => {
     ]);
   });
 
-  test('lines for other machines only: fencing is wanted, and there is no device', () => {
+  test('requires fencing but has no device if all lines are for the peer', () => {
     const parsed = parseAdded('stonith_host node2 external/ipmi node1 10.0.0.1 admin secret lan\n');
     expect(devicesOf(parsed)).toMatchObject({ devices: [] });
     expect(spots(parsed)).toEqual(['ha.cf:7:14 fence-none-for-this-node']);
     expect(configuredProtection(parsed.configuration!)).toMatchObject({ state: 'CANNOT FAIL OVER' });
   });
 
-  test('a device of this machine itself is not one against the other', () => {
+  test('skips a device that fences only this node', () => {
     const lines = (host: string): string => `stonith_host * external/ipmi ${host} 10.0.0.1 admin secret lan\n`;
     expect(devicesOf(parseAdded(lines('node1') + lines('node2')))?.devices.map(({ name }) => name)).toEqual([
       'external/ipmi',
@@ -92,14 +95,14 @@ describe('who may use a device', () => {
     expect(servesPeer(readParameters([word]), node1, node2)).toBe(serves);
   });
 
-  test('of a line for each outlet of one switch only that of the other node is used', () => {
+  test("uses only the peer's outlet of a power strip with one line per outlet", () => {
     const lines = ['node1', 'node2'].map((port) => `stonith_host * fence_x ip=pdu port=${port}\n`).join('');
     expect(devicesOf(parseAdded(lines))?.devices.map(({ parameters }) => parameters)).toEqual([
       { form: 'named', values: { ip: 'pdu', port: 'node2' } },
     ]);
   });
 
-  test('the plug of a node', () => {
+  test('looks up the plug of a node', () => {
     const parameters = readParameters(['pcmk_host_map=node1:3;node2:4']);
     expect([plugOf(parameters, node1), plugOf(parameters, node2), plugOf(parameters, nodeName('node3'))]).toEqual([
       '3',
@@ -108,7 +111,7 @@ describe('who may use a device', () => {
     ]);
   });
 
-  test('the digest knows type and host of every line, and no parameter', () => {
+  test('puts the type and host of each line into the digest, but no parameter', () => {
     const digestOf = (lines: string): string => parseAdded(lines).configuration!.digest;
     const one = digestOf('stonith_host node1 fence_x password=a\n');
     expect(one).not.toBe(parse().configuration!.digest);
@@ -118,9 +121,9 @@ describe('who may use a device', () => {
   });
 });
 
-describe('the file of a stonith line', () => {
+describe('the parameter file of a stonith line', () => {
   const line = 'stonith external/ipmi /etc/ha.d/ipmi\n';
-  test('the first line that says something is positional, as in Heartbeat', () => {
+  test('is read by position from its first non-comment line, as in Heartbeat', () => {
     const parsed = parseAdded(line, withFile({ text: '# node2\n\n node2 10.0.0.2 admin a secret\nsecond line\n' }));
     expect(devicesOf(parsed)?.devices[0]?.parameters).toEqual({
       form: 'positional',
@@ -128,7 +131,7 @@ describe('the file of a stonith line', () => {
     });
   });
 
-  test('name=value lines are read by name, blanks in values included', () => {
+  test('may have name=value lines with spaces in the values', () => {
     const text = '# board\nipaddr=10.0.0.2\npasswd=two words\n';
     const parsed = parseAdded('stonith fence_ipmilan /etc/ha.d/ipmi\n', withFile({ text }));
     expect(devicesOf(parsed)?.devices[0]?.parameters).toEqual({
@@ -148,13 +151,13 @@ describe('the file of a stonith line', () => {
     expect(spots(parsed)).toEqual([`ha.cf:7:23 ${code}`]);
   });
 
-  test('one that everybody can read is a warning', () => {
+  test('gets a warning if every user can read it', () => {
     const parsed = parseAdded(line, withFile({ text: 'node2 x', mode: 0o100644 }));
     expect(spots(parsed)).toEqual(['ha.cf:7:23 fence-file-mode']);
     expect(devicesOf(parsed)?.devices.length).toBe(1);
   });
 
-  test('without a file Heartbeat starts, and has no device; we do not start', () => {
+  test('is required, although Heartbeat starts without it', () => {
     const parsed = parseAdded('stonith null\n');
     expect(parsed.configuration).toBeUndefined();
     expect(spots(parsed)).toEqual(['ha.cf:7:9 fence-file-unnamed']);
@@ -163,14 +166,14 @@ describe('the file of a stonith line', () => {
     ]);
   });
 
-  test('Heartbeat reads names in a file as values', () => {
+  test('is misread by Heartbeat if it has named parameters', () => {
     const parsed = parseAdded(line, withFile({ text: 'hostname=node2\nipaddr=1\n' }));
     expect(spots(parsed)).toEqual(['ha.cf:7:23 fence-file-named']);
     expect(parsed.configuration?.fencing?.devices.length).toBe(1);
   });
 });
 
-describe('what is said about devices', () => {
+describe('the findings about fence devices', () => {
   test.each([
     ['stonith_host * ../../tmp/x a\n', 'ha.cf:7:16 fence-type'],
     ['stonith_host * external/../x a\n', 'ha.cf:7:16 fence-type'],
@@ -182,7 +185,7 @@ describe('what is said about devices', () => {
     expect(spots(parsed)).toContain(spot);
   });
 
-  test('a type that is not installed is refused here, and not asked for on the other machine', () => {
+  test('refuse a type that is not installed, unless the line is for the peer', () => {
     const missing: Partial<HostFacts> = {
       fenceProgramMissing: () => ({ places: '/usr/sbin/fence_x', agent: true }),
     };
@@ -194,14 +197,14 @@ describe('what is said about devices', () => {
     );
   });
 
-  test('a host that is no node', () => {
+  test('warn about a host that is not a node', () => {
     expect(spots(parseAdded('stonith_host nodel fence_x a=b\n'))).toEqual([
       'ha.cf:7:14 fence-host-unknown',
       'ha.cf:7:14 fence-none-for-this-node',
     ]);
   });
 
-  test('a password in a file that everybody can read', () => {
+  test('warn about a password in a world-readable file', () => {
     const open: Partial<HostFacts> = { haCfMode: 0o100644 };
     const warned = 'ha.cf:7:16 fence-secret-readable';
     for (const line of ['fence_x passwd=a', 'external/ipmi node2 1.2.3.4 admin a lan'])
@@ -238,7 +241,7 @@ describe('what is said about devices', () => {
     ).toEqual(expected);
   });
 
-  test('the options of pairbeat.conf', () => {
+  test('cover the fencing options of pairbeat.conf', () => {
     const pairbeatConf =
       'fence_action off\nfence_timeout 90\nfence_delay 500ms\nwait_for_all off\nfence_probe_interval 0\n';
     expect(parse({ pairbeatConf }).configuration?.tuning).toMatchObject({
@@ -250,7 +253,7 @@ describe('what is said about devices', () => {
     });
   });
 
-  describe('a device that proves nothing', () => {
+  describe('a device whose success proves nothing', () => {
     const types = [
       'null node1 node2',
       'ssh node1 node2',
@@ -265,7 +268,7 @@ describe('what is said about devices', () => {
       'fence_ifmib ip=a',
     ];
 
-    test.each(types)('%s alone protects nothing, and that is said', (line) => {
+    test.each(types)('%s gives no protection, and is reported', (line) => {
       const parsed = parseAdded(`stonith_host * ${line}\n`);
       expect(devicesOf(parsed)?.devices).toEqual([]);
       expect(spots(parsed)).toContain('ha.cf:7:16 fence-no-proof');
@@ -273,7 +276,7 @@ describe('what is said about devices', () => {
       expect(configuredProtection(parsed.configuration!).state).toBe('CANNOT FAIL OVER');
     });
 
-    test.each(types)('%s beside one that does is not used: what protects is the other one', (line) => {
+    test.each(types)('%s is not used if there is a reliable device', (line) => {
       const parsed = parseAdded(`stonith_host * ${line}\nstonith_host * fence_x ip=a\n`);
       expect(devicesOf(parsed)?.devices.map(({ name }) => name)).toEqual(['fence_x']);
       expect(configuredProtection(parsed.configuration!)).toMatchObject({
@@ -283,7 +286,7 @@ describe('what is said about devices', () => {
     });
 
     test.each(['fence_ipmilan ip=a', 'external/ipmi node2 a b c lan', 'meatware node2', 'fence_dummyx ip=a'])(
-      '%s is none',
+      '%s is not such a device',
       (line) => {
         const parsed = parseAdded(`stonith_host * ${line}\n`);
         expect(devicesOf(parsed)?.devices.length).toBe(1);
@@ -292,7 +295,7 @@ describe('what is said about devices', () => {
     );
   });
 
-  test('PROTECTED by name of the device', () => {
+  test('reports PROTECTED with the name of the device', () => {
     const { configuration } = parseAdded('stonith_host * fence_x ip=a\n');
     expect(configuredProtection(configuration!)).toMatchObject({
       state: 'PROTECTED',
@@ -305,11 +308,11 @@ describe('what is said about devices', () => {
     ['stonith_host node2 fence_x ip=a', 'CANNOT FAIL OVER'],
     ['stonith_host node1 fence_x ip=a\nstonith_host node2 fence_dummy', 'CANNOT FAIL OVER'],
     ['stonith_host node1 fence_x ip=a\nstonith_host node2 fence_x ip=b', 'PROTECTED'],
-  ])('%j: both nodes need a device, by one file', (lines, state) => {
+  ])('%j: one file must give both nodes a device', (lines, state) => {
     expect(configuredProtection(parseAdded(`${lines}\n`).configuration!).state).toBe(state);
   });
 
-  test('whether Heartbeat would still load it', () => {
+  test('predicts whether Heartbeat would load the file', () => {
     const judged = (lines: string): { readonly loads: boolean; readonly differences: readonly string[] } => {
       const { refusals, differences } = heartbeatVerdictOf(parseAdded(lines).findings);
       const codes = refusals.map(({ code }) => code).filter((code) => code !== 'authkeys-unknown-to-heartbeat');
@@ -336,7 +339,7 @@ describe('what is said about devices', () => {
 describe('secrets', () => {
   const lines = `stonith_host * fence_x ip=10.0.0.2 passwd=${password} login_timeout=90\nstonith_host node1 external/ipmi node2 10.0.0.2 admin ${password}\u0001 lan\nstonith_hosts * x y ${password}\n`;
 
-  test('no finding shows a parameter, whatever is wrong with the line', () => {
+  test('no finding shows a parameter, whatever the error in the line', () => {
     const parsed = parseAdded(lines, { haCfMode: 0o100644 });
     expect(parsed.findings.length).toBeGreaterThan(3);
     const shown = parsed.findings.map((finding) => renderFinding(finding)).join('\n') + JSON.stringify(parsed.findings);
@@ -344,7 +347,7 @@ describe('secrets', () => {
     expect(shown).not.toContain(password);
   });
 
-  test('neither do the values in force, the meaning, the parameters, nor the changes of a reload', () => {
+  test('the effective values, digest lines, parameters and reload changes show no fence parameter', () => {
     const before = parseAdded(`stonith_host * fence_x passwd=${password}\n`).configuration!;
     const after = parseAdded(`stonith_host * fence_x passwd=${password}2\n`).configuration!;
     const changes = configurationChanges(before, after);

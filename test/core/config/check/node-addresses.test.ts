@@ -1,4 +1,4 @@
-/** Addresses in the files that belong to the machines themselves. */
+/** Tests the warnings about ping nodes, links and resources that use an unsuitable address of the cluster itself. */
 import { describe, expect, it } from 'vitest';
 import { permanentAddresses } from '../../../../src/io/netlink/machine-addresses.ts';
 import { baseHaCf, parse, parseAdded, spots } from '../parsing.ts';
@@ -19,7 +19,7 @@ describe('a ping node', () => {
     expect(spots(parseAdded(`ping ${address}\n`, { addressOf }))).toContain(`ha.cf:7:6 ${code}`);
   });
 
-  it('in a group counts as well, and a router is nobody', () => {
+  it('in a group is checked too, and a router gets no warning', () => {
     expect(spots(parseAdded('ping_group wan 192.168.1.1 192.168.1.8\n'))).toContain(
       'ha.cf:7:12 ping-is-the-other-node',
     );
@@ -27,17 +27,17 @@ describe('a ping node', () => {
   });
 });
 
-describe('an address that moves with its group', () => {
+describe('a service address from haresources', () => {
   const haresources = 'node1 web 192.168.1.100/24/eth0\nnode2 IPv6addr::fd00:0::9/64\n';
   const of = (line: string): string[] => spots(parse({ haCf: `${baseHaCf}${line}\n`, haresources }));
 
-  it('is no way to the other node', () => {
+  it('gets a warning as the target of a link', () => {
     expect(of('ucast eth0 192.168.1.100')).toEqual(['ha.cf:7:12 link-to-service-address']);
     expect(of('ucast6 eth0 fd00::9')).toContain('ha.cf:7:13 link-to-service-address');
     expect(of('ucast eth0 192.168.1.9')).toEqual([]);
   });
 
-  it('is no witness of the network', () => {
+  it('gets a warning as a ping node', () => {
     expect(of('ping 192.168.1.100')).toEqual(['ha.cf:7:6 ping-is-a-service-address']);
     expect(of('ping_group g 192.168.1.1 192.168.1.100')).toEqual(['ha.cf:7:12 ping-is-a-service-address']);
   });
@@ -61,7 +61,7 @@ describe('a service address', () => {
     },
   );
 
-  it.each(['192.0.2.100/24/eth0', '198.51.100.100/24/eth1'])('%s may be there while its group runs', (word) => {
+  it.each(['192.0.2.100/24/eth0', '198.51.100.100/24/eth1'])('%s may be configured while its group runs', (word) => {
     const found = spots(parse({ haresources: `node1 ${word}\n` }, { machineAddresses }));
     expect(found.join(' ')).not.toContain('machines-own');
   });

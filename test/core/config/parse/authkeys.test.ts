@@ -17,7 +17,7 @@ describe('authkeys', () => {
     });
   });
 
-  test.each(['aes256gcm', 'chacha20poly1305'])('%s seals; Heartbeat would refuse the file', (method) => {
+  test.each(['aes256gcm', 'chacha20poly1305'])('%s encrypts, and Heartbeat would refuse the file', (method) => {
     const authkeys = `auth 1\n1 ${method} ${good}\n`;
     expect(authentication(authkeys)).toMatchObject({ keys: [{ index: 1, method, secret: good }], weaknesses: [] });
     const codes = parse({ authkeys }).findings.map(({ code }) => code);
@@ -29,7 +29,7 @@ describe('authkeys', () => {
     expect(authentication('auth 1\n1 sha1 a#"b\n')?.keys[0]?.secret).toBe('a#"b');
   });
 
-  test('a changed sending key below its key line is taken, and said', () => {
+  test('an auth line below its key is applied, with a warning', () => {
     const authkeys = `auth 1\n1 sha256 ${good}\n2 sha256 ${good}x\nauth 2\n`;
     expect(authentication(authkeys)?.sendIndex).toBe(2);
     expect(spots(parse({ authkeys }))).toContain('authkeys:4:1 authkeys-auth-late');
@@ -41,7 +41,7 @@ describe('authkeys', () => {
     [`auth 1\n1 sha1 ${good}\n`, /sha1/],
     ['auth 1\n1 sha256 short\n', /shorter than 16/],
     ['auth 1\n1 sha256 replace-this-with-a-key-from-pairbeat-keygen\n', /example/],
-  ])('%j is accepted and named weak', (authkeys, reason) => {
+  ])('%j is accepted and reported as weak', (authkeys, reason) => {
     const weaknesses = authentication(authkeys)?.weaknesses ?? [];
     expect(weaknesses).toHaveLength(1);
     expect(weaknesses[0]).toMatch(reason);

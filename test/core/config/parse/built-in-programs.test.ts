@@ -3,8 +3,8 @@ import { isBuiltInProgram, readBuiltInProgram } from '../../../../src/core/confi
 import { isIPv6Address, readIPv6 } from '../../../../src/core/config/syntax/ipv6.ts';
 import { parseAdded, spots } from '../parsing.ts';
 
-describe('helper programs that are built in', () => {
-  test('are known by their name, wherever they lie', () => {
+describe('the built-in programs', () => {
+  test('are recognised by name, under any path', () => {
     for (const path of ['/usr/lib/heartbeat/ipfail', '/usr/local/ha/lib/heartbeat/pingd', '/usr/lib64/heartbeat/dopd'])
       expect(isBuiltInProgram(path)).toBe(true);
     for (const path of ['/usr/lib/heartbeat/ccm', '/usr/bin/notipfail', '/opt/ipfail/run']) {
@@ -29,17 +29,17 @@ describe('helper programs that are built in', () => {
     });
   });
 
-  test('pingd asks addresses: a name is looked up, one that nobody knows is left out', () => {
+  test('pingd resolves its hosts, and leaves out unknown names', () => {
     const { configuration, findings } = parseAdded('respawn root /x/pingd -h localhost -h nosuch.invalid -h fd00::1\n');
     expect(configuration?.builtInPrograms).toMatchObject([{ kind: 'pingd', hosts: ['127.0.0.1', 'fd00::1'] }]);
     expect(findings.map((finding) => finding.code)).toContain('pingd-host');
   });
 
-  test('pingd is not switched on when it knows none of its hosts: it would watch others', () => {
+  test('pingd is not enabled if none of its hosts can be resolved', () => {
     expect(parseAdded('respawn root /x/pingd -h nosuch.invalid\n').configuration?.builtInPrograms).toEqual([]);
   });
 
-  test('a word that means nothing to it is named, the rest holds', () => {
+  test('an unknown option is reported, and the others apply', () => {
     const reading = readBuiltInProgram('/usr/lib/heartbeat/pingd', ['-x', '-m', 'many', '-d', '500ms']);
     expect(reading?.ignored).toEqual(['-x', '-m', 'many']);
     expect(reading?.helper).toMatchObject({ multiplier: 1, dampenMs: 500 });
@@ -64,7 +64,7 @@ describe('ping nodes in ha.cf', () => {
     ]);
   });
 
-  test('a name that nobody knows is an error; in a group it is left out', () => {
+  test('an unknown name is an error, but is only left out of a group', () => {
     expect(parseAdded('ping nosuch.invalid\n').configuration).toBeUndefined();
     expect(parseAdded('ping6 192.168.1.1\n').configuration).toBeUndefined();
     const group = parseAdded('ping_group wan nosuch.invalid 10.0.0.1\n');
@@ -72,7 +72,7 @@ describe('ping nodes in ha.cf', () => {
     expect(spots(group)).toContain('ha.cf:7:16 ping-member');
   });
 
-  test('one node of each name, and not more addresses than can be asked', () => {
+  test('duplicate names and too many addresses are reported', () => {
     const twice = parseAdded('ping 10.0.0.1\nping 10.0.0.1\n');
     expect(twice.configuration?.pingNodes).toHaveLength(1);
     expect(spots(twice)).toContain('ha.cf:8:6 ping-twice');
@@ -80,22 +80,22 @@ describe('ping nodes in ha.cf', () => {
     expect(parseAdded(`ping ${many}\n`).configuration).toBeUndefined();
   });
 
-  test('both nodes must ask the same: they are part of the digest', () => {
+  test('are part of the digest', () => {
     const digest = (lines: string) => parseAdded(lines).configuration?.digest;
     expect(digest('ping 10.0.0.1\n')).not.toBe(digest(''));
     expect(digest('ping 10.0.0.1\nping 10.0.0.2\n')).toBe(digest('ping 10.0.0.2\nping 10.0.0.1\n'));
   });
 });
 
-describe('a respawn line with a built-in helper', () => {
-  test('switches it on; the program need not be there, and only Heartbeat would miss it', () => {
+describe('a respawn line with a built-in program', () => {
+  test('enables it even if the file is missing, which only Heartbeat would refuse', () => {
     const parsed = parseAdded('ping 10.0.0.1\nrespawn hacluster /usr/lib/heartbeat/ipfail\n');
     expect(parsed.configuration?.builtInPrograms).toEqual([{ kind: 'ipfail' }]);
     expect(spots(parsed)).toContain('ha.cf:8:19 helper-not-installed');
     expect(spots(parsed)).not.toContain('ha.cf:8:19 program-missing');
   });
 
-  test('says what it lacks', () => {
+  test('reports what the program needs from ha.cf', () => {
     const alone = parseAdded('respawn root /usr/lib/heartbeat/ipfail\n');
     expect(spots(alone)).toContain('ha.cf:7:14 helper-without-ping');
     const legacy = parseAdded('ping 10.0.0.1\nrespawn root /usr/lib/heartbeat/ipfail\nauto_failback legacy\n');
@@ -125,7 +125,7 @@ describe('IPv6 text', () => {
     '::1.2.3',
     '::1.2.3.256',
   ])('not %j', (text) => expect(isIPv6Address(text)).toBe(false));
-  test('stands for eight groups', () => {
+  test('is parsed into eight groups', () => {
     expect(readIPv6('fe80::1:2')).toEqual([0xfe80, 0, 0, 0, 0, 0, 1, 2]);
     expect(readIPv6('::ffff:10.0.0.1')).toEqual([0, 0, 0, 0, 0, 0xffff, 0x0a00, 1]);
   });

@@ -36,7 +36,7 @@ describe('haresources', () => {
     ]);
   });
 
-  test('a backslash at the end goes on below', () => {
+  test('a backslash at the end continues the line', () => {
     expect(groupsOf('node1 a \\\n b \\\n\tc\nnode2 d\n')).toEqual([
       ['node1', 'a', ['a', 'b', 'c']],
       ['node2', 'd', ['d']],
@@ -44,7 +44,7 @@ describe('haresources', () => {
     expect(groupsOf('node1 a \\\n')).toEqual([['node1', 'a', ['a']]]);
   });
 
-  test('a comment in a line that goes on swallows the rest, as in Heartbeat, and that is said', () => {
+  test('a comment in a continued line hides the rest, as in Heartbeat, and gets a warning', () => {
     const text = 'node1 a # why \\\n b\nnode2 c\n';
     expect(groupsOf(text)).toEqual([
       ['node1', 'a', ['a']],
@@ -53,11 +53,11 @@ describe('haresources', () => {
     expect(found(text)).toEqual(['haresources:1:9 continuation-in-comment']);
   });
 
-  test('a line that is all comment does not go on', () => {
+  test('a comment line is never continued', () => {
     expect(groupsOf('# x \\\nnode1 b\n')).toEqual([['node1', 'b', ['b']]]);
   });
 
-  test('connections can leave only from an address that the line brings before', () => {
+  test('a source address must be configured earlier in the line', () => {
     expect(found('node1 10.0.0.1/24/eth0 IPsrcaddr::10.0.0.1\n')).toEqual([]);
     expect(found('node1 IPv6addr::FD00:0::1/64 IPsrcaddr::fd00::1\n')).toEqual([]);
     expect(found('node1 OCF::IPaddr2::vip IPsrcaddr::10.0.0.1\n')).toEqual([]);
@@ -73,7 +73,7 @@ describe('haresources', () => {
     expect(found('node1 10.0.0.1 IPsrcaddr\n')).toEqual(['haresources:1:16 source-address-invalid']);
   });
 
-  test('an address that both nodes answer is a group for each part, with the odd shares on the node of the line', () => {
+  test('a cluster address becomes one group per part, with the odd shares on the node of the line', () => {
     const { configuration } = parse({
       haresources: 'node2 CLUSTERIP::10.0.0.1/24/eth0::3::sourceip-sourceport\nnode1 b\n',
     });
@@ -114,7 +114,7 @@ describe('haresources', () => {
     expect(found('node1 CLUSTERIP::10.0.0.1/24\n')).toEqual(['haresources:1:7 cluster-address-heartbeat']);
   });
 
-  test('parameters of an own agent that change nothing are told', () => {
+  test('parameters of a built-in agent that have no effect are reported', () => {
     const parameterFaults: HostFacts['parameterFaults'] = (type, instance) =>
       type === 'IPaddr2' && instance === 'vip'
         ? [
@@ -129,11 +129,11 @@ describe('haresources', () => {
     expect(findings.map(({ code }) => code)).toContain('resource-parameter-unknown');
   });
 
-  test('a blank behind the backslash is pointed at', () => {
+  test('a space after the backslash is reported', () => {
     expect(found('node1 a \\ \nnode2 b\n')).toEqual(['haresources:1:9 continuation-broken']);
   });
 
-  test('empty arguments vanish, as in Heartbeat', () => {
+  test('empty arguments are dropped, as in Heartbeat', () => {
     const { configuration } = parse({ haresources: 'node1 a::1::::2::\n' });
     expect(configuration?.groups[0]?.resources[0]).toMatchObject({ type: 'a', args: ['1', '2'] });
   });
@@ -168,11 +168,11 @@ describe('haresources', () => {
   });
 
   test.each(['10.0.0.1', '10.0.0.1/24', '10.0.0.1/24/eth0', '10.0.0.1/24/eth0:1/10.0.0.255', '10.0.0.1/24/10.0.0.255'])(
-    '%s is an address without fault',
+    '%s is a valid address',
     (word) => expect(found(`node1 ${word}\n`)).toEqual([]),
   );
 
-  test('mail for every group is no resource in two groups', () => {
+  test('MailTo in every group is not reported as a duplicate', () => {
     expect(found('node1 a MailTo::root\nnode2 b MailTo::root\n')).toEqual([]);
   });
 
@@ -194,7 +194,7 @@ describe('systemd::unit', () => {
     expect(units('node1 systemd::getty@tty1.service\n', () => false)).toEqual(['resource-unit-heartbeat']);
   });
 
-  test('goes on meaning the script that has that name', () => {
+  test('runs a script named systemd if there is one', () => {
     expect(units('node1 systemd::web\n', () => true)).toEqual(['resource-unit-script']);
   });
 
@@ -203,13 +203,13 @@ describe('systemd::unit', () => {
   });
 });
 
-describe('what could not start on this machine is said before it is needed', () => {
+describe('a resource that could not start on this machine is reported', () => {
   const on = (haresources: string, host: Partial<HostFacts>): string[] =>
     parse({ haresources }, host)
       .findings.filter(({ file }) => file === 'haresources')
       .map((finding) => renderFinding(finding));
 
-  test('an address, in the words of the agent', () => {
+  test("an address, with the agent's reason", () => {
     const [text] = on('node1 10.0.0.9/24/eth7\n', { addressRefusal: () => 'There is no network device eth7.' });
     expect(text).toContain('There is no network device eth7.');
   });
@@ -221,7 +221,7 @@ describe('what could not start on this machine is said before it is needed', () 
     expect(text).toContain('apt-mark manual resource-agents');
   });
 
-  test('a missing script: the right capitals, and the unit that may be meant', () => {
+  test('a missing script, with a suggestion of the right case or a unit', () => {
     const host = { scriptExists: () => false, scriptNames: () => ['IPaddr', 'apache'] };
     expect(on('node1 IPAddr::10.0.0.9/24\n', host)[0]).toContain('Did you mean IPaddr?');
     expect(on('node1 httpd\n', host)[0]).toContain('systemd::httpd');

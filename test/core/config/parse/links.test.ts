@@ -1,4 +1,4 @@
-/** The media beyond IPv4: what their lines mean, and every way in which they cannot work. */
+/** Tests the parsing of IPv6 and serial links, and their errors. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { linkId } from '../../../../src/core/base/types.ts';
@@ -33,7 +33,7 @@ describe('IPv6', () => {
     ]);
   });
 
-  test('a line with an address of this node is for the other one', () => {
+  test('a line with an address of this node is skipped', () => {
     const parsed = parse(
       { haCf: 'auto_failback on\nnode node1 node2\nucast6 eth0 fd00:1::6\nucast6 eth0 fd00:1::8\n' },
       {
@@ -64,7 +64,7 @@ describe('IPv6', () => {
     expect(parsed.configuration).toBeUndefined();
   });
 
-  test('addresses are printed in the one way of RFC 5952', () => {
+  test('addresses are printed in the canonical form of RFC 5952', () => {
     const examples = { '2001:db8:0:0:1:0:0:1': '2001:db8::1:0:0:1', '::': '::', '1::': '1::', '0:1::': '0:1::' };
     for (const [text, printed] of Object.entries(examples)) expect(printIPv6(readIPv6(text)!)).toBe(printed);
     const groups = fc.array(fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 0xffff })), {
@@ -81,7 +81,7 @@ describe('IPv6', () => {
 });
 
 describe('serial lines', () => {
-  test('take the speed above them', () => {
+  test('use the baud rate above them', () => {
     const device = '/dev/ttyS0';
     expect(linksOf(`serial ${device}\n`)).toEqual([{ id: 'serial/dev/ttyS0', kind: 'serial', device, baud: 19_200 }]);
     expect(linksOf(`baud 9600\nserial ${device}\n`)).toMatchObject([{ baud: 9600 }]);
@@ -90,7 +90,7 @@ describe('serial lines', () => {
     expect(spots(late)).toEqual(['ha.cf:8:6 baud-after-links']);
   });
 
-  test('are a link like any other: one alone will do', () => {
+  test('suffice as the only link', () => {
     const alone = parse({ haCf: 'auto_failback on\nnode node1 node2\nserial /dev/ttyS0\n' });
     expect(alone.configuration?.links).toHaveLength(1);
   });
@@ -112,11 +112,11 @@ describe('serial lines', () => {
     expect(spots(parsed)).toEqual(['ha.cf:8:52 serial-too-many']);
   });
 
-  test('the arithmetic of a line that is too slow can be followed', () => {
+  test('that are too slow get a finding that shows the calculation', () => {
     const lines = 'keepalive 250ms\nbaud 9600\nserial /dev/ttyS0 /dev/null\n';
     const finding = parseAdded(lines).findings.find(({ code }) => code === 'baud-too-slow');
     const bytes = keepaliveBytes(parse().configuration!.groups, parse().configuration!.authentication);
-    // Two lines: what the peer forwards from the other one comes on top.
+    // With two lines, the keepalives that the peer forwards count too.
     expect(finding?.fields).toMatchObject({ baud: 9600, bytes, perSecond: 4, needed: bytes * 10 * 2 * 4 });
     const slowest = String(finding?.fields['slowest']);
     const enough = parseAdded(lines.replace('250ms', slowest));
@@ -124,7 +124,7 @@ describe('serial lines', () => {
     expect(spots(enough)).toContain('ha.cf:9:8 baud-tight');
   });
 
-  test('no keepalive is longer than the arithmetic believes, and that does not believe much more', () => {
+  test('assume a keepalive size that is an upper bound, and a close one', () => {
     const { groups, authentication } = parse({
       haresources: `node1 ${'x'.repeat(200)}\nnode2 httpd\n`,
       authkeys: 'auth 1\n1 sha512 secretsecret\n',

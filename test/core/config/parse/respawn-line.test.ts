@@ -1,11 +1,11 @@
-/** What the daemon does for its machine: programs, clients, crm mode, where it logs. */
+/** Tests the lines of ha.cf for crm mode, respawn programs, apiauth and logging. */
 import { describe, expect, test } from 'vitest';
 import { configuredProtection } from '../../../../src/core/config/messages/protection.ts';
 import { baseHaCf, parse, parseAdded, spots } from '../parsing.ts';
 
 describe('crm mode', () => {
   test.each(['crm respawn', 'crm yes', 'crm on', 'crm manual', 'pacemaker on'])(
-    '%j loads, manages nothing, and says so',
+    '%j enables crm mode, with a note',
     (line) => {
       const parsed = parseAdded(`${line}\n`);
       expect(parsed.configuration).toMatchObject({ resourceManager: 'crm', groups: [] });
@@ -24,7 +24,7 @@ describe('crm mode', () => {
     }
   });
 
-  test('differs from a node that runs haresources, and off is no crm mode', () => {
+  test('changes the digest, and crm off does not enable it', () => {
     const off = parseAdded('crm off\n').configuration!;
     expect(off.resourceManager).toBe('haresources');
     expect(off.groups.length).toBe(1);
@@ -40,7 +40,7 @@ describe('crm mode', () => {
 });
 
 describe('programs', () => {
-  test('are kept in their order, with their words', () => {
+  test('are kept in order, with their arguments', () => {
     const { configuration } = parseAdded('respawn root /bin/true a  b\nfailfast hacluster /bin/true\n');
     expect(configuration?.respawnPrograms).toEqual([
       { kind: 'respawn', user: 'root', file: '/bin/true', args: ['a', 'b'] },
@@ -48,7 +48,7 @@ describe('programs', () => {
     ]);
   });
 
-  test('built-in helpers and the daemons of crm mode are not among them', () => {
+  test("do not include the built-in programs and Heartbeat's crm daemons", () => {
     const lines =
       'respawn hacluster /usr/lib/heartbeat/ipfail\nrespawn hacluster /usr/lib/heartbeat/ccm\nrespawn root /usr/lib/heartbeat/lrmd -r\n';
     const parsed = parseAdded(lines);
@@ -61,12 +61,12 @@ describe('programs', () => {
     expect(spots(parseAdded('respawn root /opt/own/ccm\n'))).toContain('ha.cf:7:14 program-missing');
   });
 
-  test('no shell reads the line, and that is said where it matters', () => {
+  test('get a warning if their arguments contain shell syntax', () => {
     expect(spots(parseAdded('respawn root /bin/true "a b" >/dev/null\n'))).toContain('ha.cf:7:24 program-shell');
     expect(spots(parseAdded('respawn root /bin/true -a --b=c,d /e/f:g\n')).join()).not.toContain('program-shell');
   });
 
-  test('a user or a program that is not there is an error, as in Heartbeat', () => {
+  test('are an error if the user or the program is missing, as in Heartbeat', () => {
     expect(spots(parseAdded('respawn nosuch /bin/nosuch\n'))).toEqual(
       expect.arrayContaining(['ha.cf:7:9 program-user', 'ha.cf:7:16 program-missing']),
     );
@@ -74,7 +74,7 @@ describe('programs', () => {
     expect(parseAdded('failfast root /etc/passwd\n').configuration).toBeUndefined();
   });
 
-  test('there is an end to them', () => {
+  test('are limited in number', () => {
     expect(parseAdded('respawn root /bin/true\n'.repeat(64)).configuration?.respawnPrograms.length).toBe(64);
     expect(spots(parseAdded('respawn root /bin/true\n'.repeat(65)))).toContain('ha.cf:71:14 program-too-many');
   });
@@ -89,7 +89,7 @@ describe('clients', () => {
     ]);
   });
 
-  test('somebody unknown is an error, unless nobody comes under that name', () => {
+  test('are an error with an unknown user, unless no client has that name', () => {
     expect(parseAdded('apiauth cl_status uid=nosuch\n').configuration).toBeUndefined();
     expect(parseAdded('apiauth pingd uid=nosuch\napiauth ccm gid=nosuch\n').configuration).toBeDefined();
   });
@@ -99,7 +99,7 @@ describe('logging', () => {
   const logging = (lines: string, haCf = 'ucast eth0 192.168.1.8\nnode node1 node2\nauto_failback on\n') =>
     parse({ haCf: haCf + lines }).configuration?.logging;
 
-  test('use_logd, asked for or implied because nothing is named, is syslog as daemon', () => {
+  test('use_logd, explicit or implied, logs to syslog with the facility daemon', () => {
     expect(logging('')).toEqual({ facility: 'daemon', debug: 0, syslogFormat: true, badPackets: true });
     expect(logging('use_logd on\nlogfile /x\n')).toMatchObject({ facility: 'daemon', logfile: '/x' });
     expect(logging('use_logd on\nlogfacility local3\n')).toMatchObject({ facility: 'local3' });
@@ -107,7 +107,7 @@ describe('logging', () => {
     expect(logging('logfile /x\nuse_logd off\n')).not.toHaveProperty('facility');
   });
 
-  test('form of the lines, refused packets', () => {
+  test('sets the line format and the logging of rejected packets', () => {
     expect(logging('syslogmsgfmt off\nlog_badpack no\ndebug 3\n')).toMatchObject({
       syslogFormat: false,
       badPackets: false,

@@ -1,4 +1,4 @@
-/** What the advice of `check` says about words that other programs would take: it must itself be right. */
+/** Tests the corrections that `check` suggests for the syntax of other programs. A suggestion must itself be valid. */
 import { describe, expect, it } from 'vitest';
 import { renderFinding } from '../../../../src/core/config/messages/render-finding.ts';
 import { nearestNode } from '../../../../src/core/config/syntax/nearest-node.ts';
@@ -31,12 +31,12 @@ describe('a resource', () => {
     expect(said).not.toContain('Did you mean');
   });
 
-  it('is called with its action: the action is no resource', () => {
+  it('followed by an action gets the advice to remove the action', () => {
     const { findings } = parse({ haresources: 'node1 httpd start\n' }, { scriptExists: (type) => type === 'httpd' });
     expect(findings.map((finding) => renderFinding(finding)).join('')).toContain('Remove this word');
   });
 
-  it('that is the name of a machine is its address', () => {
+  it('that is a host name gets its address as a suggestion', () => {
     const host = { scriptExists: () => false, addressOf: () => '10.0.0.7' };
     const { findings } = parse({ haresources: 'node1 www.example.com\n' }, host);
     expect(findings.map((finding) => renderFinding(finding)).join('')).toContain('write its address, 10.0.0.7');
@@ -56,7 +56,7 @@ describe('a node', () => {
     expect(nearestNode(written, names)).toBe(meant);
   });
 
-  it('that is missing where two are named takes the place of one: a third would be refused', () => {
+  it('that is missing from two named nodes should replace one, because a third is refused', () => {
     const { findings } = parse({ haCf: baseHaCf.replace('node1 node2', 'alpha beta') });
     const said = findings.map((finding) => renderFinding(finding)).join('');
     expect(said).toContain('Write node1 instead of the name that is meant for this machine');
@@ -76,7 +76,7 @@ describe('a value', () => {
     expect(findings.map((finding) => renderFinding(finding)).join('')).toContain(`Write \`${right}\`.`);
   });
 
-  it('with a comma for its fraction has a point', () => {
+  it('with a decimal comma gets a decimal point as a suggestion', () => {
     const { findings } = parseAdded('warntime 0,5\n');
     expect(findings.map((finding) => renderFinding(finding)).join('')).toContain('Did you mean 0.5?');
   });

@@ -3,7 +3,7 @@ import type { ResourceConfiguration } from '../../../../src/core/config/configur
 import { fallbackAgentFor, fallbackAgentText } from '../../../../src/core/config/resources/fallback-agent.ts';
 import { parse, spots } from '../parsing.ts';
 
-/** What runs for a word where these agents and units are installed. */
+/** Returns the fallback for a resource on a machine with these agents and units. */
 function runs(word: string, agents: readonly string[], units: readonly string[] = []): string | undefined {
   const [type = '', ...args] = word.split('::');
   const resource: ResourceConfiguration = { written: word, kind: 'script', type, args };
@@ -31,20 +31,20 @@ it.each([
   expect(runs(word, []), 'not installed').toBeUndefined();
 });
 
-it('takes the unit of a service that had an init script, under whatever name it goes here', () => {
+it("uses the unit of a former init script, under any of the service's names", () => {
   expect(runs('nginx', ['nginx'], ['nginx'])).toBe('the unit nginx.service of systemd');
   expect(runs('httpd', ['apache'], ['apache2'])).toBe('the unit apache2.service of systemd');
   expect(runs('httpd', ['apache'])).toBe('the OCF agent apache');
   expect(runs('mysqld', [], ['mariadb'])).toBe('the unit mariadb.service of systemd');
 });
 
-it('loses no argument, and takes no name for what it is not', () => {
+it('never drops an argument or uses an unrelated agent', () => {
   expect(runs('nginx::/etc/other.conf', ['nginx'], ['nginx'])).toBeUndefined();
   expect(runs('Filesystem::a::b::c::d::e', ['Filesystem'])).toBeUndefined();
   expect(runs('toString', [])).toBeUndefined();
 });
 
-it('is named with the program that it lacks', () => {
+it('is reported with the program that it lacks', () => {
   const parsed = parse(
     { haresources: 'node1 192.168.1.100 LVM::vg0\n' },
     { scriptExists: () => false, fallbackAgent: () => ({ runs: 'the OCF agent LVM', lacks: 'vgs' }) },
@@ -52,7 +52,7 @@ it('is named with the program that it lacks', () => {
   expect(spots(parsed)).toEqual(['haresources:1:21 resource-stand-in-lacks']);
 });
 
-it('is named by the check, which is content with it', () => {
+it('gets only a note from the check', () => {
   const parsed = parse(
     { haresources: 'node1 192.168.1.100 LVM::vg0 nosuch\n' },
     {

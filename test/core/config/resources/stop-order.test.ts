@@ -9,7 +9,7 @@ const tableOf = (after: Record<string, string[]>): StopOrderTable =>
   Object.fromEntries(Object.entries(after).map(([key, keys]) => [key, { after: keys, timeoutMs: 1000 }]));
 const chain = tableOf({ disk: ['database'], database: ['web'] });
 
-it('lets go of what stands on the others first', () => {
+it('stops dependent resources first', () => {
   expect(inStopOrder(new Set(['disk', 'database', 'web', 'alone']), chain)).toEqual([
     'web',
     'database',
@@ -18,11 +18,11 @@ it('lets go of what stands on the others first', () => {
   ]);
 });
 
-it('keeps the order where something in between does not run', () => {
+it('keeps the order through a resource that does not run', () => {
   expect(heldStoppingBefore('disk', new Set(['disk', 'web']), chain)).toEqual(['web']);
 });
 
-it('begins somewhere in a circle', () => {
+it('breaks a cycle', () => {
   const circle = tableOf({ one: ['two'], two: ['one'] });
   expect(inStopOrder(new Set(['one', 'two']), circle).sort()).toEqual(['one', 'two']);
 });

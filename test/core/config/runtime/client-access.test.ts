@@ -15,14 +15,14 @@ const asks = (one: ClientAccess, client: string, uid: number, gids: number[] = [
 };
 
 describe('apiauth', () => {
-  it('admits a listed user, or a member of a listed group, and nobody else', () => {
+  it('admits only a listed user or a member of a listed group', () => {
     const one = access({ client: 'hb_standby', uids: [alice], gids: [staff] });
     expect(asks(one, 'hb_standby', alice)).toBe('yes');
     expect(asks(one, 'hb_standby', bob, [7, staff])).toBe('yes');
     expect(asks(one, 'hb_standby', bob, [7])).toBe('client-refused');
   });
 
-  it('of a line holds for reading too; built in it holds only for what changes something', () => {
+  it('applies to reading if it is from ha.cf, and only to changes if it is built in', () => {
     const one = access({ client: 'cl_status', uids: [alice], gids: [] });
     expect(asks(one, 'cl_status', bob, [], true)).toBe('client-refused');
     expect(asks(one, 'anon', bob, [], true)).toBe('yes');
@@ -30,7 +30,7 @@ describe('apiauth', () => {
     expect(asks(one, 'anon', bob, [haclient])).toBe('yes');
   });
 
-  it('default is for names without a rule of their own, written or built in', () => {
+  it('named default applies to clients without any other rule', () => {
     const one = access({ client: 'default', uids: [alice], gids: [] }, { client: 'mine', uids: [bob], gids: [] });
     expect(asks(one, 'pairbeat', alice)).toBe('yes');
     expect(asks(one, 'pairbeat', bob)).toBe('client-refused');
@@ -39,7 +39,7 @@ describe('apiauth', () => {
     expect(asks(access(), 'pairbeat', bob)).toBe('yes');
   });
 
-  it('a line takes the place of the built-in rule of that name', () => {
+  it('from ha.cf replaces the built-in rule of the same name', () => {
     expect(asks(access({ client: 'anon', uids: [bob], gids: [] }), 'anon', bob)).toBe('yes');
   });
 
@@ -48,7 +48,7 @@ describe('apiauth', () => {
     expect([asks(one, 'pairbeat', root), asks(one, 'pairbeat', 17)]).toEqual(['yes', 'yes']);
   });
 
-  it('admits nobody whom the kernel does not name where there is a rule', () => {
+  it('refuses a caller whom the kernel does not identify', () => {
     const one = access({ client: 'pairbeat', uids: [alice], gids: [] });
     expect(admitClient(one, { client: 'pairbeat', verb: 'standby', reads: false }, undefined)).toMatchObject({
       problem: { code: 'client-unidentified' },

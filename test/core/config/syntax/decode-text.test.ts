@@ -7,7 +7,7 @@ describe('a file in several encodings', () => {
   it.each<[string, Buffer]>([
     ['lines of UTF-8 and of Latin-1', Buffer.concat([Buffer.from('# für\n'), latin1('# größer\n')])],
     ['one line of both', Buffer.concat([Buffer.from('# für '), latin1('größer'), Buffer.from(' €\n# größer\n')])],
-  ])('%s: says everything that was typed', (_, bytes) => {
+  ])('%s: is decoded to the original text', (_, bytes) => {
     const text = decodeEscapedBytes(decodeText(bytes));
     expect(text).toContain('für');
     expect(text).toContain('größer');
@@ -15,7 +15,7 @@ describe('a file in several encodings', () => {
   });
 });
 
-it('reads the lines of an old Mac', () => {
+it('converts the line endings of classic Mac OS', () => {
   expect(readText(Buffer.from('node a\rnode b\r'))).toBe('node a\nnode b\n');
   expect(readText(Buffer.from('node a\r\nnode b\r\n'))).toBe('node a\r\nnode b\r\n');
 });

@@ -1,4 +1,7 @@
-/** Files as editors, web pages and word processors save them mean what their author sees, or the place is named. */
+/**
+ * Tests that files saved by other editors, or pasted from web pages, are read as they look or get a finding with the
+ * position.
+ */
 import { describe, expect, test } from 'vitest';
 import { decodeText, readText } from '../../../../src/core/config/syntax/decode-text.ts';
 import { baseHaCf, baseTexts, parse, spots } from '../parsing.ts';
@@ -8,7 +11,7 @@ const swapped = (bytes: Uint8Array): Uint8Array => Buffer.from(bytes).swap16();
 const plain = parse();
 const groups = 'node1 IPaddr::192.168.1.100/24/eth0 # café\n';
 
-describe('a file saved in another form means the same', () => {
+describe('a file in another encoding or with other line endings gives the same configuration', () => {
   test.each([
     ['with a byte-order mark', (text: string) => Buffer.from(`\ufeff${text}`)],
     ['as UTF-16', (text: string) => utf16(text)],
@@ -39,19 +42,19 @@ test('bytes in comments never matter', () => {
   expect(spots(parsed)).toEqual(spots(plain));
 });
 
-test('a blank that is none separates words, as its author saw it, and is named with its place', () => {
+test('an unusual space separates words, and gets a warning with its position', () => {
   const parsed = parse({ haresources: 'node1\u00a0IPaddr::192.168.1.100/24/eth0\u202fhttpd\n' });
   expect(spots(parsed)).toEqual(['haresources:1:6 text-strange-blank']);
   expect(parsed.configuration?.groups[0]?.resources.map(({ type }) => type)).toEqual(['IPaddr', 'httpd']);
 });
 
-test('a letter of an old encoding outside of comments is read and pointed at', () => {
+test('a character in a legacy encoding outside a comment is decoded and reported', () => {
   const parsed = parse({ haresources: decodeText(Buffer.from('node1 Filesystem::/dev/x::/srv/b\xfcro\n', 'latin1')) });
   expect(spots(parsed)).toEqual(['haresources:1:33 text-not-utf8']);
   expect(parsed.configuration?.groups[0]?.resources[0]?.args).toEqual(['/dev/x', '/srv/büro']);
 });
 
-test('whether an invisible character belongs to a key is never guessed, and the key is not shown', () => {
+test('an invisible character in authkeys is an error, and the key is not shown', () => {
   for (const line of [
     '1 sha256 0123456789abcdef\u00a0',
     '1 sha256\u200b 0123456789abcdef',
@@ -65,7 +68,7 @@ test('whether an invisible character belongs to a key is never guessed, and the 
   }
 });
 
-test('files that others read whole come without a mark and without halves of characters', () => {
+test('readText returns no byte-order mark and no lone surrogates', () => {
   for (const bytes of [Buffer.from('\ufeffmüde=1'), Buffer.from('müde=1', 'latin1'), utf16('müde=1')])
     expect(readText(bytes)).toBe('müde=1');
 });

@@ -33,18 +33,18 @@ describe('time values', () => {
   });
 
   test.each(['', '1s', '1 s', '2min', '-1', '+1', '1e3', '0x10', 'abc', '30m', '20u', 'ms'])(
-    '%j is no time',
+    '%j is not a time',
     (text) => {
       expect(readTime(text)).toEqual({ ok: false, reason: 'syntax' });
     },
   );
 
-  test('a time beyond what a timer can count is told apart from nonsense', () => {
+  test('a time that is too long is distinguished from a syntax error', () => {
     expect(readTime('99999999999999')).toEqual({ ok: false, reason: 'range' });
     expect(readTime('9'.repeat(400))).toEqual({ ok: false, reason: 'range' });
   });
 
-  test('what is printed reads back as the same number of milliseconds', () => {
+  test('a printed time parses to the same number of milliseconds', () => {
     fc.assert(
       fc.property(fc.nat(maxTimeMs), (milliseconds) => {
         expect(readTime(printTime(milliseconds))).toEqual({ ok: true, value: milliseconds, isIrregular: false });
@@ -60,7 +60,7 @@ describe('other values', () => {
     for (const text of ['t', 'maybe', '', '2', 'onn']) expect(readBoolean(text)).toBeUndefined();
   });
 
-  test('integers take the leading digits, as Heartbeat does, and say so', () => {
+  test('integers use the leading digits, as in Heartbeat, and are then marked irregular', () => {
     expect(readInteger('22', 1, 100)).toEqual({ ok: true, value: 22, isIrregular: false });
     expect(readInteger('22x', 1, 100)).toEqual({ ok: true, value: 22, isIrregular: true });
     expect(readInteger('x', 0, 100)).toEqual({ ok: true, value: 0, isIrregular: true });
@@ -79,7 +79,7 @@ describe('other values', () => {
 });
 
 describe('nearest word', () => {
-  test('finds slips of the finger and keeps quiet about words that have nothing in common', () => {
+  test('corrects typing errors, and suggests nothing for unrelated words', () => {
     const known = ['keepalive', 'deadtime', 'warntime', 'node'];
     expect(nearestWord('keepalvie', known)).toBe('keepalive');
     expect(nearestWord('Keepalive', known)).toBe('keepalive');
