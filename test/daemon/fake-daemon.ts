@@ -104,7 +104,7 @@ export const nothingHeld: HostHello = {
   lastBeatUs: 0,
 };
 
-export interface TwinDaemon {
+export interface FakeDaemon {
   readonly configuration: Configuration;
   readonly engine: Engine;
   readonly driver: Driver;
@@ -124,7 +124,7 @@ export interface TwinDaemon {
   letters(): string;
 }
 
-export interface TwinOptions {
+export interface FakeDaemonOptions {
   readonly cable?: Cable;
   readonly texts?: Texts;
   readonly generation?: number;
@@ -132,7 +132,7 @@ export interface TwinOptions {
   readonly ports?: (ports: DriverPorts, engine: Engine) => Partial<DriverPorts>;
 }
 
-export function createTwinDaemon(node: 'node1' | 'node2', options: TwinOptions = {}): TwinDaemon {
+export function createFakeDaemon(node: 'node1' | 'node2', options: FakeDaemonOptions = {}): FakeDaemon {
   const configuration = configurationOf(node, options.texts);
   let generation = options.generation ?? 100;
   const engine = engineOf(configuration, generation);
@@ -334,7 +334,7 @@ export function stopTime(): void {
   });
 }
 
-export function letTimeGo(): void {
+export function restoreTime(): void {
   vi.useRealTimers();
   vi.unstubAllGlobals();
 }
@@ -342,12 +342,12 @@ export function letTimeGo(): void {
 export const pass = (milliseconds: number): Promise<unknown> => vi.advanceTimersByTimeAsync(milliseconds);
 
 export async function bootPair(
-  options: { readonly node1?: TwinOptions; readonly node2?: TwinOptions; readonly texts?: Texts } = {},
-): Promise<readonly [TwinDaemon, TwinDaemon]> {
+  options: { readonly node1?: FakeDaemonOptions; readonly node2?: FakeDaemonOptions; readonly texts?: Texts } = {},
+): Promise<readonly [FakeDaemon, FakeDaemon]> {
   const cable = createCable();
   const texts = options.texts ?? {};
-  const node1 = createTwinDaemon('node1', { cable, texts, ...options.node1 });
-  const node2 = createTwinDaemon('node2', { cable, texts, ...options.node2 });
+  const node1 = createFakeDaemon('node1', { cable, texts, ...options.node1 });
+  const node2 = createFakeDaemon('node2', { cable, texts, ...options.node2 });
   await node1.boot();
   // This keeps the two nodes' keepalives from falling on the same millisecond.
   await pass(30);

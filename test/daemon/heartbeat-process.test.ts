@@ -71,18 +71,18 @@ const directories = (): string[] => [
   ...['--run-dir', runDir],
 ];
 
-const wordsOf = (command: string, argv: readonly string[]): string[] => [join(bin, `${command}.js`), ...argv];
+const commandLineOf = (command: string, argv: readonly string[]): string[] => [join(bin, `${command}.js`), ...argv];
 const environment = (): NodeJS.ProcessEnv => ({ ...process.env, PAIRBEAT_RUN_DIR: runDir, NODE_OPTIONS: '' });
 
 function start(command: string, argv: readonly string[]): Started {
   return follow(
-    spawn(process.execPath, wordsOf(command, argv), { stdio: ['ignore', 'pipe', 'pipe'], env: environment() }),
+    spawn(process.execPath, commandLineOf(command, argv), { stdio: ['ignore', 'pipe', 'pipe'], env: environment() }),
   );
 }
 
 /** Runs a command after the reader of the given output has closed it. */
 async function endUnread(output: 'stdout' | 'stderr', command: string, argv: readonly string[]): Promise<Ended> {
-  const gated = ['-c', 'read -r _; exec "$@" < /dev/null', 'sh', process.execPath, ...wordsOf(command, argv)];
+  const gated = ['-c', 'read -r _; exec "$@" < /dev/null', 'sh', process.execPath, ...commandLineOf(command, argv)];
   const child = spawn('/bin/sh', gated, { env: environment() });
   const { ended } = follow(child);
   await once(child[output].destroy(), 'close');
@@ -184,8 +184,8 @@ async function freePort(): Promise<number> {
   return found;
 }
 
-const nobodyIsAsked = (): Promise<never> => Promise.reject(new Error('nobody is asked'));
-const nobody = { status: nobodyIsAsked, reload: nobodyIsAsked, restart: nobodyIsAsked };
+const unusedRequests = (): Promise<never> => Promise.reject(new Error('nobody is asked'));
+const nobody = { status: unusedRequests, reload: unusedRequests, restart: unusedRequests };
 
 describe('alerts', () => {
   it('reach an agent in order, and an unreachable mail server does not delay them', async () => {

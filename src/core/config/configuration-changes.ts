@@ -45,11 +45,11 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
     nodes,
     localNode,
     realtime,
-    respawnPrograms: services,
+    respawnPrograms,
     clients,
     generationFromClock,
     resourceManager,
-    builtInPrograms: helpers,
+    builtInPrograms,
     tuning,
   } = before;
 
@@ -60,11 +60,11 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
       nodes,
       localNode,
       realtime,
-      respawnPrograms: services,
+      respawnPrograms,
       clients,
       generationFromClock,
       resourceManager,
-      builtInPrograms: helpers,
+      builtInPrograms,
     },
     ...(before.watchdog === undefined ? {} : { watchdog: before.watchdog }),
     ...(before.compression === undefined ? {} : { compression: before.compression }),
@@ -83,26 +83,17 @@ export function keepsALink(before: Configuration, after: Configuration): boolean
 }
 
 function linesOf(configuration: Configuration): string[] {
-  const {
-    digestLines: meaning,
-    parameters,
-    links,
-    respawnPrograms: services,
-    clients,
-    tuning,
-    builtInPrograms: helpers,
-    watchdog,
-  } = configuration;
-  const named = new Set(meaning.map(nameOf));
+  const { digestLines, parameters, links, respawnPrograms, clients, tuning, builtInPrograms, watchdog } = configuration;
+  const named = new Set(digestLines.map(nameOf));
   return [
-    ...meaning,
+    ...digestLines,
     ...links.map(linkLine),
     ...Object.entries(parameters)
       .filter(([name]) => !named.has(name) && name !== 'auto_failback')
       .map(([name, value]) => `${name} ${value}`),
-    ...helpers.map(builtInProgramLine),
+    ...builtInPrograms.map(builtInProgramLine),
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
-    ...services.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
+    ...respawnPrograms.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
     ...clients.map(clientLine),
     ...Object.entries(tuning)
       .map(([setting, value]) => `${directiveNameOf(setting)} ${textOf(value)}`)
@@ -133,9 +124,9 @@ function linkLine(link: LinkConfiguration): string {
  * Returns the line for a built-in program. Its path is left out, because it is irrelevant, and pingd's options appear
  * under their property names.
  */
-function builtInProgramLine(helper: BuiltInProgramConfiguration): string {
-  if (helper.kind !== 'pingd') return `respawn ${helper.kind}`;
-  const { kind, ...options } = helper;
+function builtInProgramLine(program: BuiltInProgramConfiguration): string {
+  if (program.kind !== 'pingd') return `respawn ${program.kind}`;
+  const { kind, ...options } = program;
   return `respawn ${kind} ${Object.entries(options)
     .map(([name, value]) => `${snakeCase(name)} ${String(value) || 'all'}`)
     .join(' ')}`;

@@ -29,12 +29,12 @@ const saltBytes = 16;
 
 export class StoreLink {
   readonly #parts: StoreLinkParts;
-  readonly #sealing: NonceSequence;
+  readonly #nonces: NonceSequence;
   #lastReported = '';
 
   constructor(parts: StoreLinkParts) {
     this.#parts = parts;
-    this.#sealing = { salt: parts.salt ?? randomBytes(saltBytes), counter: 0 };
+    this.#nonces = { salt: parts.salt ?? randomBytes(saltBytes), counter: 0 };
   }
 
   /** Sends the state of the pair to the planner if it has changed. It is called after each step of the core. */
@@ -56,7 +56,7 @@ export class StoreLink {
 
   toPeer(body: Uint8Array): void {
     const { engine, hashes, driver, nowUs } = this.#parts;
-    const message = wrapStoreMessage(body, engine.transport.authentication, hashes, nextNonce(this.#sealing));
+    const message = wrapStoreMessage(body, engine.transport.authentication, hashes, nextNonce(this.#nonces));
     if (message === undefined) return;
     driver.feed({ to: 'transport', event: { type: 'send', nowUs: nowUs(), message, dest: engine.node.options.peer } });
   }

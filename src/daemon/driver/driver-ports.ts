@@ -38,7 +38,7 @@ export interface DriverPorts {
   /** Reports a change of the deadtime that the peer applies to this node. The guardian's deadline is based on it. */
   readonly ownDeadtime: (deadtimeMs: number) => void;
   /** Passes on the data that the guardian needs to send reports to the peer after this daemon has died. */
-  readonly guardianVoice: (voice: GuardianIdentity) => void;
+  readonly guardianVoice: (identity: GuardianIdentity) => void;
   /** Ends the process after the node has left the cluster. */
   readonly exit: (code: number, keepHost: boolean) => void;
   /** Ends the process at once after a broken invariant. The guardian then releases the resources. */
@@ -47,7 +47,7 @@ export interface DriverPorts {
 
 /** Writes the small files in the state directory that the core waits for. */
 export interface DurableRecords {
-  savePeerGeneration(node: string, uuid: string, generation: number, life?: string): Promise<Result<void>>;
+  savePeerGeneration(node: string, uuid: string, generation: number, incarnationId?: string): Promise<Result<void>>;
   save(name: string, content: string): Promise<Result<void>>;
   /**
    * Stores and returns a new generation for this node. It is not below `atLeast`, which is based on what the peer has

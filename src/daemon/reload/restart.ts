@@ -32,7 +32,7 @@ const pollMs = 20;
 /** The time that a start takes on an ordinary machine. No more can be required when the peer may boot at any moment. */
 const neededAloneMs = 2000;
 /** The timeout for running operations to end, and for the peer's acknowledgement. */
-const patienceMs = 15_000;
+const timeoutMs = 15_000;
 
 /**
  * Resolves with success when the daemon may exit. Problem codes: restart-busy, restart-not-covered,
@@ -105,7 +105,7 @@ function isIdle({ node }: Engine): boolean {
 
 async function waitUntil(condition: () => boolean, pause: RestartParts['pause']): Promise<boolean> {
   for (let waitedMs = 0; !condition(); waitedMs += pollMs) {
-    if (waitedMs >= patienceMs) return false;
+    if (waitedMs >= timeoutMs) return false;
     await pause(pollMs);
   }
   return true;

@@ -54,7 +54,10 @@ export async function warmUp(configuration: Configuration, pause: () => Promise<
   const moves = configuration.crm === undefined ? [commandTrigger('standby'), commandTrigger('takeover')] : [];
   const scenarios = [[...moves, crash], [crash], [stop]];
   for (let round = 0; round < rounds; round++) {
-    const [owner, taker] = [actor(configuration, other, round), actor(configuration, configuration.localNode, round)];
+    const [owner, taker] = [
+      createScratchNode(configuration, other, round),
+      createScratchNode(configuration, configuration.localNode, round),
+    ];
     if (owner === undefined || taker === undefined) return;
     await runRound([owner, taker], scenarios[round % scenarios.length]!, pause);
   }
@@ -166,7 +169,7 @@ function retimed(event: EngineEvent, nowUs: number): EngineEvent {
   return { ...event, event: { ...event.event, nowUs } } as EngineEvent;
 }
 
-function actor(configuration: Configuration, localNode: NodeName, round: number): ScratchNode | undefined {
+function createScratchNode(configuration: Configuration, localNode: NodeName, round: number): ScratchNode | undefined {
   // A few groups exercise the same code as many, in less time.
   const groups = configuration.crm === undefined ? configuration.groups.slice(0, groupsMax) : configuration.groups;
   const engine = createEngine(

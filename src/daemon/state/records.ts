@@ -100,8 +100,8 @@ export async function openRecords(
   return success({
     ...written,
     nextGeneration,
-    async savePeerGeneration(node, uuid, generation, life) {
-      peers = withPeer(peers, nodeName(node), uuid, generation, life);
+    async savePeerGeneration(node, uuid, generation, incarnationId) {
+      peers = withPeer(peers, nodeName(node), uuid, generation, incarnationId);
       return write(peersFile, peersContent(peers));
     },
     save(name, content) {
@@ -123,8 +123,8 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   if (!taken.ok) return taken;
   const split = parseRecord(splitFile, yield splitFile, parseGroups);
   if (!split.ok) return split;
-  const stuck = parseRecord(stuckAtPeerFile, yield stuckAtPeerFile, parseGroups);
-  if (!stuck.ok) return stuck;
+  const failedAtPeer = parseRecord(stuckAtPeerFile, yield stuckAtPeerFile, parseGroups);
+  if (!failedAtPeer.ok) return failedAtPeer;
   const unmanaged = parseRecord(unmanagedFile, yield unmanagedFile, parseUnmanaged);
   if (!unmanaged.ok) return unmanaged;
   const atPeer = parseRecord(unmanagedAtPeerFile, yield unmanagedAtPeerFile, parseUnmanagedAtPeer);
@@ -139,11 +139,11 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   const ofThisBoot = (record: GroupsRecord | undefined): readonly string[] =>
     record?.bootId === bootId ? record.groups : [];
   const persistedPeers = (persisted.value ?? []).map(
-    ({ node, uuid, generation, life }): PersistedPeer => ({
+    ({ node, uuid, generation, life: incarnationId }): PersistedPeer => ({
       node: nodeName(node),
       uuid,
       generation,
-      ...(typeof life === 'string' ? { life } : {}),
+      ...(typeof incarnationId === 'string' ? { life: incarnationId } : {}),
     }),
   );
   return success({
@@ -151,7 +151,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     stickyStopFailures: ofThisBoot(failedStops.value),
     takenOnSilence: ofThisBoot(taken.value),
     splitGroups: split.value?.groups ?? [],
-    stuckAtPeer: stuck.value?.groups ?? [],
+    stuckAtPeer: failedAtPeer.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
     ...(atPeer.value === undefined
       ? {}
@@ -168,8 +168,8 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
  * since. A generation is always stored before it is accepted.
  */
 function stillOff(proof: FenceProof | undefined, peers: readonly PersistedPeer[]): FenceProof | undefined {
-  const heardLast = peers.at(-1)?.generation ?? 0;
-  return proof !== undefined && heardLast <= proof.peerGeneration ? proof : undefined;
+  const latestGeneration = peers.at(-1)?.generation ?? 0;
+  return proof !== undefined && latestGeneration <= proof.peerGeneration ? proof : undefined;
 }
 
 /**
@@ -181,9 +181,9 @@ export function withPeer(
   node: NodeName,
   uuid: string,
   generation: number,
-  life?: string,
+  incarnationId?: string,
 ): readonly PersistedPeer[] {
-  const peer = { node, uuid, generation, ...(life === undefined ? {} : { life }) };
+  const peer = { node, uuid, generation, ...(incarnationId === undefined ? {} : { life: incarnationId }) };
   return [...peers.filter((known) => known.uuid !== uuid), peer].slice(-peersMax);
 }
 

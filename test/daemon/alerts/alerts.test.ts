@@ -56,7 +56,7 @@ const failed: Alert = {
 const went: Alert = { ...failed, outcome: 'done', exitCode: 0, text: 'httpd on node1: start done' };
 
 /** Sends an alert with these lines in pairbeat.conf. */
-function tell(
+function sendAlert(
   lines: string,
   alerts: readonly Alert[],
   runHook: (call: HookCall) => void = (call) => runner.submit(call),
@@ -64,8 +64,8 @@ function tell(
   const { configuration, findings } = parse({ pairbeatConf: lines });
   if (configuration === undefined) throw new Error(JSON.stringify(findings));
   const log = { write: (_level: string, message: Problem) => void logged.push(message) };
-  const told = createAlerts({ configuration: () => configuration, host: { runHook }, log });
-  for (const alert of alerts) told(alert);
+  const sent = createAlerts({ configuration: () => configuration, host: { runHook }, log });
+  for (const alert of alerts) sent(alert);
 }
 
 function agent(body: string): string {
@@ -75,16 +75,16 @@ function agent(body: string): string {
 }
 
 it('sends an alert after the current step, and only logs its own errors', async () => {
-  const told: string[] = [];
+  const sent: string[] = [];
   const log = { write: (_level: string, message: Problem) => void logged.push(message) };
   const later = deferredAlerts(({ kind }) => {
-    told.push(kind);
+    sent.push(kind);
     if (kind === 'node') throw new Error('stale file handle');
   }, log);
   later(lost);
   later(went);
-  expect(told).toEqual([]);
-  await soon(() => expect(told).toEqual(['node', 'resource']));
+  expect(sent).toEqual([]);
+  await soon(() => expect(sent).toEqual(['node', 'resource']));
   expect(logged).toMatchObject([{ code: 'hook-failed', fields: { how: 'Error: stale file handle' } }]);
 });
 
@@ -92,7 +92,7 @@ describe('an alert agent', () => {
   it('gets the variables that Pacemaker documents, with texts passed literally', async () => {
     const out = join(directory, 'out');
     const file = agent(`env | grep -E '^(CRM_alert_|email_)' | sort >> ${out}; echo >> ${out}`);
-    tell(`alert_agent ${file} ops@example.com email_sender=ha@example.com\n`, [lost, failed]);
+    sendAlert(`alert_agent ${file} ops@example.com email_sender=ha@example.com\n`, [lost, failed]);
     await soon(() => expect(logged.map(({ code }) => code)).toEqual(['hook-done', 'hook-done']));
     const [first = '', second = ''] = readFileSync(out, 'utf8').split('\n\n');
     expect(first).toContain(
@@ -118,10 +118,10 @@ describe('an alert agent', () => {
   it('gets every operation, while mails and webhooks get only important alerts', () => {
     const calls: HookCall[] = [];
     const lines = `alert_agent ${agent('exit 0')}\nalert_mail ops@example.com\nalert_webhook https://example.com/hook\n`;
-    tell(lines, [went], (call) => void calls.push(call));
+    sendAlert(lines, [went], (call) => void calls.push(call));
     expect(calls.map(({ name }) => name)).toEqual([expect.stringContaining('alert_agent')]);
     calls.length = 0;
-    tell(lines, [failed], (call) => void calls.push(call));
+    sendAlert(lines, [failed], (call) => void calls.push(call));
     expect(calls).toHaveLength(3);
   });
 
@@ -129,7 +129,7 @@ describe('an alert agent', () => {
     const open = agent('exit 0');
     writeFileSync(open, '#!/bin/sh\n', { mode: 0o755 });
     const missing = join(directory, 'missing.sh');
-    tell(`alert_agent ${missing}\n`, [lost], () => expect.unreachable());
+    sendAlert(`alert_agent ${missing}\n`, [lost], () => expect.unreachable());
     expect(logged).toMatchObject([{ code: 'hook-failed', fields: { hook: missing } }]);
   });
 });
@@ -137,7 +137,7 @@ describe('an alert agent', () => {
 it('does not delay other recipients, and dropped alerts are logged', async () => {
   const slow = agent('sleep 30');
   const calls: HookCall[] = [];
-  tell(`alert_agent ${slow} first\nalert_agent ${slow} second\n`, [lost], (call) => void calls.push(call));
+  sendAlert(`alert_agent ${slow} first\nalert_agent ${slow} second\n`, [lost], (call) => void calls.push(call));
   expect(new Set(calls.map(({ queue }) => queue)).size).toBe(2);
   const [first, second] = calls as [HookCall, HookCall];
   for (let count = 0; count < hooksWaitingMax + 2; count++) runner.submit({ ...first, timeoutMs: 100 });
@@ -153,7 +153,7 @@ it('does not delay other recipients, and dropped alerts are logged', async () =>
 
 it('keeps the URL of a webhook out of process lists and logs', () => {
   const calls: HookCall[] = [];
-  tell('alert_webhook https://example.com/services/T0KEN\n', [lost], (call) => void calls.push(call));
+  sendAlert('alert_webhook https://example.com/services/T0KEN\n', [lost], (call) => void calls.push(call));
   const [{ args, name, environment }] = calls as [HookCall];
   expect(`${args} ${name}`).not.toContain('T0KEN');
   expect(JSON.parse(environment['PAIRBEAT_ALERT']!)).toMatchObject({
@@ -164,7 +164,7 @@ it('keeps the URL of a webhook out of process lists and logs', () => {
 /** Returns the message that the sender process gets for this alert. */
 function messageOf(lines: string, alert: Alert): Message {
   const calls: HookCall[] = [];
-  tell(lines, [alert], (call) => void calls.push(call));
+  sendAlert(lines, [alert], (call) => void calls.push(call));
   return JSON.parse(calls[0]!.environment['PAIRBEAT_ALERT']!) as Message;
 }
 
@@ -175,7 +175,7 @@ async function listening(server: Server): Promise<number> {
 }
 
 /** Creates a mail server that accepts every mail and collects the lines that it receives. */
-function mailServer(said: string[]): Server {
+function mailServer(received: string[]): Server {
   return createServer((socket) => {
     let inData = false;
     let rest = '';
@@ -184,7 +184,7 @@ function mailServer(said: string[]): Server {
       const lines = (rest + data.toString()).split('\r\n');
       rest = lines.pop() ?? '';
       for (const line of lines) {
-        said.push(line);
+        received.push(line);
         if (inData && line !== '.') continue;
         const word = line.slice(0, 4).toUpperCase();
         const begins = !inData && word === 'DATA';
@@ -198,18 +198,18 @@ function mailServer(said: string[]): Server {
 
 describe('a mail', () => {
   it('has one recipient and only the intended headers, whatever a script has printed', async () => {
-    const said: string[] = [];
-    const port = await listening(mailServer(said));
+    const received: string[] = [];
+    const port = await listening(mailServer(received));
     const message = messageOf(
       `alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\nalert_sender ha@example.com\n`,
       failed,
     );
     await sendMail(message, 'ops@example.com');
-    expect(said.filter((line) => /^(MAIL|RCPT)/i.test(line))).toEqual([
+    expect(received.filter((line) => /^(MAIL|RCPT)/i.test(line))).toEqual([
       'MAIL FROM:<ha@example.com>',
       'RCPT TO:<ops@example.com>',
     ]);
-    const headers = said.slice(said.indexOf('DATA') + 1, said.indexOf('', said.indexOf('DATA')));
+    const headers = received.slice(received.indexOf('DATA') + 1, received.indexOf('', received.indexOf('DATA')));
     const names = headers.flatMap((line) => /^([\w-]+):/.exec(line)?.[1]?.toLowerCase() ?? []);
     expect(names.sort()).toEqual([
       'auto-submitted',

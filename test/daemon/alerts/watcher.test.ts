@@ -1,20 +1,28 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { AlertWatcher } from '../../../src/daemon/alerts/watcher.ts';
 import type { Alert } from '../../../src/protocol/alerts.ts';
-import { address, bootPair, letTimeGo, pass, stopTime, type TwinDaemon, type TwinOptions } from '../fake-daemon.ts';
+import {
+  address,
+  bootPair,
+  type FakeDaemon,
+  type FakeDaemonOptions,
+  pass,
+  restoreTime,
+  stopTime,
+} from '../fake-daemon.ts';
 
-const started: TwinDaemon[] = [];
+const started: FakeDaemon[] = [];
 let watcher: AlertWatcher | undefined;
 beforeEach(stopTime);
 afterEach(() => {
   for (const daemon of started.splice(0)) daemon.kill();
-  letTimeGo();
+  restoreTime();
 });
 
 /** Creates a pair in which node2's alerts are collected. */
 async function watchedPair() {
   const alerts: Alert[] = [];
-  const ports: TwinOptions['ports'] = ({ journal }, engine) => {
+  const ports: FakeDaemonOptions['ports'] = ({ journal }, engine) => {
     watcher = new AlertWatcher(engine, (alert) => void alerts.push(alert));
     return { journal: watcher.wrapJournal(journal) };
   };

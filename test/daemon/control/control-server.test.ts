@@ -178,13 +178,13 @@ describe('a request', () => {
   });
 
   it('that sets the attribute "terminate" requires root, because it fences a node', async () => {
-    const wish = { name: 'terminate', value: 'true', node: 'node2' };
+    const request = { name: 'terminate', value: 'true', node: 'node2' };
     const operator = await fake({}, { credentials: () => ({ pid: 1, uid: 4711 }) });
-    expect(await ask(operator.runDir, 'attribute', wish)).toMatchObject({ problem: { code: 'cib-root-needed' } });
-    await ask(operator.runDir, 'attribute', { ...wish, name: 'standby' });
+    expect(await ask(operator.runDir, 'attribute', request)).toMatchObject({ problem: { code: 'cib-root-needed' } });
+    await ask(operator.runDir, 'attribute', { ...request, name: 'standby' });
     expect(operator.asked.map(({ args }) => args)).toMatchObject([{ name: 'standby' }]);
     const root = await fake({}, { credentials: () => ({ pid: 1, uid: 0 }) });
-    await ask(root.runDir, 'attribute', wish);
+    await ask(root.runDir, 'attribute', request);
     expect(root.asked).toHaveLength(1);
   });
 

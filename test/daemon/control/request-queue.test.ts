@@ -2,22 +2,22 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createRequestQueue, type RequestQueue } from '../../../src/daemon/control/request-queue.ts';
 
 const limits = { requestsPerSecond: 100, requestsAtOnce: 20 };
-let turns: RequestQueue;
+let queue: RequestQueue;
 let served: string[];
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setImmediate', 'clearImmediate', 'performance'] });
-  turns = createRequestQueue(limits);
+  queue = createRequestQueue(limits);
   served = [];
 });
 afterEach(() => {
-  turns.close();
+  queue.close();
   vi.useRealTimers();
 });
 
 /** Enqueues a client with `count` requests of the given cost. */
 function ask(socket: string, name: string, count: number, cost = 1): void {
   let left = count;
-  turns.enqueue(socket, {
+  queue.enqueue(socket, {
     serveNext() {
       if (left === 0) return 0;
       left -= 1;

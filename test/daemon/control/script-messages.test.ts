@@ -27,7 +27,7 @@ function messages(problem?: Problem) {
       },
     },
     administration,
-    keepPermanent: (wish) => kept.push(wish) > 0,
+    keepPermanent: (request) => kept.push(request) > 0,
     received: (receipt) => void receipts.push(receipt),
     log: { write: (_level, message) => void logged.push(message) },
     nowMs: () => nowMs,

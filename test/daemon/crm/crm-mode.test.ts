@@ -19,7 +19,7 @@ let handlers: PlannerHandlers;
 let fed: string[];
 let folder: string;
 /** The values of the pending attributes in each call to the planner. */
-let told: string[][];
+let pendingValues: string[][];
 let crm: CrmMode;
 const resource = { id: 'web', agent: 'ocf:heartbeat:Dummy', call: 'c1', startTimeoutMs: 1000, stopTimeoutMs: 1000 };
 const configured: Configured = {
@@ -33,8 +33,8 @@ const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
   const open = (given: PlannerHandlers): void => {
     handlers = given;
   };
-  const setPendingAttributes = (owed: readonly PendingAttribute[]): void =>
-    void told.push(owed.map(({ value }) => value));
+  const setPendingAttributes = (pending: readonly PendingAttribute[]): void =>
+    void pendingValues.push(pending.map(({ value }) => value));
   const planner = {
     open,
     setPendingAttributes,
@@ -44,16 +44,16 @@ const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
     fromPeer() {},
     close() {},
   };
-  const owed = new PendingAttributes(folder, (error) => {
+  const pending = new PendingAttributes(folder, (error) => {
     throw error;
   });
-  return new CrmMode({ planner, log: { write() {} }, nowUs: () => 0, pendingAttributes: owed, ...more });
+  return new CrmMode({ planner, log: { write() {} }, nowUs: () => 0, pendingAttributes: pending, ...more });
 };
 
 beforeEach(() => {
   vi.useFakeTimers();
   fed = [];
-  told = [];
+  pendingValues = [];
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-owed-'));
   crm = crmMode();
 });
@@ -104,18 +104,18 @@ it.each([true, false])(
 
 it('passes permanent attributes to the planner, and leaves uncommitted ones to the next daemon', () => {
   void crm.open();
-  expect(told).toEqual([]);
+  expect(pendingValues).toEqual([]);
   crm.keepPermanent({ node: 'node1', name: 'db-status', value: 'OLD' });
   crm.keepPermanent({ name: 'db_REPL_INFO', set: 'replication', value: 'node1' });
   crm.keepPermanent({ node: 'node1', name: 'db-status', value: 'NEW' });
-  expect(told.at(-1)).toEqual(['node1', 'NEW']);
+  expect(pendingValues.at(-1)).toEqual(['node1', 'NEW']);
   handlers.attributesSettled([1, 2]);
-  expect(told.at(-1)).toEqual(['NEW']);
+  expect(pendingValues.at(-1)).toEqual(['NEW']);
   void crmMode().open();
-  expect(told.at(-1)).toEqual(['NEW']);
+  expect(pendingValues.at(-1)).toEqual(['NEW']);
   handlers.attributesSettled([1]);
   void crmMode().open();
-  expect(told.at(-1)).toEqual([]);
+  expect(pendingValues.at(-1)).toEqual([]);
 });
 
 it('does not retry a failed stop, because the CIB decides what follows', () => {

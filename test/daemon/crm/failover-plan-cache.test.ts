@@ -7,7 +7,7 @@ import { ask, node } from '../../planner/cluster.ts';
 let situation: CrmQuestion | undefined;
 let asked: CrmQuestion[];
 let nowMs: number;
-let foresight: FailoverPlanCache;
+let cache: FailoverPlanCache;
 const plan: CrmPlan = { id: 0, tasks: [{ task: 'start', resource: 'web', node: 'node2', after: [] }], idle: [] };
 const own = node('node2', { web: 'stopped' });
 /** The request that the core makes when the peer has fallen silent. */
@@ -17,7 +17,7 @@ beforeEach(() => {
   situation = ask(own, node('node1', { web: 'running' }));
   asked = [];
   nowMs = 0;
-  foresight = new FailoverPlanCache({
+  cache = new FailoverPlanCache({
     situation: () => situation,
     ask: (question) => void asked.push(question),
     isTwoNode: () => true,
@@ -26,57 +26,57 @@ beforeEach(() => {
 });
 
 it("returns the cached plan with the ID of the core's request", () => {
-  foresight.refresh();
-  foresight.refresh();
+  cache.refresh();
+  cache.refresh();
   expect(asked).toHaveLength(1);
-  expect(foresight.acceptPlan(plan)).toBe(true);
-  expect(foresight.cachedPlanFor(silence)).toEqual({ ...plan, id: 7 });
+  expect(cache.acceptPlan(plan)).toBe(true);
+  expect(cache.cachedPlanFor(silence)).toEqual({ ...plan, id: 7 });
 });
 
 it('has no plan for a different situation', () => {
-  foresight.refresh();
-  foresight.acceptPlan(plan);
+  cache.refresh();
+  cache.acceptPlan(plan);
   const failed = { ...silence, nodes: [node('node2', { web: 'stop-failed' }), silence.nodes[1]!] };
-  expect(foresight.cachedPlanFor(failed)).toBeUndefined();
+  expect(cache.cachedPlanFor(failed)).toBeUndefined();
 });
 
 it('requests nothing while an operation is in progress or the core waits for a plan', () => {
   situation = ask(own, node('node1', { web: 'changing' }));
-  foresight.refresh();
+  cache.refresh();
   situation = ask(own, node('node1', { web: 'running' }));
-  foresight.cachedPlanFor(silence);
-  foresight.refresh();
+  cache.cachedPlanFor(silence);
+  cache.refresh();
   expect(asked).toEqual([]);
-  expect(foresight.acceptPlan({ ...plan, id: 7 })).toBe(false);
-  foresight.refresh();
+  expect(cache.acceptPlan({ ...plan, id: 7 })).toBe(false);
+  cache.refresh();
   expect(asked).toHaveLength(1);
 });
 
 it('requests a new plan when the cached one has expired', () => {
-  foresight.refresh();
-  foresight.acceptPlan({ ...plan, recheckInMs: 5000 });
+  cache.refresh();
+  cache.acceptPlan({ ...plan, recheckInMs: 5000 });
   nowMs = 5000;
-  expect(foresight.cachedPlanFor(silence)).toBeUndefined();
-  foresight.acceptPlan({ ...plan, id: 7 });
-  foresight.refresh();
+  expect(cache.cachedPlanFor(silence)).toBeUndefined();
+  cache.acceptPlan({ ...plan, id: 7 });
+  cache.refresh();
   expect(asked).toHaveLength(2);
 });
 
 it('ignores the answer to an outdated request', () => {
-  foresight.refresh();
+  cache.refresh();
   situation = ask(node('node2', { web: 'stop-failed' }), node('node1', { web: 'running' }));
-  foresight.refresh();
+  cache.refresh();
   const [before, after] = asked;
-  expect(foresight.acceptPlan({ ...plan, id: before!.id })).toBe(true);
+  expect(cache.acceptPlan({ ...plan, id: before!.id })).toBe(true);
   const later = { ...silence, nodes: [node('node2', { web: 'stop-failed' }), silence.nodes[1]!] };
-  expect(foresight.cachedPlanFor(later)).toBeUndefined();
-  foresight.acceptPlan({ ...plan, id: after!.id });
-  expect(foresight.cachedPlanFor(later)).toEqual({ ...plan, id: 7 });
+  expect(cache.cachedPlanFor(later)).toBeUndefined();
+  cache.acceptPlan({ ...plan, id: after!.id });
+  expect(cache.cachedPlanFor(later)).toEqual({ ...plan, id: 7 });
 });
 
 it('repeats its request to a new planner', () => {
-  foresight.refresh();
-  foresight.clear();
-  foresight.refresh();
+  cache.refresh();
+  cache.clear();
+  cache.refresh();
   expect(asked).toHaveLength(2);
 });

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { EngineEffect } from '../../../src/core/engine.ts';
 import { DeferredEffects } from '../../../src/daemon/driver/deferred-effects.ts';
-import { letTimeGo, pass, stopTime } from '../fake-daemon.ts';
+import { pass, restoreTime, stopTime } from '../fake-daemon.ts';
 
 beforeEach(stopTime);
-afterEach(letTimeGo);
+afterEach(restoreTime);
 
 const line = (code: string): EngineEffect => ({ type: 'log', level: 'notice', message: { code, fields: {} } });
 const clock = { nowUs: () => Date.now() * 1000 };

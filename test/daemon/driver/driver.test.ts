@@ -6,46 +6,46 @@ import type { DriverPorts } from '../../../src/daemon/driver/driver-ports.ts';
 import {
   bootPair,
   configurationOf,
-  createTwinDaemon,
+  createFakeDaemon,
   engineOf,
-  letTimeGo,
+  type FakeDaemon,
   nothingHeld,
   pass,
+  restoreTime,
   stopTime,
-  type TwinDaemon,
 } from '../fake-daemon.ts';
 
-const started: TwinDaemon[] = [];
+const started: FakeDaemon[] = [];
 
 beforeEach(stopTime);
 afterEach(() => {
   for (const daemon of started.splice(0)) daemon.kill();
-  letTimeGo();
+  restoreTime();
 });
 
 const canWait = (type: string): boolean => ['log', 'clusterEvent', 'ping'].includes(type);
 
 /** Boots a node whose peer never appears. After initdead it starts its groups without fencing. */
-async function alone(options: Parameters<typeof createTwinDaemon>[1] = {}): Promise<TwinDaemon> {
-  const daemon = createTwinDaemon('node1', options);
+async function alone(options: Parameters<typeof createFakeDaemon>[1] = {}): Promise<FakeDaemon> {
+  const daemon = createFakeDaemon('node1', options);
   started.push(daemon);
   await daemon.boot();
   return daemon;
 }
 
-async function pair(options: Parameters<typeof bootPair>[0] = {}): Promise<readonly [TwinDaemon, TwinDaemon]> {
+async function pair(options: Parameters<typeof bootPair>[0] = {}): Promise<readonly [FakeDaemon, FakeDaemon]> {
   const nodes = await bootPair(options);
   started.push(...nodes);
   return nodes;
 }
 
-const codes = (daemon: TwinDaemon): string[] => daemon.logged.map(({ code }) => code);
+const codes = (daemon: FakeDaemon): string[] => daemon.logged.map(({ code }) => code);
 
 describe('the driver', () => {
   it("executes effects in the core's order, and deferred effects when it is idle", async () => {
-    const daemon = createTwinDaemon('node1');
+    const daemon = createFakeDaemon('node1');
     started.push(daemon);
-    const twin = engineOf(configurationOf('node1'));
+    const fake = engineOf(configurationOf('node1'));
     const nowUs = daemon.clock.nowUs() + 1000;
     const events: EngineEvent[] = [
       { to: 'node', event: { type: 'boot', nowUs, generation: 100, hello: nothingHeld, stickyStopFailures: [] } },
@@ -54,7 +54,7 @@ describe('the driver', () => {
       { to: 'transport', event: { type: 'timer', nowUs: nowUs + 2_000_000 } },
     ];
     const types = events.flatMap((event) =>
-      stepEngine(twin, event, (event.event as { nowUs: number }).nowUs).map(({ type }) => type),
+      stepEngine(fake, event, (event.event as { nowUs: number }).nowUs).map(({ type }) => type),
     );
     const pressing = types.filter((type) => !canWait(type));
     const waiting = types.filter(canWait);
@@ -69,7 +69,7 @@ describe('the driver', () => {
 
   it('keeps the order when a port answers before the other effects of the step are executed', async () => {
     const order: string[] = [];
-    const daemon = createTwinDaemon('node1', {
+    const daemon = createFakeDaemon('node1', {
       ports: ({ host, clock }) => ({
         host: {
           ...host,
@@ -157,7 +157,7 @@ describe('the driver', () => {
   });
 
   it('drops the rest of the step and all queued steps when a port closes it', async () => {
-    const daemon = createTwinDaemon('node1', {
+    const daemon = createFakeDaemon('node1', {
       ports: ({ network }) => ({
         network: {
           ...network,
@@ -178,15 +178,15 @@ describe('the driver', () => {
   });
 
   it('executes all deferred effects before the process exits', async () => {
-    const told = (): number => daemon.carriedOut.filter((type) => type === 'clusterEvent').length;
-    let toldAtExit = 0;
-    const exit = (): void => queueMicrotask(() => (toldAtExit = told()));
+    const reported = (): number => daemon.carriedOut.filter((type) => type === 'clusterEvent').length;
+    let reportedAtExit = 0;
+    const exit = (): void => queueMicrotask(() => (reportedAtExit = reported()));
     const daemon = await alone({ ports: () => ({ exit }) });
     await pass(2500);
     daemon.driver.requestStop();
     await pass(1000);
-    expect(toldAtExit).toBeGreaterThan(0);
-    expect(told()).toBe(toldAtExit);
+    expect(reportedAtExit).toBeGreaterThan(0);
+    expect(reported()).toBe(reportedAtExit);
   });
 
   it('ends through `exit` after a stop, with everything stopped', async () => {
@@ -308,10 +308,10 @@ describe('after a stall', () => {
     expect(asked).toBe(1);
     expect(daemon.engine.transport.generation).toBe(4711);
     expect(daemon.engine.node.generation).toBe(4711);
-    const told = daemon.journal.flatMap((record) =>
+    const reported = daemon.journal.flatMap((record) =>
       record.kind === 'event' ? [(record as unknown as { event: { type: string } }).event.type] : [],
     );
-    expect(told.filter((type) => type === 'rejoin' || type === 'rejoined')).toEqual(['rejoin', 'rejoined']);
+    expect(reported.filter((type) => type === 'rejoin' || type === 'rejoined')).toEqual(['rejoin', 'rejoined']);
     expect(daemon.faults).toEqual([]);
   });
 
@@ -391,7 +391,7 @@ describe('a broken invariant', () => {
   });
 
   it("while handling a port's answer also ends the driver", async () => {
-    const daemon = createTwinDaemon('node1', {
+    const daemon = createFakeDaemon('node1', {
       ports: ({ host }) => ({
         host: {
           ...host,

@@ -13,11 +13,11 @@ import {
   bootPair,
   configurationOf,
   engineOf,
-  letTimeGo,
+  type FakeDaemon,
   pass,
+  restoreTime,
   secret,
   stopTime,
-  type TwinDaemon,
 } from '../fake-daemon.ts';
 
 const node1 = nodeName('node1');
@@ -315,7 +315,7 @@ it('an error in the recorder ends only the recording of steps', () => {
 });
 
 describe('a pair that runs, fails over and hands over', () => {
-  let nodes: readonly TwinDaemon[] = [];
+  let nodes: readonly FakeDaemon[] = [];
   beforeEach(async () => {
     stopTime();
     nodes = await bootPair({ texts: { timing: 'keepalive 100ms\ndeadtime 600ms\nwarntime 300ms\ninitdead 1200ms' } });
@@ -331,7 +331,7 @@ describe('a pair that runs, fails over and hands over', () => {
   });
   afterEach(() => {
     for (const node of nodes) node.kill();
-    letTimeGo();
+    restoreTime();
   });
 
   it('leaves a journal with all its failovers', () => {

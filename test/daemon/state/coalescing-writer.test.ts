@@ -10,25 +10,25 @@ interface Begun {
 
 function disk() {
   const begun: Begun[] = [];
-  const told: string[] = [];
+  const reported: string[] = [];
   const writes = new CoalescingWriter((name, bytes, done) => {
     begun.push({ name, text: new TextDecoder().decode(bytes), done });
   });
   const write = (name: string, text: string): void =>
-    writes.write(name, new TextEncoder().encode(text), ({ ok }) => told.push(`${text} ${ok ? 'ok' : 'failed'}`));
-  return { begun, told, write };
+    writes.write(name, new TextEncoder().encode(text), ({ ok }) => reported.push(`${text} ${ok ? 'ok' : 'failed'}`));
+  return { begun, told: reported, write };
 }
 
 describe('writes to a slow disk', () => {
   it('of one file are coalesced: one is in progress, and only the newest waits', () => {
-    const { begun, told, write } = disk();
+    const { begun, told: reported, write } = disk();
     for (const text of ['a', 'b', 'c', 'd']) write('split.json', text);
     expect(begun.map(({ text }) => text)).toEqual(['a']);
     begun[0]!.done(success(undefined));
     expect(begun.map(({ text }) => text)).toEqual(['a', 'd']);
-    expect(told).toEqual(['a ok']);
+    expect(reported).toEqual(['a ok']);
     begun[1]!.done(failure('disk-full'));
-    expect(told).toEqual(['a ok', 'b failed', 'c failed', 'd failed']);
+    expect(reported).toEqual(['a ok', 'b failed', 'c failed', 'd failed']);
     write('split.json', 'e');
     expect(begun.map(({ text }) => text)).toEqual(['a', 'd', 'e']);
   });

@@ -24,7 +24,7 @@ const cache = (uuidOf = (node: string) => uuids[node] ?? '', files = realFileOpe
     ...{ stateDir, nodes: ['node1', 'node2'], uuidOf, files },
     log: { write: (_level, problem) => void logged.push(problem) },
   });
-const told = (fields: Record<string, string>) => ({ fields, formerStatus: '' });
+const reported = (fields: Record<string, string>) => ({ fields, formerStatus: '' });
 
 describe('weight and site of the nodes', () => {
   it("have Heartbeat's defaults", () => {
@@ -33,8 +33,8 @@ describe('weight and site of the nodes', () => {
 
   it("are updated from messages, stored in Heartbeat's format, and read back", async () => {
     const first = cache();
-    first.onClusterEvent(told({ t: 'setweight', node: 'NODE2', weight: '50', src: 'node1' }));
-    first.onClusterEvent(told({ t: 'setsite', node: 'node2', site: 'cellar', src: 'node1' }));
+    first.onClusterEvent(reported({ t: 'setweight', node: 'NODE2', weight: '50', src: 'node1' }));
+    first.onClusterEvent(reported({ t: 'setsite', node: 'node2', site: 'cellar', src: 'node1' }));
     await first.settled();
     expect(file('hostcache')).toBe(line1 + line2);
     expect(cache(() => '').weightAndSiteOf('node2')).toEqual({ weight: 50, site: 'cellar' });
@@ -49,7 +49,7 @@ describe('weight and site of the nodes', () => {
     { t: 'hello', node: 'node2', weight: '5' },
   ])('are not changed by %j', async (fields) => {
     const host = cache();
-    host.onClusterEvent(told(fields));
+    host.onClusterEvent(reported(fields));
     await host.settled();
     expect(host.weightAndSiteOf('node2')).toEqual({ weight: 100, site: '' });
     expect(() => file('hostcache')).toThrow('ENOENT');
@@ -62,10 +62,10 @@ describe('weight and site of the nodes', () => {
     await host.settled();
     expect([file('hostcache'), file('delhostcache').split('\t')[0]]).toEqual([line1, 'node2']);
     expect(host.weightAndSiteOf('node2')).toEqual({ weight: 100, site: '' });
-    host.onClusterEvent(told({ t: 'status', src: 'node2', st: 'dead' }));
+    host.onClusterEvent(reported({ t: 'status', src: 'node2', st: 'dead' }));
     await host.settled();
     expect(file('delhostcache')).not.toBe('');
-    host.onClusterEvent(told({ t: 'status', src: 'node2', st: 'active' }));
+    host.onClusterEvent(reported({ t: 'status', src: 'node2', st: 'active' }));
     await host.settled();
     expect([file('hostcache').includes('node2'), file('delhostcache')]).toEqual([true, '']);
   });
@@ -76,7 +76,7 @@ describe('weight and site of the nodes', () => {
       rename: () => Promise.reject(Object.assign(new Error('x'), { code: 'ENOSPC' })),
     };
     const host = cache(undefined, full);
-    host.onClusterEvent(told({ t: 'setweight', node: 'node2', weight: '7' }));
+    host.onClusterEvent(reported({ t: 'setweight', node: 'node2', weight: '7' }));
     await host.settled();
     expect(host.weightAndSiteOf('node2').weight).toBe(7);
     expect(logged.map(({ code }) => code)).toEqual(['disk-full', 'disk-full']);

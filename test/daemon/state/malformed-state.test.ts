@@ -75,9 +75,9 @@ function expectRefusal(result: Result<unknown>): void {
 
 describe('the identity of a node', () => {
   const firstGeneration = 1_800_000_000;
-  const begin = (told: Problem[] = []): ReturnType<typeof nextGeneration> =>
+  const begin = (reported: Problem[] = []): ReturnType<typeof nextGeneration> =>
     // The clock has been set back, so a generation taken from it would be lower.
-    nextGeneration(directory, { wallSeconds: () => 1000, onDamage: (problem) => told.push(problem) });
+    nextGeneration(directory, { wallSeconds: () => 1000, onDamage: (problem) => reported.push(problem) });
   const known = async (): Promise<string> => {
     const first = await nextGeneration(directory, { wallSeconds: () => firstGeneration - 1 });
     if (!first.ok) throw new Error(first.problem.code);
@@ -89,11 +89,11 @@ describe('the identity of a node', () => {
   it.each(each)('%s is %s: the generation never drops, and the UUID never changes silently', async (file, damage) => {
     const uuid = await known();
     damages[damage]!(at(file));
-    const told: Problem[] = [];
-    const next = await begin(told);
+    const reported: Problem[] = [];
+    const next = await begin(reported);
     if (!next.ok) return expectRefusal(next);
     expect(next.value).toEqual({ uuid, generation: firstGeneration + 1 });
-    if (damage !== harmless) expect(told).not.toEqual([]);
+    if (damage !== harmless) expect(reported).not.toEqual([]);
   });
 
   it.each(damageNames)('all files are %s: the start is refused', async (damage) => {
@@ -131,8 +131,8 @@ describe('the records in the state directory', () => {
     const written = await createDurableFiles(directory).write(file, Buffer.from(text));
     if (!written.ok) throw new Error(written.problem.code);
   };
-  const open = (told: Problem[] = []) =>
-    openRecords(createDurableFiles(directory, { onDamage: (problem) => told.push(problem) }), async () => ({
+  const open = (reported: Problem[] = []) =>
+    openRecords(createDurableFiles(directory, { onDamage: (problem) => reported.push(problem) }), async () => ({
       ok: true,
       value: 1,
     }));
@@ -158,11 +158,11 @@ describe('the records in the state directory', () => {
       await write(file, contents[file]!);
       await write(file, contents[file]!);
       damages[damage]!(at(file));
-      const told: Problem[] = [];
-      const records = await open(told);
+      const reported: Problem[] = [];
+      const records = await open(reported);
       if (!records.ok) return expectRefusal(records);
       expect(isRemembered(records, file)).toBe(true);
-      if (damage !== harmless) expect(told.map(({ code }) => code)).toEqual(['file-damaged-previous-used']);
+      if (damage !== harmless) expect(reported.map(({ code }) => code)).toEqual(['file-damaged-previous-used']);
     },
   );
 

@@ -18,11 +18,11 @@ async function opened(disk: Disk): Promise<Records> {
 }
 
 /** Returns a disk with a file whose checksum is valid and whose content is arbitrary. */
-async function holding(name: string, text: string): Promise<{ readonly twin: FakeDisk; readonly disk: Disk }> {
-  const twin = createFakeDisk();
-  const disk = twin.disk(directory);
+async function diskWith(name: string, text: string): Promise<{ readonly twin: FakeDisk; readonly disk: Disk }> {
+  const fake = createFakeDisk();
+  const disk = fake.disk(directory);
   expect(await disk.write(name, new TextEncoder().encode(text))).toMatchObject({ ok: true });
-  return { twin, disk };
+  return { twin: fake, disk };
 }
 
 describe('records', () => {
@@ -38,8 +38,8 @@ describe('records', () => {
   });
 
   it('are read by the next daemon, even after a power loss', async () => {
-    const twin = createFakeDisk();
-    const records = await opened(twin.disk(directory));
+    const fake = createFakeDisk();
+    const records = await opened(fake.disk(directory));
     expect(await records.savePeerGeneration('node2', uuid(2), 7)).toMatchObject({ ok: true });
     for (const [name, group] of [
       ['failed-stops.json', 'database'],
@@ -47,8 +47,8 @@ describe('records', () => {
       ['split.json', 'mail'],
     ] as const)
       expect(await records.save(name, JSON.stringify({ groups: [group] }))).toMatchObject({ ok: true });
-    twin.restart();
-    expect(await opened(twin.disk(directory))).toMatchObject({
+    fake.restart();
+    expect(await opened(fake.disk(directory))).toMatchObject({
       persistedPeers: [{ node: 'node2', uuid: uuid(2), generation: 7 }],
       stickyStopFailures: ['database'],
       takenOnSilence: ['web'],
@@ -57,8 +57,8 @@ describe('records', () => {
   });
 
   it('of running groups last for one boot, and a split brain until it is acknowledged', async () => {
-    const twin = createFakeDisk();
-    const disk = twin.disk(directory);
+    const fake = createFakeDisk();
+    const disk = fake.disk(directory);
     const earlier = new TextEncoder().encode(JSON.stringify({ bootId: 'an earlier boot', groups: ['web'] }));
     for (const name of ['failed-stops.json', 'taken-on-silence.json', 'split.json']) await disk.write(name, earlier);
     expect(await opened(disk)).toMatchObject({ stickyStopFailures: [], takenOnSilence: [], splitGroups: ['web'] });
@@ -85,8 +85,8 @@ describe('records', () => {
       requestedUs: 1,
       confirmedUs: 2,
     };
-    const twin = createFakeDisk();
-    const disk = twin.disk(directory);
+    const fake = createFakeDisk();
+    const disk = fake.disk(directory);
     const records = await opened(disk);
     await records.savePeerGeneration('node2', uuid(2), 7);
     await records.save('fenced-peer.json', JSON.stringify({ fenced }));
@@ -109,9 +109,9 @@ describe('records', () => {
   });
 
   it('return an error if the write fails', async () => {
-    const twin = createFakeDisk();
-    const records = await opened(twin.disk(directory));
-    twin.failWrites('ENOSPC');
+    const fake = createFakeDisk();
+    const records = await opened(fake.disk(directory));
+    fake.failWrites('ENOSPC');
     expect(await records.savePeerGeneration('node2', uuid(2), 7)).toMatchObject({
       ok: false,
       problem: { code: 'disk-full' },
@@ -120,8 +120,8 @@ describe('records', () => {
   });
 
   it('with an invalid checksum are not treated as empty', async () => {
-    const { twin, disk } = await holding('peers.json', '[]');
-    twin.tamper(`${directory}/peers.json`, (bytes) => bytes.slice(0, -1));
+    const { twin: fake, disk } = await diskWith('peers.json', '[]');
+    fake.tamper(`${directory}/peers.json`, (bytes) => bytes.slice(0, -1));
     expect(await openRecords(disk, nextGeneration)).toMatchObject({ ok: false, problem: { code: 'file-damaged' } });
   });
 
@@ -139,7 +139,7 @@ describe('records', () => {
     ['taken-on-silence.json', '{"groups":"web"}'],
     ['split.json', '{"groups":{}}'],
   ])('are refused if %s contains %s, instead of being treated as empty', async (name, text) => {
-    const { disk } = await holding(name, text);
+    const { disk } = await diskWith(name, text);
     expect(await openRecords(disk, nextGeneration)).toEqual({
       ok: false,
       problem: { code: 'record-unreadable', fields: { file: name } },

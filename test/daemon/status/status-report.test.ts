@@ -4,23 +4,23 @@ import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 import { buildStatus } from '../../../src/daemon/status/status-report.ts';
 import type { NodeReport, StatusReport } from '../../../src/protocol/status.ts';
 import { expectGolden } from '../../golden.ts';
-import { address, bootPair, createTwinDaemon, letTimeGo, pass, stopTime, type TwinDaemon } from '../fake-daemon.ts';
+import { address, bootPair, createFakeDaemon, type FakeDaemon, pass, restoreTime, stopTime } from '../fake-daemon.ts';
 
-const started: TwinDaemon[] = [];
+const started: FakeDaemon[] = [];
 
 beforeEach(stopTime);
 afterEach(() => {
   for (const daemon of started.splice(0)) daemon.kill();
-  letTimeGo();
+  restoreTime();
 });
 
-async function pair(): Promise<readonly [TwinDaemon, TwinDaemon]> {
+async function pair(): Promise<readonly [FakeDaemon, FakeDaemon]> {
   const nodes = await bootPair();
   started.push(...nodes);
   return nodes;
 }
 
-function statusOf({ engine, configuration, clock, recorder }: TwinDaemon, failedLinks: readonly string[] = []) {
+function statusOf({ engine, configuration, clock, recorder }: FakeDaemon, failedLinks: readonly string[] = []) {
   const nowUs = clock.nowUs();
   return buildStatus({
     ...{ engine, configuration, nowUs, version: '0.1.0', pid: 4711, hostPid: 4712 },
@@ -82,7 +82,7 @@ describe('status', () => {
   });
 
   it('before the peer has been seen, which claims nothing about the peer', async () => {
-    const daemon = createTwinDaemon('node1');
+    const daemon = createFakeDaemon('node1');
     started.push(daemon);
     await daemon.boot();
     await pass(1000);

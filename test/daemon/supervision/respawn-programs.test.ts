@@ -14,27 +14,27 @@ const view = (phase: RespawnView['phase'], program = '/a'): RespawnView => ({
 
 function scene() {
   let nowUs = 5;
-  const said: string[] = [];
+  const sent: string[] = [];
   const alarms = createDaemonAlarms({ nowUs: () => nowUs++ });
   const host = {
     setRespawnPrograms: (services: readonly RespawnConfiguration[]) =>
-      void said.push(services.map(({ file }) => file).join()),
-    retryRespawnPrograms: () => void said.push('retry'),
+      void sent.push(services.map(({ file }) => file).join()),
+    retryRespawnPrograms: () => void sent.push('retry'),
   };
-  return { said, alarms, services: createRespawnPrograms(host, alarms) };
+  return { said: sent, alarms, services: createRespawnPrograms(host, alarms) };
 }
 
 it('sends each list of programs to the agent host once, even an empty one', () => {
-  const { said, services } = scene();
+  const { said: sent, services } = scene();
   const list = [a];
   services.begin(list);
   services.begin(list);
   services.begin([]);
-  expect(said).toEqual(['/a', '']);
+  expect(sent).toEqual(['/a', '']);
 });
 
 it('stops all programs, waits for them, and starts none afterwards', async () => {
-  const { said, services } = scene();
+  const { said: sent, services } = scene();
   services.begin([a]);
   services.onViews([view('running')]);
   const stopped = services.stopAll(60_000);
@@ -42,7 +42,7 @@ it('stops all programs, waits for them, and starts none afterwards', async () =>
   services.onViews([view('stopping')]);
   services.onViews([]);
   await stopped;
-  expect(said).toEqual(['/a', '']);
+  expect(sent).toEqual(['/a', '']);
 });
 
 it('waits no longer than the timeout, and not at all without programs', async () => {

@@ -4,16 +4,16 @@ import { createSystemdNotifier } from '../../../src/daemon/supervision/systemd-n
 function scene(keepaliveMs: number, intervalMs: number | undefined) {
   let nowUs = 0;
   let status = 'one';
-  const said: string[] = [];
+  const sent: string[] = [];
   const supervision = createSystemdNotifier({
     clock: { nowUs: () => nowUs },
     keepaliveMs,
     status: () => status,
-    notify: (state) => void said.push(state),
+    notify: (state) => void sent.push(state),
     intervalMs,
   });
   return {
-    said,
+    said: sent,
     keepaliveAt(milliseconds: number, text = status) {
       status = text;
       nowUs = milliseconds * 1000;

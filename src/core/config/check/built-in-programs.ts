@@ -11,10 +11,10 @@ export function checkBuiltInPrograms(
   failback: Configuration['autoFailback'],
   reporter: Reporter,
 ): void {
-  for (const { helper, place } of haCf.builtInPrograms) {
-    if (helper.kind === 'ipfail' && failback === 'legacy') reporter.report('ipfail-legacy', place);
-    const needsPingNodes = helper.kind === 'ipfail' || (helper.kind === 'pingd' && helper.hosts.length === 0);
+  for (const { helper: program, place } of haCf.builtInPrograms) {
+    if (program.kind === 'ipfail' && failback === 'legacy') reporter.report('ipfail-legacy', place);
+    const needsPingNodes = program.kind === 'ipfail' || (program.kind === 'pingd' && program.hosts.length === 0);
     if (needsPingNodes && haCf.pingNodes.length === 0)
-      reporter.report('helper-without-ping', place, { helper: helper.kind });
+      reporter.report('helper-without-ping', place, { helper: program.kind });
   }
 }

@@ -70,8 +70,8 @@ function whyNoLink({ ownAddressLinks, pingNodes }: ParsedDirectives): FindingCod
   return pingNodes.length > 0 ? 'links-ping-only' : 'links-missing';
 }
 
-function checkFailback({ scalars, invalid: failed }: ParsedDirectives, reporter: Reporter): void {
-  if (failed.has('auto_failback') || failed.has('nice_failback')) return;
+function checkFailback({ scalars, invalid }: ParsedDirectives, reporter: Reporter): void {
+  if (invalid.has('auto_failback') || invalid.has('nice_failback')) return;
   const failback = scalars.get('auto_failback');
   const nice = scalars.get('nice_failback');
   if (nice !== undefined) {

@@ -37,9 +37,9 @@ export function checkManager(haCf: ParsedDirectives, reporter: Reporter): void {
  */
 const managerClients = ['cib', 'crmd', 'attrd', 'stonithd', 'stonith-ng'];
 
-function checkManagerClients({ firstPlaces: seen }: ParsedDirectives, reporter: Reporter): void {
+function checkManagerClients({ firstPlaces }: ParsedDirectives, reporter: Reporter): void {
   for (const client of managerClients) {
-    const place = seen.get(`apiauth ${client}`);
+    const place = firstPlaces.get(`apiauth ${client}`);
     if (place !== undefined) reporter.report('apiauth-of-manager', place, { client });
   }
 }

@@ -28,14 +28,14 @@ export function effectiveValuesText(configuration: Configuration): string {
 }
 
 /** Returns the ping lines. Built-in programs appear as comments, because they have no path to print. */
-function pingLines({ pingNodes, builtInPrograms: helpers }: Configuration): string[] {
+function pingLines({ pingNodes, builtInPrograms }: Configuration): string[] {
   return [
     ...pingNodes.map(({ kind, name, targets }) =>
       kind === 'ping_group'
         ? `ping_group ${[name, ...targets.map(({ address }) => address)].join(' ')}`
         : `${targets[0]?.family === 6 ? 'ping6' : 'ping'} ${name}`,
     ),
-    ...helpers.map(({ kind }) => `# built in: ${kind}`),
+    ...builtInPrograms.map(({ kind }) => `# built in: ${kind}`),
   ];
 }
 
@@ -44,11 +44,11 @@ function fenceLines({ fencing }: Configuration): string[] {
   return (fencing?.lines ?? []).map((line) => `# ${line} (parameters not shown)`);
 }
 
-function programLines({ respawnPrograms: services, clients, watchdog }: Configuration): string[] {
+function programLines({ respawnPrograms, clients, watchdog }: Configuration): string[] {
   const list = (name: string, values: readonly string[]): string => (values.length === 0 ? '' : ` ${name}=${values}`);
   return [
     ...clients.map(({ client, users, groups }) => `apiauth ${client}${list('uid', users)}${list('gid', groups)}`),
-    ...services.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
+    ...respawnPrograms.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
   ];
 }

@@ -85,7 +85,7 @@ const ignoredOptions: ReadonlySet<string> = new Set(['-p', '-s', '-S', '-u', '-U
 const ignoredFlags: ReadonlySet<string> = new Set(['-D', '-V']);
 
 function readPingd(args: readonly string[]): BuiltInProgramReading {
-  let helper = pingdDefaults;
+  let program = pingdDefaults;
   const ignored: string[] = [];
   const words = args.flatMap((word) => (/^-[a-zA-Z]./.test(word) ? [word.slice(0, 2), word.slice(2)] : [word]));
   for (let index = 0; index < words.length; index++) {
@@ -96,32 +96,32 @@ function readPingd(args: readonly string[]): BuiltInProgramReading {
       index++;
       continue;
     }
-    const next = value === undefined ? undefined : withOption(helper, option, value);
+    const next = value === undefined ? undefined : withOption(program, option, value);
     if (next === undefined) ignored.push(words[index]!);
     else {
-      helper = next;
+      program = next;
       index++;
     }
   }
-  return { helper, ignored };
+  return { helper: program, ignored };
 }
 
-function withOption(helper: PingdConfiguration, option: string, value: string): PingdConfiguration | undefined {
+function withOption(program: PingdConfiguration, option: string, value: string): PingdConfiguration | undefined {
   const number = /^\d{1,9}$/.test(value) ? Number(value) : undefined;
   const timeMs = readInterval(value);
   switch (option) {
     case '-a':
-      return /^[A-Za-z0-9_.-]{1,64}$/.test(value) ? { ...helper, attribute: value } : undefined;
+      return /^[A-Za-z0-9_.-]{1,64}$/.test(value) ? { ...program, attribute: value } : undefined;
     case '-h':
-      return { ...helper, hosts: [...helper.hosts, ...value.split(/[\s,]+/).filter((host) => host !== '')] };
+      return { ...program, hosts: [...program.hosts, ...value.split(/[\s,]+/).filter((host) => host !== '')] };
     case '-m':
-      return number === undefined ? undefined : { ...helper, multiplier: number };
+      return number === undefined ? undefined : { ...program, multiplier: number };
     case '-n':
-      return number === undefined || number === 0 ? undefined : { ...helper, attempts: Math.min(number, 100) };
+      return number === undefined || number === 0 ? undefined : { ...program, attempts: Math.min(number, 100) };
     case '-d':
-      return timeMs === undefined ? undefined : { ...helper, dampenMs: timeMs };
+      return timeMs === undefined ? undefined : { ...program, dampenMs: timeMs };
     case '-i':
-      return timeMs === undefined || timeMs === 0 ? undefined : { ...helper, intervalMs: timeMs };
+      return timeMs === undefined || timeMs === 0 ? undefined : { ...program, intervalMs: timeMs };
     default:
       return undefined;
   }

@@ -9,7 +9,7 @@ import type { JournalRecord, StepRecord } from '../../../../src/core/journal/rec
 import type { NodeEffect } from '../../../../src/core/node/effects.ts';
 import { encodeLine } from '../../../../src/io/journal/line.ts';
 import { openJournal } from '../../../../src/io/journal/read.ts';
-import { bootPair, letTimeGo, pass, stopTime } from '../../../daemon/fake-daemon.ts';
+import { bootPair, pass, restoreTime, stopTime } from '../../../daemon/fake-daemon.ts';
 import { expectGolden, type Run, run, transcribe } from '../../run-command.ts';
 
 const services = { version: '0.1.0', openJournal } as unknown as PairbeatServices;
@@ -24,7 +24,7 @@ beforeAll(async () => {
   await pass(2000);
   node1?.recorder.flush();
   node1?.kill();
-  letTimeGo();
+  restoreTime();
   const head = { kind: 'segment', us: 0, format: 1, number: 1, bootId: 'b', wallSeconds: 0, version: '0.1.0' } as const;
   journal = [head, ...(node1?.journal ?? [])];
 });

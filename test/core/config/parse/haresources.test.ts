@@ -65,8 +65,8 @@ describe('haresources', () => {
     expect(found('node1 10.0.0.1 IPsrcaddr::10.0.0.2\n')).toEqual(['haresources:1:16 source-address-before']);
     for (const address of ['10.0.0.2', 'fd00::2']) {
       const { findings } = parse({ haresources: `node1 apache IPsrcaddr::${address}\n` });
-      const said = findings.map((finding) => renderFinding(finding)).join('');
-      const [, advised] = /Write the address first: `([^`]+)`/.exec(said)!;
+      const output = findings.map((finding) => renderFinding(finding)).join('');
+      const [, advised] = /Write the address first: `([^`]+)`/.exec(output)!;
       expect(found(`node1 ${advised}\n`), advised).toEqual([]);
     }
     expect(found('node1 10.0.0.1 IPsrcaddr::10.0.0\n')).toEqual(['haresources:1:16 source-address-invalid']);

@@ -26,9 +26,9 @@ describe('a resource', () => {
 
   it('is not guessed from one half of a quoted text', () => {
     const { findings } = parse({ haresources: 'node1 MailTo::root::"web failed"\n' });
-    const said = findings.map((finding) => renderFinding(finding)).join('');
-    expect(said).toContain('do not use quotes');
-    expect(said).not.toContain('Did you mean');
+    const output = findings.map((finding) => renderFinding(finding)).join('');
+    expect(output).toContain('do not use quotes');
+    expect(output).not.toContain('Did you mean');
   });
 
   it('followed by an action gets the advice to remove the action', () => {
@@ -58,9 +58,9 @@ describe('a node', () => {
 
   it('that is missing from two named nodes should replace one, because a third is refused', () => {
     const { findings } = parse({ haCf: baseHaCf.replace('node1 node2', 'alpha beta') });
-    const said = findings.map((finding) => renderFinding(finding)).join('');
-    expect(said).toContain('Write node1 instead of the name that is meant for this machine');
-    expect(said).not.toContain('Add node1');
+    const output = findings.map((finding) => renderFinding(finding)).join('');
+    expect(output).toContain('Write node1 instead of the name that is meant for this machine');
+    expect(output).not.toContain('Add node1');
   });
 });
 

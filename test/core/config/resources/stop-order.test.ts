@@ -23,6 +23,6 @@ it('keeps the order through a resource that does not run', () => {
 });
 
 it('breaks a cycle', () => {
-  const circle = tableOf({ one: ['two'], two: ['one'] });
-  expect(inStopOrder(new Set(['one', 'two']), circle).sort()).toEqual(['one', 'two']);
+  const cycle = tableOf({ one: ['two'], two: ['one'] });
+  expect(inStopOrder(new Set(['one', 'two']), cycle).sort()).toEqual(['one', 'two']);
 });
