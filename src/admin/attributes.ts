@@ -5,8 +5,10 @@
  * lasts until its node leaves the cluster. A running cluster keeps those in the daemons, so a change is a request to the
  * daemon. In a CIB file they are edited like any other.
  */
+
 import { ask } from '../client/connection.ts';
 import { type Result, success } from '../core/base/result.ts';
+import { checkAttributeCharacters } from '../core/cib/characters.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { type MutableElement, toMutableTree, walk } from '../core/cib/mutable-tree.ts';
 import { type PairLocation, pairsIn, removePair, type Scope, setPair } from '../core/cib/nvpairs.ts';
@@ -74,12 +76,16 @@ export function readAttribute(cib: Cib, location: PairLocation, name: string): s
 }
 
 /** Asks the running daemon to set a transient attribute of either node, or to delete it if `value` is `undefined`. */
-export const setTransientAttribute = (
+export async function setTransientAttribute(
   runDir: string,
   node: string,
   name: string,
   value: string | undefined,
-): Promise<Result<unknown>> => ask(runDir, 'attribute', { node, name, ...(value === undefined ? {} : { value }) });
+): Promise<Result<unknown>> {
+  const characters = checkAttributeCharacters(name, value);
+  if (!characters.ok) return characters;
+  return ask(runDir, 'attribute', { node, name, ...(value === undefined ? {} : { value }) });
+}
 
 /**
  * Returns whether a node has a transient `standby` attribute, as `hb_standby` and `standby NODE reboot` set it. A command

@@ -44,3 +44,8 @@ export function checkCharacters(element: RawElement): Result<void> {
   }
   return success(undefined);
 }
+
+/** Checks a transient node attribute, which reaches the CIB's status section without a commit. */
+export function checkAttributeCharacters(name: string, value = ''): Result<void> {
+  return checkCharacters({ name: 'nvpair', attributes: { name, value }, children: [] });
+}

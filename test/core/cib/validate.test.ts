@@ -36,7 +36,7 @@ describe('a configuration full of mistakes', () => {
   it('triggers every kind of finding, except the one about too many', () => {
     const met = new Set(findingsOf(broken).map(({ code }) => code));
     const known = Object.keys(cibMessages).filter(
-      (code) => !/^cib-(xml|not-a|file)-/.test(code) && code !== 'cib-too-many-findings',
+      (code) => !/^cib-(xml|not-a|file|illegal)-/.test(code) && code !== 'cib-too-many-findings',
     );
     expect(known.filter((code) => !met.has(code))).toEqual([]);
   });
