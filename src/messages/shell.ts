@@ -56,7 +56,7 @@ export const shellMessages: MessageTable = {
     meaning: 'Nothing was changed.',
   },
   'crm-parameter-unknown': {
-    what: 'The agent of {resource} has no parameter "{name}"[; did you mean "{nearest}"?].',
+    what: 'The agent of {resource} has no parameter "{name}"[ (did you mean "{nearest}"?)].',
     meaning: 'Nothing was changed.',
     advice: '"crm ra info {agent}" lists its parameters. "crm -F" stores the parameter anyway.',
   },

@@ -147,6 +147,19 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call('crm_attribute --promotion -v 10')).toBe('whole crm_attribute.js\n99');
   }, 60_000);
 
+  it.each([
+    'crm_attribute -N node1 -N node2 -l reboot -n a -v 1',
+    'crm_attribute -l reboot -n a -n b -v 1',
+    'crm_attribute -l reboot -n a -G -v 1',
+    'crm_attribute -t nodes -l reboot -n a -v 1',
+    'crm_attribute -l reboot -n standby -v of',
+    'crm_attribute -n stonith-enabled -v ture',
+    'crm_master -l reboot -v high',
+  ])('leaves "%s" to the full program, which checks it', async (line) => {
+    expect(await call(line)).toMatch(/^\w+ crm_(attribute|master)\.js\n99$/);
+    expect(requests).toEqual([]);
+  });
+
   it('deletes an attribute', async () => {
     files.write({ node: 'node1', name: 'master-db', value: '5' });
     expect(await call('crm_attribute --promotion -D')).toBe('0');
