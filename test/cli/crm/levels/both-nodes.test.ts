@@ -39,7 +39,7 @@ it('recognizes the local node in any case, and does not copy a file onto itself'
   writeFileSync(join(fixture.folder, 'home', 'ha.d', 'ha.cf'), 'node Alpha Beta\n');
   const file = join(fixture.folder, 'file');
   writeFileSync(file, 'content');
-  expect((await fixture.crm(['cluster', 'copy', file])).out).toContain('is on beta now');
+  expect((await fixture.crm(['cluster', 'copy', file])).out).toContain('was copied to beta');
   expect((await fixture.crm(['cluster', 'run', 'uptime', 'Beta'])).out).toBe('beta:\nssh\n');
 });
 
@@ -56,7 +56,7 @@ it('gives ssh an empty input, so that it does not consume the rest of a script',
 it('copies a file completely, with its mode', async () => {
   const file = join(fixture.folder, 'a file');
   writeFileSync(file, 'content', { mode: 0o640 });
-  expect((await fixture.crm(['cluster', 'copy', file])).out).toContain('is on beta now');
+  expect((await fixture.crm(['cluster', 'copy', file])).out).toContain('was copied to beta');
   expect(asked[0]?.input).toBe('content');
   expect(asked[0]?.words.slice(-2)).toEqual(['beta', expect.stringContaining('chmod 640')]);
   expect((await fixture.crm(['cluster', 'copy', `${file}-missing`])).code).toBe(66);

@@ -27,7 +27,7 @@ it.each(clusterScripts.map(({ name, example }) => [name, example] as const))(
 
 it('refuses a missing required parameter and an unknown one', async () => {
   expect((await fixture.crm(['script', 'run', 'virtual-ip'])).error).toContain('ip= is missing');
-  expect((await fixture.crm(['script', 'run', 'virtual-ip', 'ipp=1'])).error).toContain('does not know "ipp"');
+  expect((await fixture.crm(['script', 'run', 'virtual-ip', 'ipp=1'])).error).toContain('has no parameter "ipp"');
   expect((await fixture.crm(['script', 'run', 'virtual-op'])).error).toContain('did you mean virtual-ip?');
   expect((await fixture.crm(['script', 'show', 'fencing'])).out).toContain('address of the BMC of beta');
 });
