@@ -633,8 +633,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a node that learns that it was fenced keeps running',
     file: 'src/core/node/fencing/proof.ts',
-    find: 'Number.parseInt(fencedText, 16) === state.generation;',
-    replace: 'Number.parseInt(fencedText, 16) === -1;',
+    find: 'Number.parseInt(fencedText, 16) === state.generation',
+    replace: 'Number.parseInt(fencedText, 16) === -1',
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
@@ -788,8 +788,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a generation that is used a second time is accepted',
     file: 'src/core/transport/liveness/generation.ts',
-    find: 'return peer.incarnationId === undefined || forPairbeat?.incarnationId === undefined || forPairbeat.incarnationId === peer.incarnationId;',
-    replace: 'return true || forPairbeat?.incarnationId === peer.incarnationId;',
+    find: 'forPairbeat.incarnationId === peer.incarnationId',
+    replace: 'true',
     test: 'test/core/transport/liveness/stale-incarnation.test.ts',
   },
   {

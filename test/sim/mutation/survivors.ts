@@ -153,32 +153,20 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      'src/core/node/fencing/workflow.ts strike: settings !== undefined && devices.length > 0 => settings !== undefined',
+      'src/core/node/fencing/workflow.ts startAttempt: settings !== undefined && devices.length > 0 => settings !== undefined',
     judgement: 'equivalent',
     why: 'It asserts a condition that its only caller has just checked.',
   },
   {
     mutant:
-      'src/core/node/fencing/workflow.ts strike: settings !== undefined && devices.length > 0 => devices.length > 0',
+      'src/core/node/fencing/workflow.ts startAttempt: settings !== undefined && devices.length > 0 => devices.length > 0',
     judgement: 'equivalent',
     why: 'It asserts a condition that its only caller has just checked.',
   },
   {
-    mutant: 'src/core/node/fencing/workflow.ts strike: devices.length > 0 => devices.length >= 0',
+    mutant: 'src/core/node/fencing/workflow.ts startAttempt: devices.length > 0 => devices.length >= 0',
     judgement: 'equivalent',
     why: 'It asserts a condition that its only caller has just checked.',
-  },
-  {
-    mutant:
-      "src/core/node/fencing/workflow.ts strike: state.peer.presence !== 'up' && state.peer.presence !== 'left' => state.peer.presence !== 'up'",
-    judgement: 'equivalent',
-    why: 'It asserts a condition that settleFencing has checked in the same step.',
-  },
-  {
-    mutant:
-      "src/core/node/fencing/workflow.ts strike: state.peer.presence !== 'up' && state.peer.presence !== 'left' => state.peer.presence !== 'left'",
-    judgement: 'equivalent',
-    why: 'It asserts a condition that settleFencing has checked in the same step.',
   },
   {
     mutant:
@@ -209,12 +197,6 @@ export const survivors: readonly Judgement[] = [
       "src/core/node/fencing/workflow.ts isPeerGone: stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never') => (state.peer.presence === 'silent' || state.peer.presence === 'never')",
     judgement: 'equivalent',
     why: 'A stall resets fencing itself, and a node that is not a member begins no attempt.',
-  },
-  {
-    mutant:
-      "src/core/node/fencing/workflow.ts mayFence: peer.presence === 'silent' || fencing.peerSeen => fencing.peerSeen",
-    judgement: 'equivalent',
-    why: 'A peer can be silent only after it has been seen.',
   },
   {
     mutant:
