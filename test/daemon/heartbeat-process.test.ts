@@ -184,7 +184,7 @@ async function freePort(): Promise<number> {
   return found;
 }
 
-const unusedRequests = (): Promise<never> => Promise.reject(new Error('nobody is asked'));
+const unusedRequests = (): Promise<never> => Promise.reject(new Error('the test makes no daemon request'));
 const nobody = { status: unusedRequests, reload: unusedRequests, restart: unusedRequests };
 
 describe('alerts', () => {

@@ -34,7 +34,7 @@ async function watchedPair() {
 
 it('reports a takeover in order: the node is lost, its resources start, the group runs', async () => {
   const { nodes, lines } = await watchedPair();
-  expect(lines()).toContain('node: node1 is there');
+  expect(lines()).toContain('node: node1 has joined');
   nodes[0].kill();
   await pass(10_000);
   expect(lines().filter((line) => !line.startsWith('alarm'))).toEqual([

@@ -20,7 +20,7 @@ it.each([
   ['a script whose functions are gone', 'orphan', /needs \/nonexistent\/ocf-shellfuncs/],
   ['an OCF agent that is not installed', 'OCF::nosuchagent::a', /no script/i],
   ['an address on a device that is not there', '192.0.2.7/24/nosuch0', /nosuch0/],
-  ["an address that is the machine's own", '127.0.0.1/8/lo', /address of this machine already \(lo\)/],
+  ["an address that is the machine's own", '127.0.0.1/8/lo', /already an address of this machine \(lo\)/],
 ])('%s', async (_, word, reason) => {
   expect(await why(word)).toMatch(reason);
 });
