@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts of `pairbeat ra`, the command that lists, creates and tests OCF resource agents. Most of them are
  * findings of the conformance test (`pairbeat ra test`) and are addressed to the author of an agent. Each key is a
  * problem code; `catalogue.ts` fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const agentTestMessages: MessageTable = {
   'ra-unknown': {
     what: 'The resource agent {agent} is not installed on this machine[; the nearest name is {nearest}].',

@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts about running resource agents: errors of the agent host (the process that runs agents), of its guardian
  * (which stops resources when the daemon dies), of the built-in agents such as IPaddr, and of the search for agent
  * scripts. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const agentMessages: MessageTable = {
   'agent-call-unknown': {
     what: 'The agent host does not know the agent and parameters of {resource}.',

@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts for reading and validating the CIB, the XML configuration of crm mode. The findings of
  * `src/core/cib/validation` use these codes; line and column appear when the CIB was read from text. `catalogue.ts`
  * fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const cibMessages: MessageTable = {
   'cib-file-unreadable': {
     what: 'The cluster configuration in {path} cannot be read: {error}.',

@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts about the files in /etc/ha.d of a running pair: warnings, and differences between the files of the two
  * nodes. The findings of the parsers have their own texts in `src/core/config` and arrive here complete, in the field
  * `text`. `catalogue.ts` fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const configurationMessages: MessageTable = {
   'configuration-warning': { what: '{text}' },
   'configuration-difference': {

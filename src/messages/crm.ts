@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts of a daemon in crm mode: a missing or unusable CIB, resources that Pairbeat cannot run, and the planner
  * (the process that stores the CIB and runs the scheduler). Each key is a problem code; `catalogue.ts` fills in the
  * placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const crmMessages: MessageTable = {
   'crm-configuration-missing': {
     what: 'Crm mode has no configuration: there is no cib.xml in the state directory.',

@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts of `pairbeat import haresources`, which converts haresources into a CIB. Some are errors that stop the
  * import, and the others are notes about the result. Each key is a problem code; `catalogue.ts` fills in the
  * placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const importMessages: MessageTable = {
   'import-file-missing': {
     what: '{path} cannot be read.',

@@ -1,9 +1,9 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Error texts of `pairbeat prove`, which runs the user's ha.cf and haresources through simulated failures. Each text is
  * a reason why the simulation cannot begin. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const proveMessages: MessageTable = {
   'prove-no-directory': {
     what: 'The directory {directory} does not exist.',

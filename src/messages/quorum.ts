@@ -1,9 +1,9 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Message texts of `pairbeat quorum`: the reasons why this node has, or lacks, quorum (the right to run resources and
  * to fence its peer). Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const quorumMessages: MessageTable = {
   'quorum-both': { what: 'Both nodes are online.' },
   'quorum-alone': { what: '{self} is alone and keeps quorum.' },

@@ -1,10 +1,10 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Error texts of `crm`, the crmsh-compatible shell. A few of them repeat crmsh's wording ("No such command", "No
  * closing quotation") because scripts test for it. Each key is a problem code; `catalogue.ts` fills in the
  * placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const shellMessages: MessageTable = {
   'crm-no-such-command': {
     what: '{word}: No such command[ (did you mean "{nearest}"?)].',

@@ -1,9 +1,9 @@
-import type { MessageTable } from './template.ts';
-
 /**
  * Error texts of `pairbeat simulate` and `crm_simulate`, which run the scheduler on a CIB without changing the cluster.
  * Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
+import type { MessageTable } from './template.ts';
+
 export const simulateMessages: MessageTable = {
   'simulate-input-unreadable': {
     what: 'The file {file} cannot be read: {reason}.',
