@@ -175,6 +175,8 @@ case $attribute in master- | */* | *%* | .*) run_full "$@" ;; esac
 case $value in *++ | *+=* | *'
 '*) run_full "$@" ;; esac
 [ ${#value} -lt 2048 ] || run_full "$@"
+# The full program refuses the control characters that the CIB cannot hold.
+case $attribute$value in *[[:cntrl:]]*) run_full "$@" ;; esac
 
 # Agents also run to stop resources after the daemon has died, so this script must not wait for it then.
 pid=''

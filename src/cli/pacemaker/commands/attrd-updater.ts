@@ -3,8 +3,10 @@
  * cluster. Changes are requests to the daemon, and queries read the files that the daemon keeps. Inside resource
  * agents, src/commands/quick.sh handles the common cases without this program.
  */
+
 import { ask } from '../../../client/connection.ts';
 import { readPublishedAttributes } from '../../../client/published-attributes.ts';
+import { checkAttributeCharacters } from '../../../core/cib/characters.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { VerbArguments } from '../../../protocol/schemas.ts';
 import {
@@ -115,6 +117,8 @@ async function change(call: Call, name: string): Promise<number> {
     ...(keepsDelay ? { keepsDelay } : {}),
     ...(options.has('private') ? { isHidden: true } : {}),
   };
+  const characters = checkAttributeCharacters(name, request.value);
+  if (!characters.ok) return call.failWithProblem(characters.problem);
   const done = await ask(call.runDir, 'attribute', request);
   if (done.ok) return exitCodes.ok;
   if (done.problem.code !== 'daemon-not-running') return call.failWithProblem(done.problem);
