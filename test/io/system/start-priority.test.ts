@@ -9,12 +9,12 @@ import { expect, it } from 'vitest';
 const program = (source: string): string => `
 import { execFileSync } from 'node:child_process';
 import { getPriority } from 'node:os';
-import { hurry, keepPaceToOurselves, slowDown } from '${source}';
+import { raiseStartPriority, resetPriorityOfChildren, restoreNice } from '${source}';
 const child = () => Number(execFileSync('nice', { encoding: 'utf8' }));
-hurry();
-keepPaceToOurselves();
+raiseStartPriority();
+resetPriorityOfChildren();
 console.log(getPriority(), child());
-slowDown();
+restoreNice();
 console.log(getPriority(), child());
 `;
 
