@@ -52,7 +52,7 @@ it('reports a world-writable file and does not run it', () => {
   const file = script('ifstat', 0o777);
   expect(readHookList(haDir).files.size).toBe(0);
   expect(readHookList(haDir).problems).toEqual([
-    { code: 'hook-unsafe', fields: { hook: file, reason: 'everybody may write to it' } },
+    { code: 'hook-unsafe', fields: { hook: file, reason: 'every user may write to it' } },
   ]);
 });
 
