@@ -36,7 +36,7 @@ test('times out on a device that is busy fencing', async () => {
     const running = prober.run();
     await vi.advanceTimersByTimeAsync(120_000);
     expect(await running).toMatchObject({
-      value: { devices: [{ ok: false, detail: expect.stringContaining('fencing at this moment') }, { ok: false }] },
+      value: { devices: [{ ok: false, detail: expect.stringContaining('fencing right now') }, { ok: false }] },
     });
   } finally {
     vi.useRealTimers();

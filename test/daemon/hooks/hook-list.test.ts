@@ -61,5 +61,5 @@ it('reports a symbolic link to itself and skips it', () => {
   const file = join(haDir, 'rc.d', 'ifstat');
   symlinkSync(file, file);
   expect(list()).toEqual({});
-  expect(readHookList(haDir).problems).toMatchObject([{ fields: { reason: 'it cannot be looked at (ELOOP)' } }]);
+  expect(readHookList(haDir).problems).toMatchObject([{ fields: { reason: 'it cannot be accessed (ELOOP)' } }]);
 });
