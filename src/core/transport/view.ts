@@ -41,8 +41,8 @@ export interface PeerView {
   readonly product: 'pairbeat' | 'heartbeat' | 'unknown';
   readonly deadtimeMs: number;
   readonly lastStatusUs: Microseconds | undefined;
-  /** The time of the last status that did not acknowledge our current incarnation, which indicates a one-way link. */
-  readonly lastOneWayStatusUs: Microseconds | undefined;
+  /** The time of the last status that did not acknowledge our current incarnation (a one-way link). Journals store this name. */
+  readonly lastDeafStatusUs: Microseconds | undefined;
   readonly missingMessages: number;
   /** Absent until a status of the peer has been accepted. */
   readonly keys?: PeerKeysView;
@@ -85,7 +85,7 @@ function viewPeer(state: TransportState): PeerView | undefined {
     product,
     deadtimeMs: peer.deadtimeMs,
     lastStatusUs: peer.accepted ? peer.lastStatusUs : undefined,
-    lastOneWayStatusUs: accounts.oneWayStatus.atUs,
+    lastDeafStatusUs: accounts.oneWayStatus.atUs,
     missingMessages: peer.window.missing.size,
     ...(keys === undefined ? {} : { keys }),
   };

@@ -210,7 +210,7 @@ describe('freshness', () => {
     const digest = digestOf(state);
     expect(nodeEvents(receive(state, pairbeat('63'))).map(({ type }) => type)).toEqual(['peerDoesNotHearUs']);
     expect(transportView(state).counters['stale-incarnation']).toBe(1);
-    expect(transportView(state).peer).toMatchObject({ lastOneWayStatusUs: ms(1001) });
+    expect(transportView(state).peer).toMatchObject({ lastDeafStatusUs: ms(1001) });
     expect(digestOf(state)).toBe(digest);
   });
 
