@@ -7,8 +7,6 @@ import { describe, expect, it } from 'vitest';
 import { digestOfCheckpoint, restoreNode } from '../../../src/core/journal/recording/checkpoint.ts';
 import { createReplay, type ReplayOptions } from '../../../src/core/journal/recording/replay.ts';
 import type { JournalRecord } from '../../../src/core/journal/records.ts';
-import type { NodeEffect } from '../../../src/core/node/effects.ts';
-import type { NodeEvent } from '../../../src/core/node/events.ts';
 import { createNode } from '../../../src/core/node/state.ts';
 import { stepNode } from '../../../src/core/node/step.ts';
 import { readJournal } from '../../../src/io/journal/read.ts';
@@ -36,19 +34,6 @@ function replay(records: readonly JournalRecord[], options: ReplayOptions = {}) 
   return run.report();
 }
 
-/** Returns true for the effects added since that release: the query of the peer's power at boot, and the record of the last contact. */
-function isAddedSince(effect: NodeEffect, event: NodeEvent): boolean {
-  if (effect.type === 'probeFenceDevice') return effect.power === true && event.type === 'boot';
-  return effect.type === 'persist' && effect.name === 'peer-contact.json';
-}
-
-/** Runs a step without the added effects. An added record gives its ID back, so that later records keep theirs. */
-const stepWithoutAdditions: typeof stepNode = (state, event) => {
-  const effects = stepNode(state, event);
-  state.nextRecordId -= effects.filter((effect) => effect.type === 'persist' && isAddedSince(effect, event)).length;
-  return effects.filter((effect) => !isAddedSince(effect, event));
-};
-
 describe.each(journals)('the journal $name of release 0373321f', ({ name, ...counts }) => {
   it('opens whole, and every checkpoint restores to a state without leftover former names', async () => {
     const checkpoints = (await recordsOf(name)).filter((record) => record.kind === 'checkpoint');
@@ -61,8 +46,9 @@ describe.each(journals)('the journal $name of release 0373321f', ({ name, ...cou
     }
   });
 
-  it('replays to its end with the same effects, apart from those added since', async () => {
-    expect(replay(await recordsOf(name), { step: stepWithoutAdditions })).toMatchObject({
+  it('replays to its end with the recorded effects', async () => {
+    expect(replay(await recordsOf(name))).toMatchObject({
+      otherRelease: true,
       ...counts,
       stepsCompared: counts.events,
       gaps: [],
@@ -70,10 +56,9 @@ describe.each(journals)('the journal $name of release 0373321f', ({ name, ...cou
     });
   });
 
-  it('reports the first added effect as a difference from another release', async () => {
-    expect(replay(await recordsOf(name))).toMatchObject({
-      otherRelease: true,
-      divergence: { step: 1, what: 'effects' },
-    });
+  it('still reports a decision that differs', async () => {
+    const withoutOperations: typeof stepNode = (state, event) =>
+      stepNode(state, event).filter((effect) => effect.type !== 'operation');
+    expect(replay(await recordsOf(name), { step: withoutOperations }).divergence).toBeDefined();
   });
 });

@@ -11,6 +11,7 @@ import type { NodeState } from '../../node/state.ts';
 import { stepNode } from '../../node/step.ts';
 import type { CheckpointRecord, JournalRecord, QuietStepsRecord, SegmentRecord, StepRecord } from '../records.ts';
 import { isStep, wallSecondsOf } from '../records.ts';
+import { predatesAddedEffects, withoutAddedEffects } from './added-effects.ts';
 import {
   digestInFormerNames,
   digestOfCheckpoint,
@@ -99,7 +100,9 @@ export interface Replay {
 }
 
 export function createReplay(options: ReplayOptions = {}): Replay {
-  const step = options.step ?? stepNode;
+  const presentStep = options.step ?? stepNode;
+  /** The step function for the release that wrote the current segment. */
+  let step = presentStep;
   const last: LastStatus = { event: undefined };
   const counts = { segments: 0, daemons: 0, events: 0, decisions: 0, stepsCompared: 0, statesCompared: 0 };
   const gaps: Gap[] = [];
@@ -180,6 +183,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     namesVersion = namesVersionOf(content.node);
     isOwnShape = digestInFormerNames(restored, namesVersion) === record.digest;
     otherRelease ||= !isOwnShape;
+    step = predatesAddedEffects(content.node) ? withoutAddedEffects(presentStep) : presentStep;
     if (!continues) counts.daemons += record.step === 0 || counts.daemons === 0 ? 1 : 0;
     state = restored;
     stepNumber = record.step;
