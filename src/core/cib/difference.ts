@@ -76,6 +76,7 @@ function compareAttributes(before: RawElement, after: RawElement, path: readonly
     if (old === value) continue;
     // The path of an nvpair already ends with its name, so "value" is not added.
     const place = after.name === 'nvpair' && name === 'value' ? path : [...path, name];
+    // `line` prints the last entry as the attribute, so at least one entry must come before it.
     const whole = place.length < 2 ? [after.name, ...place] : place;
     const shown = (text: string | undefined) =>
       text !== undefined && after.name === 'nvpair' && name === 'value' && isPassword(after.attributes['name'])
@@ -95,6 +96,7 @@ function compareOrder(
   const common = [...oldChildren.keys()].filter((key) => newChildren.has(key));
   const now = [...newChildren.keys()].filter((key) => oldChildren.has(key));
   if (common.every((key, index) => key === now[index])) return;
+  // Show only the stretch between the first and the last difference, and at most 8 elements of it.
   const first = common.findIndex((key, index) => key !== now[index]);
   let last = common.length - 1;
   while (common[last] === now[last]) last -= 1;

@@ -55,6 +55,7 @@ export function setAttribute(cib: Cib, id: string, field: SetField, name: string
   const sets = owner?.[field];
   if (owner === undefined || !Array.isArray(sets)) return cib;
   const base = `${owner.uname ?? id}-${suffixOf[field]}`;
+  // The scope `clone` includes the meta attributes of every resource.
   const scope = field === 'meta' ? 'clone' : undefined;
   return replaceById(cib, id, { ...owner, [field]: changedSets(sets, { cib, base, scope, name, value }) });
 }
@@ -63,6 +64,7 @@ interface PairChange {
   readonly cib: Cib;
   /** The ID for the set, if one must be created. */
   readonly base: string;
+  /** The table in which to look up the option's other names, or undefined if the set has free-form names. */
   readonly scope: OptionScope | undefined;
   readonly name: string;
   readonly value: string | undefined;

@@ -122,7 +122,10 @@ function changeObject(value: object, field: string, change: Change): object | un
   return inner === element ? next : { ...next, element: inner };
 }
 
-/** Walks an entry `{ index, element }` of `rest.children`. The entry is removed together with its element. */
+/**
+ * Walks an entry `{ index, element }` of `rest.children`, where the model keeps the XML children that it has no field
+ * for. The entry is removed together with its element.
+ */
 function changeUnknownChild(unknownChild: Fields, element: RawElement, change: Change): object | undefined {
   const next = changeRaw(element, change);
   if (next === element) return unknownChild;

@@ -72,6 +72,7 @@ function ignoredInPrimitive(
   const role = meta.flatMap(({ pairs }) => pairs).find(({ name }) => name === 'target-role')?.value;
   return [
     ...(template === undefined || ids.has(template) ? [] : [{ code: 'template-missing', fields: { resource } }]),
+    // In Pacemaker, the value `#default` means that the option is not set.
     ...(role === undefined || role === '#default' || parseRole(role) !== undefined
       ? []
       : [{ code: 'target-role-not-valid', fields: { resource, role } }]),

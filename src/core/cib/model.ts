@@ -2,9 +2,9 @@
  * The typed, immutable model of a CIB (Cluster Information Base), the XML document that holds the configuration and
  * status of a cluster in crm mode. It follows Pacemaker's schema, versions 2.1 and 3.0.
  *
- * The commands, the planner, the scheduler and the simulator share these types; xml.ts converts them from and to XML.
- * Values stay the strings that were written (`"INFINITY"`, `"30s"`, `"yes"`), and values.ts parses them. Anything that
- * the model has no field for is kept in `rest` and written back, so reading and writing a CIB loses nothing.
+ * All code that reads or edits a CIB shares these types; xml.ts converts them from and to XML. Values stay the strings
+ * that were written (`"INFINITY"`, `"30s"`, `"yes"`), and values.ts parses them. Anything that the model has no field
+ * for is kept in `rest` and written back, so reading and writing a CIB loses nothing.
  *
  * Arrays are in document order, which the scheduler uses to break ties.
  */

@@ -54,6 +54,7 @@ export function pairsIn(root: MutableElement, location: PairLocation): FoundPair
 export function setPair(root: MutableElement, location: PairLocation, name: string, value: string): void {
   const existing = pairsIn(root, location).find(({ pair }) => pair.attributes['name'] === name);
   if (existing !== undefined) {
+    // A value such as `value++` or `value+=2` is added to the old value. Any other value replaces it.
     existing.pair.attributes['value'] = applyIncrement(name, value, existing.pair.attributes['value']);
     return;
   }

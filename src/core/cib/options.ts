@@ -85,6 +85,7 @@ export function isValidValue(option: OptionDefinition, value: string): boolean {
     case 'score':
       return /^\s*[+-]?(inf(inity)?|\d+)\s*$/i.test(value) && parseScore(value) !== undefined;
     case 'duration':
+      // A negative duration is valid: Pacemaker gives it a meaning in stonith-watchdog-timeout.
       return parseDurationMs(value.replace(/^-/, '')) !== undefined;
     case 'choice':
       return option.values?.includes(canonicalValue(option, value)) ?? true;

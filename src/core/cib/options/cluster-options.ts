@@ -4,6 +4,9 @@
  * Names, types and defaults are those of Pacemaker 2.1 and 3.0. An entry with `isIgnored` is accepted but has no effect
  * in Pairbeat. The descriptions are shown to users in docs/reference/cluster-options.md and in warnings. option.ts
  * explains the fields.
+ *
+ * `newName` is the name in Pacemaker 3.0, and `since` the Pacemaker version that introduced the option. The status
+ * `informative` marks a property that only records a fact, and `gone` one that Pacemaker has removed.
  */
 import type { OptionDefinition } from './option.ts';
 

@@ -4,6 +4,9 @@
  *
  * Names, types and defaults are those of Pacemaker. The descriptions are shown to users in
  * docs/reference/cluster-options.md and in warnings. option.ts explains the fields.
+ *
+ * `isIgnored` marks an option that Pairbeat accepts without effect, and the status `gone` one that Pacemaker has
+ * removed.
  */
 import type { OptionDefinition } from './option.ts';
 

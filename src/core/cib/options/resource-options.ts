@@ -3,6 +3,8 @@
  *
  * Names, types and defaults are those of Pacemaker 2.1 and 3.0. The descriptions are shown to users in
  * docs/reference/cluster-options.md and in warnings. option.ts explains the fields.
+ *
+ * `since` is the Pacemaker version that introduced the option. The status `gone` means that Pacemaker has removed it.
  */
 import type { OptionDefinition } from './option.ts';
 

@@ -19,8 +19,9 @@ import { beginWriteJob } from './write-job.ts';
 
 /**
  * The number of answered requests for a copy after which the version is accepted without it, so that a peer that has
- * lost the copy blocks nothing. The peer answers each request with its head. An unanswered request does not count, nor
- * does one made while the copy is arriving. If the link stays down, the wait ends when the peer leaves the membership.
+ * lost the copy blocks nothing. The peer answers each request with its head, a summary of its version history. An
+ * unanswered request does not count, nor does one made while the copy is arriving. If the link stays down, the wait
+ * ends when the peer leaves the membership.
  */
 const copyAsksMax = 20;
 
@@ -45,13 +46,16 @@ export function acceptIfComplete(step: StoreStep): void {
   }
 }
 
+/**
+ * Returns whether the peer sent the version as the successor of this node's current one, and it has a higher number.
+ */
 function follows({ state }: StoreStep, { base }: Incoming, { entry }: VersionFile): boolean {
   return base === currentDigest(state) && isAbove(entry.version, activeVersion(state)?.entry.version);
 }
 
 /**
- * Returns the versions to keep before this one is written: the loser of a settlement, or the version to restore if a
- * commit is not confirmed. Returns 'awaited' while the copy is being fetched.
+ * Returns the versions to keep before this one is written: the loser of a divergence (`settled.lost`), or the version
+ * to restore if a commit is not confirmed. Returns 'awaited' while the copy is being fetched.
  */
 function neededVersion(
   step: StoreStep,
@@ -62,6 +66,7 @@ function neededVersion(
   const { current, options } = state;
   const needed = settled?.lost ?? trial?.before;
   if (needed === undefined) return [];
+  // This node's own version lost, so no copy has to be fetched.
   if (current?.entry.digest === settled?.lost && current !== undefined) return [current];
   if (fileOfVersion(state, needed) !== undefined) return [];
   const copy = state.incoming.copy?.completeFile;
@@ -73,6 +78,8 @@ function neededVersion(
   if (incoming.asked >= copyAsksMax) return [];
   if (nowUs >= incoming.askAtUs || state.wanted !== needed) {
     const isArriving = state.incoming.copy?.digest === needed && copy === undefined;
+    // Each head that arrives is a new object, so a different one means that the peer answered the last request. `asked`
+    // counts those answers. `copyRequests` counts the requests since the last answer, for the back-off.
     if (state.peer.head !== incoming.headWhenAsked && !isArriving) incoming.asked += 1;
     incoming.copyRequests = state.peer.head === incoming.headWhenAsked ? (incoming.copyRequests ?? 0) + 1 : 1;
     incoming.headWhenAsked = state.peer.head;

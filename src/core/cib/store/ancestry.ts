@@ -1,9 +1,13 @@
 /**
  * Compares the version histories of the two nodes' configuration stores, and picks the winner if they have diverged.
  *
- * A node's head lists the versions that it knows: those in its ring of files, their parents, and those that lost a
- * settlement. If one node knows the other's current version, the other is only behind. If neither does, both have
- * committed during a partition, and divergence.ts keeps the version that `decideWinner` picks.
+ * A node's head is the summary of its history that it sends to the peer. Its `chain` lists the versions that the node
+ * knows: those in its ring (the files of the last 64 versions), their parents, and those that lost an earlier
+ * divergence (`settled.lost`). If one node knows the other's current version, the other is only behind. If neither
+ * does, both have committed during a partition, and divergence.ts keeps the version that `decideWinner` picks.
+ *
+ * The winner follows from precedence facts, which describe a node's time without its peer. `alone` has them as of a
+ * commit made in that time, and a head's `apart` has them for the whole time since the nodes were last in sync.
  */
 
 import { entriesOf, isRingFile, type StoredFiles } from './file-layout.ts';
@@ -64,8 +68,8 @@ export interface Decision {
 
 /**
  * Picks the side whose configuration survives. The criteria, in order: it fenced the other node, it had quorum, it ran
- * more resources, it is the coordinator. The number of commits does not count, because a script on an isolated node can
- * make any number.
+ * more resources (`held`), it is the coordinator, Pacemaker's DC (`leads`). The number of commits does not count,
+ * because a script on an isolated node can make any number.
  */
 export function decideWinner(state: StoreState, peer: Head): Decision {
   const own = headOf(state);

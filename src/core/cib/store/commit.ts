@@ -4,6 +4,9 @@
  * A request from this node or from the peer is queued, checked against the current version, numbered and written to
  * disk. It is answered when the peer has acknowledged the version, or with a notice of why only this node has it. A
  * request that is based on an older version is refused with a list of the changes since then; nothing is merged.
+ *
+ * While both nodes are members, the coordinator (Pacemaker's DC) creates the versions, and the other node proposes its
+ * commits to it. `state.unwritten` is a version from the peer that is active here but could not be written to disk.
  */
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { mergePrecedence, relationTo } from './ancestry.ts';
@@ -48,8 +51,8 @@ export function enqueue(step: StoreStep, candidate: Candidate, requester: Reques
 }
 
 /**
- * Returns whether a queued commit can start. With a peer in the cluster, its head must be known and must not conflict
- * with a new version.
+ * Returns whether a queued commit can start. With a peer in the cluster, its head (the summary of its history) must be
+ * known, and both nodes must have the same version, unless this node creates the versions and is only ahead.
  */
 export function mayCommit(state: StoreState): boolean {
   const { isMember, isLocalCoordinator, head } = state.peer;
@@ -67,6 +70,7 @@ export function isForPeer(state: StoreState, { isHandedBack }: QueuedCommit): bo
   const { isMember, isLocalCoordinator, head } = state.peer;
   if (!isMember || isLocalCoordinator) return false;
   if (state.unwritten !== undefined) return true;
+  // A commit is handed back if the coordinator could not write it. This node then creates the version itself.
   return isHandedBack !== true && head !== undefined && relationTo(state, head) === 'same';
 }
 
@@ -106,6 +110,7 @@ function rememberOutcome({ outcomes }: StoreState, request: Digest, outcome: Out
 /** Returns the reason why the candidate cannot become a version, or undefined if this node knows of none. */
 export function rejectionReason(state: StoreState, candidate: Candidate): Problem | undefined {
   const { condition } = state;
+  // `foreign`: another program wrote cib.xml. Such a file, or damaged ones, are replaced only on request (`adopts`).
   const isUnusable = (condition === 'foreign' || condition === 'unreadable') && state.unwritten === undefined;
   if (isUnusable && candidate.adopts !== true)
     return condition === 'foreign'
@@ -133,6 +138,7 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
   const { current, options, peer } = state;
   const requestedVersion = readRootVersion(candidate.document)!;
   const below = [current === undefined ? requestedVersion : current.entry.version];
+  // An imported first version keeps its own number, so both nodes create the same version from the same file.
   const isFirst = candidate.keepsVersion === true && current === undefined && state.skipped === 0;
   const version = isFirst
     ? { ...requestedVersion, numUpdates: 0 }
@@ -148,6 +154,7 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
     node: sanitizeName(requester.from === 'here' ? options.node : requester.node),
     difference: current === undefined ? [] : lineDifference(documentText(current), document),
     ...(requester.from === 'peer' ? { request: requester.request } : {}),
+    // Without the peer, record the facts (fencing, quorum, resources) that decide the winner if it commits too.
     ...(peer.isMember ? {} : { alone: mergePrecedence(state.precedenceSinceSync, state.currentPrecedence) }),
     ...confirmationFields(candidate, version, current?.entry),
   };
@@ -187,7 +194,11 @@ function unchanged(state: StoreState, { entry: { version, digest } }: LoadedVers
   return { version, digest, where: 'here', notice: localOnlyNotice(isMember ? 'slow' : 'alone', '') };
 }
 
-/** Returns the notice for a commit that only this node has stored. */
+/**
+ * Returns the notice for a commit that only this node has stored.
+ * @param why - the peer was not a member (`alone`), left during the commit (`gone`), has not acknowledged the version
+ * in time (`slow`), or could not store it (`refused`).
+ */
 export function localOnlyNotice(why: 'alone' | 'gone' | 'slow' | 'refused', detail: string): Problem {
   return { code: 'configuration-committed-here', fields: { why, detail } };
 }

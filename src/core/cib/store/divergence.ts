@@ -1,11 +1,13 @@
 /**
  * The part of the configuration store that settles a divergence, in which both nodes committed while they could not
- * reach each other.
+ * reach each other. Their histories are then `apart`, which each node sees from the peer's head (a summary of its
+ * history).
  *
  * Nothing is merged, because a mixture of two configurations is one that no administrator intended. The coordinator
- * fetches the peer's current version and picks the winner (ancestry.ts). It then commits the winner's content under a
- * version number above both. The losing version is reported and kept on both nodes, so it can be committed again. This
- * is part of S13 (no silent merge).
+ * (Pacemaker's DC) fetches the peer's current version and picks the winner (ancestry.ts). It then commits the winner's
+ * content under a version number above both; that version is the settlement. The losing version is reported and kept on
+ * both nodes, so it can be committed again. This is part of invariant S13 (no silent merge) in
+ * docs/internals/invariants.md.
  */
 import type { Problem } from '../../base/result.ts';
 import { decideWinner, relationTo } from './ancestry.ts';
@@ -35,6 +37,7 @@ function settle(step: StoreStep, bytes: Uint8Array): void {
   const file = verifiedVersion(bytes, options.sha256);
   state.wanted = undefined;
   if (file === undefined || current === undefined || peer.head?.current === undefined) return;
+  // The copy must be the one that was requested, and the peer must not have committed again since.
   if (file.entry.digest !== wanted || file.entry.digest !== peer.head.current.digest) return;
   const peerSide: LoadedVersion = { ...file, bytes };
   const { winner, reason } = decideWinner(state, peer.head);
@@ -44,8 +47,8 @@ function settle(step: StoreStep, bytes: Uint8Array): void {
 }
 
 /** Reports a settlement. Each node calls this once, when it has written the settling version to disk. */
-export function reportSettlement(step: StoreStep, { settled: buildSettlementVersion }: VersionEntry): void {
-  if (buildSettlementVersion !== undefined) report(step, settlementProblem(buildSettlementVersion));
+export function reportSettlement(step: StoreStep, { settled }: VersionEntry): void {
+  if (settled !== undefined) report(step, settlementProblem(settled));
 }
 
 function settlementProblem({ winnerVersion, lostVersion, lost, reason }: Settlement): Problem {

@@ -18,7 +18,7 @@ export interface KnownVersion {
   readonly place: 'current' | 'earlier' | 'lost';
 }
 
-/** Returns the versions of the ring, newest first, followed by the lost ones. */
+/** Returns the versions of the ring (the files of the last 64 versions), newest first, followed by the lost ones. */
 export function versionsOf(state: StoreState): readonly KnownVersion[] {
   const lost = entriesOf(state.files, isLostFile);
   const ring = entriesOf(state.files, isRingFile).filter(({ digest }) => !lost.some((item) => item.digest === digest));

@@ -31,6 +31,7 @@ function differingParts(before: string, after: string): readonly [string, string
   while (start < shorter && before.charCodeAt(start) === after.charCodeAt(start)) start++;
   let tail = 0;
   while (tail < shorter - start && matchesFromEnd(before, after, tail)) tail++;
+  // Widen the differing range to whole lines.
   const from = start === 0 ? 0 : before.lastIndexOf('\n', start - 1) + 1;
   const lineEnd = before.indexOf('\n', before.length - tail);
   const rest = lineEnd < 0 ? 0 : before.length - lineEnd;

@@ -1,10 +1,11 @@
 /**
- * Determines the state of the configuration store from the files in the state directory, when the planner starts.
+ * Determines the state of the configuration store from the files in the state directory. It runs at the start of the
+ * planner, the process that stores the CIB and runs the scheduler.
  *
  * The caller passes in each file once, and only the newest document is kept in memory. The current version is the
- * newest valid file of the ring, or cib.xml if that is newer, which means that its copy in the ring is damaged. A
- * damaged file is reported and never treated as empty. It may have held a newer version, so the next commit skips
- * version numbers, and no number is ever used for two configurations.
+ * newest valid file of the ring (cib-00.xml to cib-63.xml, the recent versions), or cib.xml if that is newer, which
+ * means that its copy in the ring is damaged. A damaged file is reported and never treated as empty. It may have held a
+ * newer version, so the next commit skips version numbers, and no number is ever used for two configurations.
  */
 import type { Problem } from '../../base/result.ts';
 import { currentFile, isRingFile, type StoredFiles } from './file-layout.ts';

@@ -10,7 +10,8 @@ import type { Version } from './version.ts';
 import type { Digest, PrecedenceFacts } from './version-file.ts';
 
 /**
- * One version that a node knows. `alone` has the node's precedence facts if it committed that version without its peer.
+ * One version that a node knows. If the node committed it without its peer, `alone` has its precedence facts (fencing,
+ * quorum, running resources), which decide the winner if both nodes committed during a partition.
  */
 export interface ChainLink {
   readonly digest: Digest;
@@ -28,7 +29,8 @@ export interface Head {
 }
 
 /**
- * The reason for sending a file: it is a new version, a request to commit it, or a copy that the receiver asked for.
+ * The reason for sending a file: it is a new `version`, a `proposal` that the receiver should commit, or a `copy` that
+ * the receiver asked for.
  */
 export type Purpose = 'version' | 'proposal' | 'copy';
 
@@ -46,6 +48,7 @@ export type StoreMessage =
       readonly digest: Digest;
       /** The receiver's current version, as far as the sender knows. */
       readonly base: Digest;
+      /** The checksum of `data`, which is the first part. */
       readonly sum: string;
       readonly data: Uint8Array;
     }
@@ -56,6 +59,7 @@ export type StoreMessage =
       readonly sum: string;
       readonly data: Uint8Array;
     }
+  /** Requests the parts `from` to `to` of an offered file, counted from 1. */
   | { readonly kind: 'ask'; readonly file: Digest; readonly from: number; readonly to: number }
   /** Asks the peer to offer the file of this version. */
   | { readonly kind: 'want'; readonly digest: Digest }

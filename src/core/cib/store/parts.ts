@@ -22,6 +22,7 @@ const sumDigits = 16;
 export interface Part {
   /** Counted from 1. */
   readonly number: number;
+  /** The checksum of `bytes`: the first digits of their SHA-256. */
   readonly sum: string;
   readonly bytes: Uint8Array;
 }

@@ -59,6 +59,7 @@ export function proposeAgain(step: StoreStep): void {
   const { state, nowUs } = step;
   const { proposal } = state;
   if (proposal === undefined || nowUs < proposal.offerAtUs) return;
+  // The pause grows with the time since the commit was requested, which is its deadline minus `commitTimeUs`.
   proposal.offerAtUs = nowUs + pauseAfterWaiting(nowUs - (proposal.answerByUs - commitTimeUs), offerAgainUs);
   resendOffer(step, 'proposal');
 }
@@ -116,6 +117,7 @@ export function onOwnRequestAccepted(step: StoreStep, { request, version, digest
   answer(step, { from: 'here', id: proposal.id }, success(committed(step.state, version, digest)));
 }
 
+/** Builds the result. `unwritten` is a version that is active here but could not be written to this node's disk. */
 function committed({ unwritten, options }: StoreState, version: Version, digest: Digest): Committed {
   if (unwritten?.version.entry.digest !== digest) return { version, digest, where: 'both' };
   const fields = { node: options.node, cause: unwritten.problem.code };
@@ -129,6 +131,7 @@ export function onOutcome(step: StoreStep, request: Digest, outcome: Outcome): v
   const requester = { from: 'here', id: proposal.id } as const;
   if (!outcome.ok && isDiskProblem(outcome.code) && state.unwritten === undefined) {
     endProposal(state);
+    // The coordinator cannot write but this node can, so queue the commit again, to be made here.
     state.waiting.unshift({
       candidate: proposal.candidate,
       requester,
@@ -165,12 +168,12 @@ function writtenOutcome({ files }: StoreState, request: Digest): Outcome | undef
   return entry === undefined ? undefined : { ok: true, version: entry.version, digest: entry.digest };
 }
 
-function isUnderWay({ waiting, job: work, unacknowledged: unconfirmed }: StoreState, request: Digest): boolean {
-  const purpose = work?.purpose;
-  const askers = [
+function isUnderWay({ waiting, job, unacknowledged }: StoreState, request: Digest): boolean {
+  const purpose = job?.purpose;
+  const requesters = [
     ...waiting.map(({ requester }) => requester),
     ...(purpose?.kind === 'commit' ? [purpose.requester] : []),
-    unconfirmed?.requester,
+    unacknowledged?.requester,
   ];
-  return askers.some((requester) => requester?.from === 'peer' && requester.request === request);
+  return requesters.some((requester) => requester?.from === 'peer' && requester.request === request);
 }

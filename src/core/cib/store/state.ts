@@ -2,13 +2,14 @@
  * The state, events and effects of the configuration store, which keeps the versions of the CIB on disk and equal on
  * both nodes.
  *
- * The store is a pure state machine that runs in the planner process; store.ts is its entry point. It handles one
- * commit at a time. A new version is written to the ring of files and then to cib.xml (one `WriteJob`), and only then
- * sent to the peer.
+ * The store is a pure state machine; store.ts is its entry point. It runs in the planner, the process that stores the
+ * CIB and runs the scheduler. It handles one commit at a time. A new version is written to the ring (the files of the
+ * last 64 versions) and then to cib.xml, as one `WriteJob`, and only then sent to the peer.
  *
- * While both nodes are members, one of them, the coordinator, creates all versions, and the other sends it proposals,
- * so the history is linear. Commits made during a partition are settled when the nodes meet again (divergence.ts).
- * While the coordinator cannot write to its disk, its peer creates the versions (unwritten.ts).
+ * While both nodes are members, one of them, the coordinator (Pacemaker's DC), creates all versions, and the other
+ * sends it proposals, so the history is linear. Commits made during a partition are settled when the nodes meet again:
+ * one side's version wins (divergence.ts). While the coordinator cannot write to its disk, its peer creates the
+ * versions (unwritten.ts).
  */
 import type { Problem, Result } from '../../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -58,10 +59,11 @@ export type StoreEvent =
   /** The result of a `replace` or `remove` effect. */
   | { readonly type: 'written'; readonly id: number; readonly result: Result<void> }
   /**
-   * The peer has joined, perhaps as a new incarnation, or has left. `isLocalCoordinator` is true if this node is the coordinator.
+   * The peer has joined, perhaps after a restart, or has left. `isLocalCoordinator` is true if this node is the
+   * coordinator.
    */
   | { readonly type: 'peer'; readonly isMember: boolean; readonly isLocalCoordinator: boolean }
-  /** This node's current precedence facts. */
+  /** The facts by which this node would win or lose a divergence: fencing, quorum and running resources. */
   | { readonly type: 'precedence'; readonly precedence: PrecedenceFacts }
   | { readonly type: 'message'; readonly message: StoreMessage }
   /** The result of a `read` effect. `bytes` is undefined if the file is missing or unreadable. */
@@ -121,6 +123,10 @@ export interface Write {
   readonly isRequired: boolean;
 }
 
+/**
+ * What a job writes: a new version (`commit`), the peer's version (`accept`), the peer's version again after a failed
+ * write (`catch-up`), the winner of a divergence (`settle`), or the current version over damaged files (`repair`).
+ */
 export type JobPurpose =
   | { readonly kind: 'commit'; requester: Requester | undefined; readonly answerByUs: Microseconds }
   | { readonly kind: 'accept' }
@@ -136,6 +142,7 @@ export interface WriteJob {
   /** Other versions to store with it, so that a user can go back to them. */
   readonly versionsToKeep: readonly LoadedVersion[];
   readonly writes: Write[];
+  /** The index of the write in progress. */
   at: number;
   /** The ID of the effect in progress. */
   id: number;
@@ -153,6 +160,10 @@ export interface Unwritten {
   readonly retryAtUs: Microseconds;
 }
 
+/**
+ * A version file that is being sent. `file` is the digest of the whole file, `digest` that of the version in it, and
+ * `base` the receiver's current version as far as the sender knows.
+ */
 export interface Outgoing {
   readonly file: Digest;
   readonly bytes: Uint8Array;
@@ -160,10 +171,12 @@ export interface Outgoing {
   readonly base: Digest;
 }
 
+/** A version file that is being received. `digest` and `base` are as in `Outgoing`. */
 export interface Incoming {
   readonly reassembly: Reassembly;
   readonly digest: Digest;
   base: Digest;
+  /** The number of requests that brought nothing: for missing parts, or for a copy once the file is complete. */
   asked: number;
   /** The number of the last part that has been requested. */
   windowEnd: number;
@@ -192,6 +205,7 @@ export interface Peer {
   isMember: boolean;
   /** Whether this node is the coordinator, which creates the versions while both nodes are members. */
   isLocalCoordinator: boolean;
+  /** The latest summary of the peer's version history, if one has arrived. */
   head: Head | undefined;
   /** The peer's last refusal to store a version. It is cleared when the peer accepts one. */
   refusal: Problem | undefined;
@@ -206,11 +220,13 @@ export interface StoreState {
   readonly files: StoredFiles;
   /** The number of versions above the current one that may have existed, in damaged files or failed writes. */
   skipped: number;
+  /** The contents of a cib.xml that was not a valid version file, until it has been saved as cib.xml.rejected. */
   rejected: Uint8Array | undefined;
   peer: Peer;
   /** The last version that the peer was known to have on disk. It is kept when the peer leaves. */
   lastAtPeer: Digest;
   currentPrecedence: PrecedenceFacts;
+  /** The highest values of `currentPrecedence` since the nodes last had the same version. */
   precedenceSinceSync: PrecedenceFacts;
   waiting: QueuedCommit[];
   job: WriteJob | undefined;
@@ -245,8 +261,10 @@ export interface StoreStep {
 export const commitTimeUs = 30 * usPerSecond;
 /** The time for which a written commit waits for the peer's acknowledgement. */
 export const acknowledgeTimeUs = 5 * usPerSecond;
+/** The maximum number of queued commits. */
 export const waitingMax = 8;
 export const outcomesMax = 32;
+/** The pause between the first `quickTries` attempts to synchronize. Later attempts use `slowRetryUs`. */
 export const quickRetryUs = 500 * usPerMs;
 export const slowRetryUs = 10 * usPerSecond;
 export const quickTries = 20;

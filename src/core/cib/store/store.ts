@@ -2,10 +2,15 @@
  * The entry point of the configuration store, the pure state machine that keeps the versions of the CIB on the disks of
  * both nodes.
  *
- * The caller (src/io/files/configuration-store.ts, in the planner) calls `createStore` with the files found at startup,
- * and then `stepStore` for each event. It must execute the effects in order, report the result of each write, deliver
- * the peer's messages, and send `tick` at the time that `dueUs` returns. state.ts defines the events and effects, and
+ * The caller (src/io/files/configuration-store.ts) calls `createStore` with the files found at startup, and then
+ * `stepStore` for each event. It must execute the effects in order, report the result of each write, deliver the peer's
+ * messages, and send `tick` at the time that `dueUs` returns. state.ts defines the events and effects, and
  * docs/internals/configuration-store.md the guarantees.
+ *
+ * The ring is the files of the last 64 versions, and a head is the summary of its history that a node sends. The
+ * coordinator (Pacemaker's DC) creates the versions, and the other node sends it proposals. A job writes one version to
+ * disk: a new one (`commit`), the peer's (`accept`), the peer's again after a failed write (`catch-up`), the winner
+ * after both nodes committed during a partition (`settle`), or the current one over damaged files (`repair`).
  */
 import { failure, type Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
@@ -70,11 +75,11 @@ export function stepStore(state: StoreState, event: StoreEvent, nowUs: Microseco
 
 /** Returns the time at which the next `tick` is due, or infinity if none is. */
 export function dueUs(state: StoreState): Microseconds {
-  const { peer, retryAtUs, unacknowledged: unconfirmed, unwritten, proposal, incoming, waiting, job } = state;
+  const { peer, retryAtUs, unacknowledged, unwritten, proposal, incoming, waiting, job } = state;
   return Math.min(
     job === undefined ? (unwritten?.retryAtUs ?? never) : never,
     peer.isMember ? retryAtUs : never,
-    unconfirmed?.answerByUs ?? never,
+    unacknowledged?.answerByUs ?? never,
     proposal?.answerByUs ?? never,
     proposal?.offerAtUs ?? never,
     job?.purpose.kind === 'commit' && job.purpose.requester !== undefined ? job.purpose.answerByUs : never,
@@ -148,6 +153,7 @@ function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind:
     // Acknowledge only a version that is in the ring. One that is merely known as an ancestor or a loser may have no
     // file here.
     if (fileOf(state.files, digest, isRingFile) !== undefined) return send(step, { kind: 'accepted', digest });
+    // This version is already active here, but writing it failed. Try again now.
     if (digest === state.unwritten?.version.entry.digest) return catchUpNow(step);
     if (base !== currentDigest(state)) return sendHead(step, true);
   }
@@ -158,7 +164,7 @@ function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind:
 
 function onTick(step: StoreStep): void {
   const { state, nowUs } = step;
-  const { unacknowledged: unconfirmed, proposal, job } = state;
+  const { unacknowledged, proposal, job } = state;
   if (job?.purpose.kind === 'commit' && nowUs >= job.purpose.answerByUs) {
     answer(step, job.purpose.requester, failure('configuration-outcome-unknown'));
     job.purpose.requester = undefined;
@@ -166,9 +172,9 @@ function onTick(step: StoreStep): void {
   for (const { requester } of state.waiting.filter(({ answerByUs }) => nowUs >= answerByUs))
     answer(step, requester, failure('configuration-not-in-sync'));
   state.waiting = state.waiting.filter(({ answerByUs }) => nowUs < answerByUs);
-  if (unconfirmed !== undefined && nowUs >= unconfirmed.answerByUs) {
+  if (unacknowledged !== undefined && nowUs >= unacknowledged.answerByUs) {
     state.unacknowledged = undefined;
-    const { requester, version, digest } = unconfirmed;
+    const { requester, version, digest } = unacknowledged;
     answer(step, requester, {
       ok: true,
       value: { version, digest, where: 'here', notice: localOnlyNotice('slow', '') },
@@ -195,8 +201,8 @@ function startNextJob(step: StoreStep): void {
   }
 }
 
-function isIdle({ job, unacknowledged: unconfirmed, proposal }: StoreState): boolean {
-  return job === undefined && unconfirmed === undefined && proposal === undefined;
+function isIdle({ job, unacknowledged, proposal }: StoreState): boolean {
+  return job === undefined && unacknowledged === undefined && proposal === undefined;
 }
 
 function onJobEnded(step: StoreStep, job: WriteJob, result: JobResult): void {
@@ -222,6 +228,7 @@ function onJobDone(step: StoreStep, { purpose, next }: WriteJob): void {
   endUnacknowledged(step, entry);
   if (purpose.kind === 'accept') return onAcceptDone(step, entry);
   if (purpose.kind === 'catch-up') return onCaughtUp(step);
+  // The new version's number is above any that damaged files or failed writes may have used.
   state.skipped = 0;
   if (purpose.kind === 'commit') onCommitDone(step, purpose, entry);
   synchronize(step, false);
@@ -237,6 +244,7 @@ function onCommitDone(
     state.unacknowledged = { requester, version, digest, answerByUs: nowUs + acknowledgeTimeUs };
     return;
   }
+  // `alone` is set if the peer was already absent when the version was made. Otherwise it left during the write.
   const notice = localOnlyNotice(alone === undefined ? 'gone' : 'alone', '');
   answer(step, requester, { ok: true, value: { version, digest, where: 'here', notice } });
 }
@@ -247,10 +255,10 @@ function onCommitDone(
  */
 function endUnacknowledged(step: StoreStep, { parent, settled }: VersionEntry): void {
   const { state } = step;
-  const { unacknowledged: unconfirmed } = state;
-  if (unconfirmed === undefined) return;
+  const { unacknowledged } = state;
+  if (unacknowledged === undefined) return;
   state.unacknowledged = undefined;
-  const { requester, version, digest } = unconfirmed;
+  const { requester, version, digest } = unacknowledged;
   if (parent === digest && settled === undefined)
     answer(step, requester, { ok: true, value: { version, digest, where: 'both' } });
   else if (settled?.lost === digest) answer(step, requester, failure('configuration-superseded', { digest }));

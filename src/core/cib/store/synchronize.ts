@@ -3,8 +3,8 @@
  *
  * The nodes exchange heads (summaries of their histories) when they meet and whenever they differ. The node that is
  * ahead offers its current version until the peer acknowledges it. It retries quickly at first and then every ten
- * seconds, so that a peer with a full disk is not flooded. If the histories have diverged, the coordinator requests the
- * peer's version for divergence.ts.
+ * seconds, so that a peer with a full disk is not flooded. If the histories have diverged (`apart`), the coordinator
+ * (Pacemaker's DC) requests the peer's version for divergence.ts.
  */
 import { headOf, mergePrecedence, relationTo } from './ancestry.ts';
 import { answer, localOnlyNotice } from './commit.ts';
@@ -73,11 +73,11 @@ export function sendHead(step: StoreStep, wantsAnswer: boolean): void {
 /** Handles the news that the peer has this version on disk. If it is the current version, the nodes are in sync. */
 export function onAccepted(step: StoreStep, digest: Digest): void {
   const { state } = step;
-  const { unacknowledged: unconfirmed, peer } = state;
+  const { unacknowledged, peer } = state;
   if (!peer.isMember) return;
-  if (unconfirmed?.digest === digest) {
+  if (unacknowledged?.digest === digest) {
     state.unacknowledged = undefined;
-    const { requester, version } = unconfirmed;
+    const { requester, version } = unacknowledged;
     answer(step, requester, { ok: true, value: { version, digest, where: 'both' } });
   }
   if (digest !== currentDigest(state)) return;
@@ -88,21 +88,24 @@ export function onAccepted(step: StoreStep, digest: Digest): void {
 
 export function onRefused(step: StoreStep, digest: Digest, code: string, reason: string): void {
   const { state } = step;
-  const { unacknowledged: unconfirmed, peer } = state;
+  const { unacknowledged, peer } = state;
   if (!peer.isMember || digest !== currentDigest(state)) return;
   if (peer.refusal === undefined) {
     peer.refusal = { code: 'configuration-peer-refuses', fields: { reason: `${code} ${reason}`.trim() } };
     step.effects.push({ type: 'report', problem: peer.refusal });
     synchronize(step, false);
   }
-  if (unconfirmed?.digest !== digest) return;
+  if (unacknowledged?.digest !== digest) return;
   state.unacknowledged = undefined;
-  const { requester, version } = unconfirmed;
+  const { requester, version } = unacknowledged;
   const notice = localOnlyNotice('refused', `${code} ${reason}`.trim());
   answer(step, requester, { ok: true, value: { version, digest, where: 'here', notice } });
 }
 
-/** Records this node's precedence facts. They accumulate only while the nodes are not in sync. */
+/**
+ * Records the facts by which this node would win or lose a divergence: whether it fenced the peer, had quorum, and how
+ * many resources it ran. They accumulate only while the nodes are not in sync.
+ */
 export function onPrecedenceFacts(step: StoreStep, { precedence }: StoreEvent & { readonly type: 'precedence' }): void {
   const { state } = step;
   state.currentPrecedence = precedence;
@@ -113,13 +116,13 @@ export function onPrecedenceFacts(step: StoreStep, { precedence }: StoreEvent & 
 
 function onPeerGone(step: StoreStep): void {
   const { state } = step;
-  const { unacknowledged: unconfirmed } = state;
+  const { unacknowledged } = state;
   state.precedenceSinceSync = mergePrecedence(state.precedenceSinceSync, state.currentPrecedence);
   state.retryAtUs = never;
   state.waiting = state.waiting.filter(({ requester }) => requester.from === 'here');
-  if (unconfirmed !== undefined) {
+  if (unacknowledged !== undefined) {
     state.unacknowledged = undefined;
-    const { requester, version, digest } = unconfirmed;
+    const { requester, version, digest } = unacknowledged;
     answer(step, requester, {
       ok: true,
       value: { version, digest, where: 'here', notice: localOnlyNotice('gone', '') },

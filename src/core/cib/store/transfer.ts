@@ -5,6 +5,10 @@
  * The sender offers a file and sends its first window of parts. The receiver requests the remaining windows one by one,
  * and requests lost parts again. It gives up if nothing more arrives. There is at most one transfer for each purpose
  * and direction, which bounds the memory that a peer can make this node use.
+ *
+ * The purposes are a new `version`, a `proposal` that the receiver should commit, and a `copy` that it asked for.
+ * `file` is the digest of the whole file, `digest` that of the version in it, and `base` the receiver's current version
+ * as far as the sender knows. A window is the `windowParts` parts that are sent for one request.
  */
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';

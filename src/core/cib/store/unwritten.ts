@@ -4,6 +4,8 @@
  * The peer has the version on disk, so this node uses it from memory; otherwise the nodes would have different
  * configurations, and no resource would start or move. Until the write succeeds, this node neither acknowledges the
  * version nor creates a version based on it. The write is retried with a growing delay, even after the peer has left.
+ *
+ * `versionsToKeep` are older versions that must be saved with it, such as the one to restore if it is not confirmed.
  */
 import type { Problem } from '../../base/result.ts';
 import type { LoadedVersion } from './load.ts';

@@ -36,8 +36,8 @@ export interface Settlement {
   readonly lost: Digest;
   readonly lostVersion: Version;
   /**
-   * The first precedence fact in which the sides differed. `leads` means that none did, so the coordinator's version
-   * won.
+   * The first precedence fact in which the sides differed. `leads` means that none did, so the version of the
+   * coordinator (Pacemaker's DC) won.
    */
   readonly reason: 'fenced' | 'quorum' | 'held' | 'leads';
 }
@@ -74,6 +74,7 @@ export interface VersionEntry {
   readonly request?: Digest;
   /** The node's precedence facts, if the commit was made while the peer was not a member. */
   readonly alone?: PrecedenceFacts;
+  /** Set if this version ends a divergence, in which both nodes had committed during a partition. */
   readonly settled?: Settlement;
   readonly trial?: PendingConfirmation;
   /** Set if this version confirms or reverts the commit that `trial` described in its parent. */

@@ -18,6 +18,10 @@ const reasonLength = 2000;
 const outcomeFieldsMax = 8;
 const purposes: readonly string[] = ['version', 'proposal', 'copy'] satisfies readonly Purpose[];
 
+/**
+ * In the fields, `file` is the digest of a whole version file, `digest` that of the version in it, `base` the
+ * receiver's current version, and `sum` the checksum of `data`. `t` is the message type, as in Heartbeat.
+ */
 export function toMessage(message: StoreMessage): Message {
   switch (message.kind) {
     case 'head':
@@ -115,7 +119,11 @@ function dataOf(message: Message): Uint8Array | undefined {
   return data !== undefined && data.length <= partBytes ? data : undefined;
 }
 
-/** Encodes a head. The chain is a space-separated list of `digest` or `digest:precedence`. */
+/**
+ * Encodes a head, the summary of a node's version history. `chain` is a space-separated list of the known versions,
+ * each as `digest`, or as `digest:precedence` if it was committed without the peer (`alone`). `apart` has the
+ * precedence facts since the nodes were last in sync.
+ */
 function headFields({ current, chain, apart }: Head): Readonly<Record<string, string>> {
   return {
     version: current === undefined ? '' : versionText(current.version),
@@ -148,7 +156,10 @@ function chainFrom(text: string): readonly ChainLink[] | undefined {
   return read.every((link) => link !== undefined) ? (read as ChainLink[]) : undefined;
 }
 
-/** Encodes precedence facts. `f1q0h3` means: fenced the peer, had no quorum, ran three resources. */
+/**
+ * Encodes precedence facts, which decide the winner if both nodes committed during a partition. `f1q0h3` means: fenced
+ * the peer, had no quorum, ran three resources.
+ */
 function precedenceText({ fenced, quorum, held }: PrecedenceFacts): string {
   return `f${fenced ? 1 : 0}q${quorum ? 1 : 0}h${held}`;
 }
@@ -158,6 +169,10 @@ function precedenceFrom(text: string): PrecedenceFacts | undefined {
   return match === null ? undefined : { fenced: match[1] === '1', quorum: match[2] === '1', held: Number(match[3]) };
 }
 
+/**
+ * Encodes the result of a commit that the peer proposed. A failure has a problem `code`, one field `fact-NAME` for each
+ * value in the problem's message, and the list of those names in `facts`.
+ */
 function outcomeFields(outcome: Outcome): Readonly<Record<string, string>> {
   if (outcome.ok) return { version: versionText(outcome.version), digest: outcome.digest };
   const facts = Object.entries(outcome.fields).slice(0, outcomeFieldsMax);

@@ -1,10 +1,10 @@
 /**
  * The part of the configuration store that writes one version to disk, as a job of several file writes.
  *
- * The job first writes any versions that must be kept, then the new file in the ring, and then cib.xml. Only after that
- * does the version become current, and no other job starts before. If the ring file cannot be written, it is removed
- * again, so that a refused commit does not reappear after a restart. If that fails too, the result is reported as
- * uncertain.
+ * The job first writes any versions that must be kept, then the new file in the ring (cib-00.xml to cib-63.xml, the
+ * recent versions), and then cib.xml. Only after that does the version become current, and no other job starts before.
+ * If the ring file cannot be written, it is removed again, so that a refused commit does not reappear after a restart.
+ * If that fails too, the result is reported as uncertain.
  */
 import type { Problem } from '../../base/result.ts';
 import {
@@ -112,6 +112,7 @@ function afterRequiredWriteFailed(
   problem: Problem,
 ): JobResult | undefined {
   const { state } = step;
+  // `unchanged` means that the write failed before it replaced the old file, so there is nothing to undo.
   if (problem.fields['unchanged'] === true) return { ok: false, problem, isUncertain: false };
   state.files.delete(write.name);
   if (!isRingFile(write.name)) return { ok: false, problem, isUncertain: false };
@@ -138,6 +139,7 @@ function recordWrite({ files }: StoreState, { name, bytes, entry }: Write): void
  * old version could win.
  */
 function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly string[] {
+  // `lastAtPeer` does not survive a restart, so also keep the newest version that was made with the peer present.
   const lastShared = entriesOf(state.files, isRingFile).find(({ alone }) => alone === undefined);
   const atPeer = [state.lastAtPeer, lastShared?.digest ?? ''];
   return [currentDigest(state), entry.digest, entry.trial?.before ?? '', ...atPeer];

@@ -75,6 +75,7 @@ function checkReference(
   if (target !== undefined && (allowed === undefined || allowed.kinds.includes(target.name))) return;
   const fields = { attribute, target: id, wanted: allowed?.description ?? 'an element' };
   if (target !== undefined) {
+    // `false`: Pacemaker's schema allows this, because it does not check the kind of the target.
     findings.error('cib-reference-to-other', reference, { ...fields, found: `<${target.name}>` }, false);
     return;
   }

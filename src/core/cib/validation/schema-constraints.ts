@@ -3,6 +3,9 @@
  *
  * It lists the attributes and children of location, colocation, order and ticket constraints, and of resource sets.
  * schema.ts explains the fields of an entry, and structure.ts validates a document against the table.
+ *
+ * A child is `[type, count]`, where `any` is zero or more and `some` one or more. In `exactlyOne`, each inner list is
+ * one alternative, and `<name>` is a child. `byReference` allows the element to be only an `id-ref`.
  */
 import type { ElementType, ValueType } from './schema.ts';
 import { roleType } from './schema-sections.ts';

@@ -3,6 +3,9 @@
  *
  * It lists the attributes and children of primitives, templates, groups, clones, operations and bundles. schema.ts
  * explains the fields of an entry, and structure.ts validates a document against the table.
+ *
+ * A child is `[type, count]`, where `any` is zero or more and `some` one or more. In `exactlyOne`, each inner list is
+ * one alternative, and `<name>` is a child. The type `nvset` is a set of nvpairs (schema-sections.ts).
  */
 import type { RawElement } from '../model.ts';
 import type { CustomViolation, ElementType } from './schema.ts';

@@ -3,6 +3,9 @@
  *
  * It covers the root and its sections, nodes, attribute sets, rules, the fencing topology, tags, ACLs and alerts.
  * schema.ts explains the fields of an entry, and structure.ts validates a document against the table.
+ *
+ * A child is `[type, count]`, where `any` is zero or more and `some` one or more. In `exactlyOne`, each inner list is
+ * one alternative. `byReference` allows the element to be only an `id-ref`, with the listed attributes.
  */
 import type { RawElement } from '../model.ts';
 import type { CustomViolation, ElementType, ValueType } from './schema.ts';

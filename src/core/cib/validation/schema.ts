@@ -23,6 +23,7 @@ export type ValueType =
   | { readonly choices: readonly string[] }
   | { readonly pattern: RegExp; readonly expected: string };
 
+/** How often a child may occur. `any` is zero or more times, and `some` at least once. */
 export type Count = 'any' | 'some' | 'one' | 'optional';
 
 /**

@@ -45,6 +45,7 @@ function scopeOf(set: RawElement | undefined, owner: RawElement | undefined): Op
       return 'group';
     case 'clone':
     case 'master':
+    // The scope `clone` includes the options of every resource, so it also fits the defaults.
     case 'rsc_defaults':
       return 'clone';
     case 'op':
@@ -63,17 +64,18 @@ function checkPair(element: RawElement, ancestors: readonly RawElement[], findin
   if (scope === undefined || name === undefined) return;
   const subject: FindingTarget = { element, owner: owner?.attributes['id'] };
   const option = optionNamed(scope, name);
-  const refused = isRejectedBySchema(scope, name, value);
+  const isAgainstSchema = isRejectedBySchema(scope, name, value);
   if (option === undefined) {
     // Agents store their own data in other property sets, so any name is valid there.
-    if (scope === 'cluster' && set?.attributes['id'] !== 'cib-bootstrap-options' && !refused) return;
+    if (scope === 'cluster' && set?.attributes['id'] !== 'cib-bootstrap-options' && !isAgainstSchema) return;
     const nearest = nearestWord(name, knownNames[scope]);
     const fields = { option: name, ...ownerIn(subject), ...(nearest === undefined ? {} : { nearest }) };
-    findings.warning('cib-option-unknown', { ...subject, attribute: 'name' }, fields, refused);
-  } else if (option.status === 'gone' || refused) {
+    findings.warning('cib-option-unknown', { ...subject, attribute: 'name' }, fields, isAgainstSchema);
+  } else if (option.status === 'gone' || isAgainstSchema) {
     const fields = { option: name, ...ownerIn(subject), meaning: option.description };
-    findings.warning('cib-option-gone', { ...subject, attribute: 'name' }, fields, refused);
+    findings.warning('cib-option-gone', { ...subject, attribute: 'name' }, fields, isAgainstSchema);
   } else if (value !== undefined && value !== '#default') {
+    // `#default` is not checked, because in Pacemaker it means that the option is not set.
     checkValue(option, value, { ...subject, attribute: 'value' }, name, findings);
   }
 }

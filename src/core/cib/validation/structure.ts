@@ -27,7 +27,7 @@ export interface IdUsage {
 /** @param versioned - if false, the attributes of `<cib>` itself are not checked. */
 export function checkStructure(root: RawElement, findings: Findings, versioned: boolean): IdUsage {
   const idUsage: IdUsage = { ids: [], references: [] };
-  const context: Context = { findings, survey: idUsage };
+  const context: Context = { findings, idUsage };
   if (versioned) visit(root, 'cib', undefined, context);
   else visitChildren(schema['cib']!, { element: root }, false, context);
   return idUsage;
@@ -35,12 +35,13 @@ export function checkStructure(root: RawElement, findings: Findings, versioned: 
 
 interface Context {
   readonly findings: Findings;
-  readonly survey: IdUsage;
+  readonly idUsage: IdUsage;
 }
 
 function visit(element: RawElement, typeName: string, owner: string | undefined, context: Context): void {
   const type = schema[typeName]!;
   const subject: FindingTarget = { element, owner };
+  // An element that is only an `id-ref` to another one needs none of the usual attributes and children.
   const reference = element.attributes['id-ref'] !== undefined && type.byReference !== undefined;
   checkAttributes(type, subject, reference, context);
   if (!reference) checkCombinations(type, subject, context.findings);
@@ -51,7 +52,7 @@ function checkAttributes(
   type: ElementType,
   subject: FindingTarget,
   reference: boolean,
-  { findings, survey: idUsage }: Context,
+  { findings, idUsage }: Context,
 ): void {
   const { element, owner } = subject;
   for (const attribute in element.attributes) {
@@ -170,6 +171,7 @@ function reportUnexpectedChild(
 ): void {
   const known = Object.keys(type.children ?? {});
   const expected = known.length === 0 ? 'nothing' : known.map((name) => `<${name}>`).join(', ');
+  // These are only warnings, because the element is kept. The final `true` records that Pacemaker would reject it.
   const code = allElementNames.has(child.name) ? 'cib-element-out-of-place' : 'cib-element-unknown';
   findings.warning(
     code,

@@ -163,6 +163,7 @@ function decodeChildren(
     if (slot.wrapper !== true) continue;
     wrappers |= 1 << slotIndex;
     if (slot.always === true) always += 1;
+    // The default order leaves out an empty wrapper, so record the order to have it written again.
     else if (isEmpty(child)) isDefaultOrder = false;
   }
   const order =

@@ -40,6 +40,7 @@ const tag = codec<Tag>('tag', {
   slots: [references('obj_ref', 'references')],
 });
 
+/** Returns the slot of one section. With `always`, a new document has the section even when it is empty. */
 function sectionSlot(name: string, slots: readonly Slot[], always = false): Slot {
   return wrapper(name, { attributes: {}, slots }, always);
 }

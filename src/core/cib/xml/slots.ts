@@ -117,6 +117,7 @@ export function wrapper(name: string, shape: Shape, always = false): Slot {
     always,
     initial: layout.initial,
     decodeChild(child, fields) {
+      // `decodeInto` puts the wrapper's unknown parts in `fields.rest`, so set the parent's own aside meanwhile.
       const outer = fields['rest'] as Rest | undefined;
       if (outer !== undefined) delete fields['rest'];
       decodeInto(fields, child, layout);
