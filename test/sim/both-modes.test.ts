@@ -30,7 +30,7 @@ const stories = [
   'host-crash',
   'joint-cold-start',
   'one-way-loss',
-  'own-pause',
+  'stall',
 ];
 
 /** All agents count as installed. */
