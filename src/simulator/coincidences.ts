@@ -1,7 +1,13 @@
 /**
- * Defines and counts the coverage points for coincidences in a simulation run: two faults at once, or a fault in the
- * middle of an operation. A batch of runs must reach each of them (`coverage.ts`). They are detected from the state of
- * the simulated world, not from the nodes' logs.
+ * Defines the coverage points (named counters) for coincidences in a simulation run: two faults at once, or a fault in
+ * the middle of an operation. A batch of runs must reach each of them (`coverage.ts`). They are detected from the state
+ * of the simulated world, mostly here; `world/world.ts` counts 'stopped by hand', and `faults/nodes.ts` the two kinds
+ * of pause.
+ *
+ * A machine is frozen while it is suspended as a whole. A node is `paused` after it has noticed that it did not run for
+ * longer than the deadtime, until it joins again. "Files" are the configuration files. The agent host is the separate
+ * process that runs resource agents and outlives the daemon. `world.truth` is what really runs, as opposed to what the
+ * daemons believe. `written` is a resource as the configuration spells it, and serves as its ID.
  */
 
 import { isHandingOver } from '../core/node/groups/handover-phase.ts';
@@ -126,7 +132,9 @@ export const coincidenceNames = [
   'split being settled',
   'restart in the middle of a split',
   'restart in the middle of a handover',
-  // what the transport refused
+  // Packets that the transport refused, by the name of its counter. `stale-generation` and `stale-incarnation` belong
+  // to an earlier run of a daemon, `generation-waiting` came while the sender's new run number was being written to
+  // disk, and `unheard` came from a peer that was not in contact.
   'refused: bad-mac',
   'refused: replay',
   'refused: duplicate',
@@ -148,7 +156,7 @@ export function countInjection(world: World, kind: FaultName, phase: Phase): voi
   if (bothAre(world, ({ frozen }) => frozen)) world.count('both machines frozen at once');
   if (world.machines[0].files !== world.machines[1].files) world.count('files differ between the nodes');
   if (world.machines[0].speed !== world.machines[1].speed) world.count('clocks at different speeds');
-  wires(world);
+  countLinkStates(world);
 }
 
 const cuts: ReadonlySet<string> = new Set(['cut', 'oneWay', 'oneLink']);
@@ -157,10 +165,10 @@ const cuts: ReadonlySet<string> = new Set(['cut', 'oneWay', 'oneLink']);
 export function countRepair(world: World, kind: FaultName): void {
   if (!cuts.has(kind)) return;
   if (phaseOf(world) === 'fencing') world.count('cut repaired in the middle of fencing');
-  const knows = ({ daemon }: Machine) => daemon?.engine.node.peer.presence !== 'up';
+  const hasLostPeer = ({ daemon }: Machine) => daemon?.engine.node.peer.presence !== 'up';
   if (kind === 'cut' && bothAre(world, ({ daemon }) => daemon?.engine.node.peer.presence === 'up'))
     world.count('cut too short to be noticed');
-  if (!world.machines.some(knows)) return;
+  if (!world.machines.some(hasLostPeer)) return;
   const [here, there] = world.machines;
   for (const { written } of world.truth.all(here.index))
     if (world.truth.find(there.index, written) !== undefined) world.count('cut repaired while both ran something');
@@ -168,12 +176,12 @@ export function countRepair(world: World, kind: FaultName): void {
     world.count('cut repaired in the middle of a start');
 }
 
-function wires({ network, setup, coverage: sometimes }: World): void {
+function countLinkStates({ network, setup, coverage }: World): void {
   const [out, back] = network.paths;
   const works = setup.links.map((_, link) => !out[link]!.cut && !back[link]!.cut);
-  if (works.length > 1 && works.filter((whole) => whole).length === 1) sometimes.count('only one of two links works');
+  if (works.length > 1 && works.filter((whole) => whole).length === 1) coverage.count('only one of two links works');
   const allCut = (direction: typeof out) => direction.every(({ cut }) => cut);
-  if (allCut(out) !== allCut(back)) sometimes.count('only one direction works');
+  if (allCut(out) !== allCut(back)) coverage.count('only one direction works');
 }
 
 /** Creates the observer that counts coverage points after every step that does more than send a keepalive. */
@@ -183,19 +191,20 @@ export function createCoincidenceObserver(): Checker {
     effect(world, daemon, effect) {
       if (effect.type !== 'log' || effect.message.code !== 'group-starting') return;
       const { evidence, group } = effect.message.fields;
+      // A takeover is a start that is justified by the peer's silence alone (`unprotected`) or by fencing.
       if (evidence !== 'unprotected' && evidence !== 'peerFenced') return;
-      takeover(world, daemon, String(group));
+      countTakeover(world, daemon, String(group));
       const lastUs = takenUs.get(String(group));
       if (lastUs !== undefined && world.nowUs - lastUs < 60_000_000) world.count('taken over twice within a minute');
       takenUs.set(String(group), world.nowUs);
     },
     stepped(world, daemon, event, effects) {
       if (!effects.some(({ type }) => type === 'log' || type === 'operation' || type === 'persist')) return;
-      stages(world);
-      failedStops(world, daemon);
+      countStages(world);
+      countFailedStops(world, daemon);
       if (daemon.engine.node.peer.notReceivingSinceUs !== undefined) world.count('peer does not receive our packets');
-      if (isSettling(daemon.engine.node)) world.count('split being settled');
-      if (event?.to === 'node' && event.event.type === 'boot') booted(world, daemon);
+      if (isResolvingSplit(daemon.engine.node)) world.count('split being settled');
+      if (event?.to === 'node' && event.event.type === 'boot') countBoot(world, daemon);
     },
   };
 }
@@ -213,7 +222,7 @@ export function countFinalCounters(world: World): void {
   }
 }
 
-function takeover(world: World, { machine, engine, bootedUs }: Daemon, group: string): void {
+function countTakeover(world: World, { machine, engine, bootedUs }: Daemon, group: string): void {
   const { node } = engine;
   if (machine.files !== machine.other.files) world.count('takeover with other files than the peer');
   if (machine.disk.faults.fails > 0) world.count('takeover while the own disk fails');
@@ -224,7 +233,7 @@ function takeover(world: World, { machine, engine, bootedUs }: Daemon, group: st
     world.count('takeover while a service of it is broken');
 }
 
-function stages(world: World): void {
+function countStages(world: World): void {
   const [first, second] = world.machines.map(({ daemon }) =>
     daemon === undefined ? undefined : stageOf(daemon.engine.node),
   );
@@ -241,19 +250,19 @@ function stages(world: World): void {
   }
 }
 
-function failedStops(world: World, { machine, engine }: Daemon): void {
+function countFailedStops(world: World, { machine, engine }: Daemon): void {
   if (!hasFailedStop(machine)) return;
   if (engine.node.peer.presence === 'silent') world.count('failed stop and silence');
   if (hasFailedStop(machine.other)) world.count('failed stop on both nodes');
 }
 
-function booted(world: World, { machine }: Daemon): void {
+function countBoot(world: World, { machine }: Daemon): void {
   const peer = machine.other.daemon;
   if (peer === undefined || world.nowUs < 1_000_000 || machine.boots === 0) return;
   const { node } = peer.engine;
   if (node.peer.presence === 'up') world.count('restarted before the peer noticed');
   if (machine.other.host?.isDoing('start') === true) world.count('restarted while the peer was starting');
-  if (isSettling(node)) world.count('restart in the middle of a split');
+  if (isResolvingSplit(node)) world.count('restart in the middle of a split');
   if (isHandingOver(node)) world.count('restart in the middle of a handover');
 }
 
@@ -261,7 +270,7 @@ function hasFailedStop({ daemon }: Machine): boolean {
   return daemon?.engine.node.groups.some((group) => ownershipOf(group) === 'stopFailed') === true;
 }
 
-function isSettling({ groups }: NodeState): boolean {
+function isResolvingSplit({ groups }: NodeState): boolean {
   return groups.some(({ disputedSinceUs }) => disputedSinceUs !== undefined);
 }
 

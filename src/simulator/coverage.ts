@@ -2,6 +2,13 @@
  * Lists and counts the simulator's coverage points: situations that runs should reach sometimes, such as a healed split
  * brain. A simulator that never reaches a situation proves nothing about it, so the standard batch of runs fails if a
  * counter stays at zero.
+ *
+ * The names are only labels: the code that detects a situation passes its name to `world.count`. The agent host is the
+ * separate process that runs resource agents; its guardian stops the resources if the daemon dies or hangs. An
+ * adversary is a simulated attacker on the network. `start: X` counts the starts whose evidence, the reason to believe
+ * that the peer does not run the group, was X; `unprotected` is a takeover without fencing. To offer a group is to let
+ * the peer start it, and to yield it is to stop it after a split brain. A restart in place stays on the same node, and
+ * "live" means by a reload while the group runs.
  */
 import { coincidenceNames } from './coincidences.ts';
 
@@ -167,6 +174,7 @@ export class CoverageCounters {
     for (const [name, count] of other.counts) this.counts.set(name, this.counts.get(name)! + count);
   }
 
+  /** Returns the points that no run has reached. */
   never(): CoveragePoint[] {
     return coveragePoints.filter((name) => this.counts.get(name) === 0);
   }

@@ -1,6 +1,9 @@
 /**
  * Measures for how long any resource really ran on both nodes during a simulation run, whether or not the invariants
  * allow it. `pairbeat prove` reports this time. The observer never reports a violation.
+ *
+ * `world.truth` is what really runs, as opposed to what the daemons believe. `written` is a resource as the
+ * configuration spells it, and serves as its ID. Clone instances (`isShared`) may run on both nodes and do not count.
  */
 
 /** The total time for which at least one resource ran on both nodes. */
@@ -30,7 +33,9 @@ export class DoubleRunning {
       this.#since = undefined;
     },
   };
+  /** The resources that run on both nodes now. */
   readonly #now = new Set<string>();
+  /** The beginning of the current overlap, if there is one. */
   #since: { readonly us: number; readonly onFalseConfirmation: boolean } | undefined;
   #total: Overlap = { us: 0, onFalseConfirmationUs: 0 };
 

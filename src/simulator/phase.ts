@@ -1,7 +1,7 @@
 /**
  * Determines the phase of a simulated pair: idle, starting, stopping, fencing, handing over or joining. A fault can
  * wait for a phase, and the coverage matrix counts faults by phase. The phase is read from the state of the daemons and
- * agent hosts, not from their logs.
+ * agent hosts (the processes that run resource agents), not from their logs.
  */
 import { isHandingOver } from '../core/node/groups/handover-phase.ts';
 import { type NodeState, stageOf } from '../core/node/state.ts';
@@ -33,6 +33,7 @@ export function isIn(world: World, phase: Phase): boolean {
 function isMoving(node: NodeState): boolean {
   const tasks = node.crm?.plan?.tasks;
   if (tasks === undefined || node.peer.presence !== 'up') return isHandingOver(node);
+  // `migrate` and `arrive` are the two halves of a live migration: `migrate_to` and `migrate_from`.
   const leaving = tasks.filter(({ task }) => task === 'stop' || task === 'migrate');
   return tasks.some(
     ({ task, resource, node: to }) =>
@@ -50,7 +51,10 @@ function isDoing({ host }: Machine, action: 'start' | 'stop'): boolean {
   return host?.isDoing(action) === true;
 }
 
-/** Returns whether the daemon has booted or resumed from a stall, and is not a member yet. */
+/**
+ * Returns whether the daemon has booted or resumed from a stall (`paused`: it did not run for longer than the
+ * deadtime), and is not a member yet.
+ */
 function isJoining({ daemon }: Machine): boolean {
   if (daemon === undefined) return false;
   const stage = stageOf(daemon.engine.node);

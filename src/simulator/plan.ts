@@ -93,10 +93,14 @@ export function writtenPlan(plan: Plan): string {
   );
   const head = JSON.stringify({ ...rest, setup: Object.fromEntries(different) });
   const list = faults.map((fault) => `  ${JSON.stringify(fault)}`).join(',\n');
+  // Reopen the JSON object by dropping its closing brace, and append the faults.
   return `${head.slice(0, -1)},\n"faults":[\n${list}\n]}\n`;
 }
 
-/** Formats a plan for people: one line for the pair and one for each fault. */
+/**
+ * Formats a plan for people: one line for the pair and one for each fault. A group appears as `KEY@OWNER(...)`, with
+ * the first letter of each resource's type.
+ */
 export function describePlan({ seed, setup, faultsForMs, faults, boot, theme }: Plan): string[] {
   const groups = setup.groups
     .map((group) => `${group.key}@${group.owner}(${group.resources.map((resource) => resource.type[0]).join('')})`)

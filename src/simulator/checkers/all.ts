@@ -1,6 +1,8 @@
 /**
  * Creates the checkers of one simulation run. A checker watches the simulated pair and reports a violation of one
- * invariant (docs/internals/invariants.md). Checkers keep state, so every run needs new ones.
+ * invariant (docs/internals/invariants.md). Three entries differ: the reference and ping-node checkers verify decisions
+ * independently of the node's logic, and the coverage observer only counts events. Checkers keep state, so every run
+ * needs new ones.
  */
 
 import type { Checker } from './checker.ts';

@@ -1,6 +1,10 @@
 /**
  * Defines the interface of the simulator's checkers, each of which watches one invariant, such as "no resource runs on
  * both nodes". The checkers are the other files of this folder, and `all.ts` lists them.
+ *
+ * The core is the daemon's pure logic. In one step it takes an event and returns effects, such as "start this resource"
+ * or "log this". The agent host is the separate process that runs resource agents; its guardian stops the resources if
+ * the daemon dies or hangs.
  */
 
 /**
@@ -18,9 +22,11 @@ export interface Checker {
   effect?(world: World, daemon: Daemon, effect: EngineEffect): void;
   /** Called after a step of the core and all its effects. `event` is `undefined` for a timer step. */
   stepped?(world: World, daemon: Daemon, event: EngineEvent | undefined, effects: readonly EngineEffect[]): void;
+  /** Called when a resource really starts on the machine with index `node` (0 or 1), whatever the daemons believe. */
   started?(world: World, node: number, instance: Instance): void;
   /** Called when a daemon or a guardian sends the agent host a stop, or an address to release. */
   stopOrdered?(world: World, machine: Machine, group: string): void;
+  /** Called when a resource really stops, also through a crash or a power loss. */
   stopped?(world: World, node: number, instance: Instance): void;
 }
 

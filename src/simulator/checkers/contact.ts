@@ -1,6 +1,12 @@
 /**
  * Predicates that tell the simulator's checkers whether the two simulated nodes are in contact, according to their own
  * state. Many invariants, such as the end of a split brain, apply only while they are.
+ *
+ * A daemon has two views of its peer: `transport.peer.heard` (keepalives arrive) and `node.peer.presence` (the
+ * membership rules have learnt that). An incarnation is one run of a daemon, until it exits or stalls; its generation
+ * is its increasing number. A report is the list of group states that a node sends in every keepalive. It is `fresh` if
+ * the peer wrote it for our current incarnation. `notReceivingSinceUs` is set while the peer says that it does not
+ * receive our packets.
  */
 import { stageOf } from '../../core/node/state.ts';
 import type { World } from '../world/world.ts';
@@ -37,7 +43,7 @@ export function isOneInContact(world: World): boolean {
   });
 }
 
-/** Returns whether the nodes are in contact and both are members. */
+/** Returns whether the nodes are in contact and both are members, that is, neither is joining, stalled or leaving. */
 export function areBothMembers(world: World): boolean {
   return (
     areInContact(world) &&

@@ -1,10 +1,12 @@
 /**
  * Counts coverage points during a simulation run: notable events, such as a healed split brain or a failed handover,
- * that a batch of runs must reach at least once (`../sometimes.ts`). It uses the checker interface but never reports a
+ * that a batch of runs must reach at least once (`../coverage.ts`). It uses the checker interface but never reports a
  * violation.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. A restart in place is the restart of a failed resource on the same node. To offer a group is to
+ * report a state that lets the peer start it.
  */
-
-/** The coverage point that each log message counts. */
 
 import type { Problem } from '../../core/base/result.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
@@ -14,6 +16,7 @@ import type { Machine } from '../world/machine.ts';
 import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 
+/** The coverage point that each log message counts. */
 const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
   'group-adopted': 'daemon restarted, group adopted',
   'split-found': 'split found',
@@ -43,6 +46,7 @@ const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
   'unmanage-over': 'unmanaged group stopped',
 };
 
+/** Returns whether the two daemons run different releases, each of which has its own `core` (its pure logic). */
 const runTwoReleases = ({ daemon, other }: Machine): boolean =>
   other.daemon !== undefined && other.daemon.core !== daemon?.core;
 
@@ -57,9 +61,12 @@ export function createCoverageObserver(): Checker {
       if (effect.type === 'operation') {
         const { state, group } = { state: engine.node, group: effect.operation.group };
         const value = state.groups.find(({ configuration }) => configuration.key === group)?.snapshot.value;
+        // `heldHere` justifies a start inside a group that this node already holds, as when a reload adds a resource.
         if (effect.evidence?.kind === 'heldHere') world.count('resource added live');
+        // A group is `trimming` while it stops some of its resources and keeps the others running.
         if (value === 'trimming' && effect.operation.action === 'stop') world.count('resource stopped live');
       }
+      // `ownDeadtime` announces the deadtime that the peer now applies to this node.
       if (effect.type === 'ownDeadtime' && effect.deadtimeMs > world.setup.deadtimeMs)
         world.count('longer deadtime acknowledged');
       if (effect.type !== 'log') return;
@@ -70,6 +77,7 @@ export function createCoverageObserver(): Checker {
       if (code === 'group-start-failed' && restarted?.restartedFrom !== undefined)
         world.count('restart in place failed');
       if (code === 'handover-asked' && fields['reason'] === 'failback') world.count('failback');
+      // This node gave up a group that ran on both nodes, and the peer reaches more ping nodes.
       if (code === 'split-yielded' && betterReach(engine.node) === 'theirs') world.count('split decided by ping nodes');
       if (code === 'handover-failed' && fields['problem'] === 'peer-asked-first')
         world.count('crossing standby requests');
@@ -77,6 +85,8 @@ export function createCoverageObserver(): Checker {
         const blocked = engine.node.groups.some((group) => statementOf(engine.node, group)?.ownership === 'stopFailed');
         if (blocked) world.count('failed stop blocked a takeover');
       }
+      // A takeover without fencing (`unprotected`) from a peer whose daemon is dead and whose guardian has `acted`,
+      // that is, begun to stop everything.
       const { daemon, host, powered } = machine.other;
       if (
         code === 'group-starting' &&
@@ -106,6 +116,7 @@ export function createCoverageObserver(): Checker {
       for (const group of node.groups) {
         const ownership = ownershipOf(group);
         if (group.monitor.restartedFrom !== undefined && !group.monitor.watching) {
+          // The whole group is being stopped before its restart in place has finished.
           if (ownership === 'stopping') world.count('restart in place overtaken');
         }
         if (ownership === 'startFailed') {
@@ -116,6 +127,7 @@ export function createCoverageObserver(): Checker {
         if (ownership === 'unknown') world.count('unknown after lost operation');
         if (ownership === 'stopped' && group.withdrawnAtVersion > 0) {
           world.count('offer withdrawn');
+          // The peer has not yet acknowledged the version of our report that withdrew the offer.
           if ((node.peer.report?.ack ?? 0) < group.withdrawnAtVersion && !isHeld(ownership))
             world.count('withdrawal not yet acknowledged');
         }

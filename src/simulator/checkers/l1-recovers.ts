@@ -2,6 +2,9 @@
  * Checks the liveness invariants L1 (recovery) and L2 (agreement) at the end of a simulation run. Once all faults are
  * repaired, both nodes must agree, and every group must run completely on exactly one node within a time bound. Groups
  * that need an operator, for example after a failed stop, can be exempted.
+ *
+ * `world.truth` is what really runs, as opposed to what the daemons believe. `written` is a resource as the
+ * configuration spells it, and serves as its ID.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -34,6 +37,7 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
       problems.push(`${key}: not known on both nodes`);
       continue;
     }
+    // `leftOut` lists resources that a reload added but that failed to start. They wait for a cleanup.
     if (exceptFailed && known.some((group) => group!.leftOut.length > 0)) continue;
     if (exceptFailed && resources.some(({ written }) => hasFailedStopElsewhere(world, key, written))) continue;
     const states = world.machines.map((machine) =>
@@ -47,11 +51,13 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
     const running = [first, second].map(
       ({ index }) => resources.filter(({ written }) => world.truth.find(index, written) !== undefined).length,
     );
+    // A shared group is a clone instance, which must run on both nodes.
     if (configuration.isShared === true) {
       if (running.some((count) => count < resources.length) || states.some((ownership) => ownership !== 'running'))
         problems.push(`${key}: does not run on both nodes (${states.join(' ')})`);
       continue;
     }
+    // The index of the node that runs all resources while the other runs none, or -1.
     const owner =
       running[0] === resources.length && running[1] === 0
         ? 0
@@ -100,6 +106,7 @@ function leftovers(world: World, exceptFailed: boolean): string[] {
   );
 }
 
+/** Returns whether each node has received the other's state of the group: running on the owner, not held elsewhere. */
 function haveReported(world: World, key: string, owner: number): boolean {
   return world.machines.every((machine) => {
     const { node } = machine.daemon!.engine;

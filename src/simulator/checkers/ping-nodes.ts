@@ -1,6 +1,9 @@
 /**
  * A simulator checker for ping nodes and ipfail. A node may declare a ping node dead only if it was really cut off from
  * it, or frozen, shortly before. It may hand over through ipfail only if the peer reaches more ping nodes.
+ *
+ * A frozen machine is suspended as a whole, like a paused virtual machine. Violations carry the label `outside`, the
+ * simulator's word for the network that leads to the ping nodes.
  */
 import { usPerMs } from '../../core/base/types.ts';
 import type { World } from '../world/world.ts';

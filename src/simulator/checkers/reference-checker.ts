@@ -1,6 +1,9 @@
 /**
  * Connects the reference model (`reference-model.ts`) to a simulation run as a checker. The model verifies the evidence
  * of every start independently of the node's own logic.
+ *
+ * Evidence is the reason for which a node believes that its peer does not run a group. The model is shown each effect
+ * of a daemon (`does`) and each packet that it sends (`sends`).
  */
 
 /** The fraction of runs that use the model. It parses every packet a second time, which is slow. */
@@ -12,6 +15,7 @@ import { ReferenceModel } from './reference-model.ts';
 
 const share = 0.2;
 
+/** Decides from the seed alone whether a run uses the model. 'second opinion' only names the random stream. */
 export function usesReferenceModel(seed: number): boolean {
   return new Draw(seed, 'second opinion').chance(share);
 }
@@ -22,6 +26,7 @@ export function createReferenceChecker(): Checker {
     stepped: (world, daemon, _event, effects) => {
       const model = modelOf(world, daemon);
       if (model === undefined) return;
+      // Every link carries the same packets, so the first one is enough.
       const [link] = world.setup.links;
       for (const effect of effects) if (effect.type === 'transmit' && effect.link === link) model.sends(effect.bytes);
     },

@@ -12,6 +12,12 @@
  * - `peerFenced`: a device confirmed a request of this node, and no newer incarnation was accepted since.
  * - `operator`: an operator sent this daemon a cleanup or a confirmation.
  * - `unprotected`: there are no fence devices, and the peer's deadtime has expired.
+ *
+ * `heldHere` (the group already runs here) and `shared` (a clone instance) need no proof. An incarnation is one run of
+ * a daemon, until it exits or stalls; its generation is its increasing number. A report is the list of group states
+ * that a node sends in every keepalive. A group is offered if its reported state lets the peer start it. The guardian
+ * is the part of the agent host (the process that runs resource agents) that stops the resources if the daemon dies or
+ * hangs.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -30,6 +36,7 @@ import { WholePackets } from './whole-packets.ts';
 type Confirmed = Extract<StartEvidence, { kind: 'peerConfirmedStopped' }>;
 type Start = Extract<EngineEffect, { type: 'operation' }>;
 
+/** The time for which a keepalive keeps the peer alive: until its arrival plus the deadtime that it announces. */
 interface Lease {
   readonly deadtimeMs: number;
   readonly generation: number;
@@ -55,13 +62,17 @@ export class ReferenceModel {
    */
   readonly #withdrawnAt = new Map<string, number>();
   readonly #packets = new WholePackets();
+  /** The highest version of a report that this node has sent. */
   #highestSent = 0;
   #lease: Lease | undefined;
   /** The newest keepalive of a generation that is not yet on disk. The node accepts it when the write finishes. */
   #held: Pick<Lease, 'generation' | 'sequence'> | undefined;
+  /** The highest generation of the peer from which this node has accepted a packet. */
   #highestAccepted = 0;
+  /** This node's own generation. */
   #generation: number;
   #hasOperatorConfirmed = false;
+  /** The numbers of this node's fence attempts. */
   #requests = new Set<number>();
   /** Whether either node has fence devices, according to the peer's last keepalive or the stored record. */
   #pairIsFenced = false;
@@ -182,11 +193,17 @@ export class ReferenceModel {
    * incarnation can clear it.
    */
   #readRule({ message }: VerifiedPacket, isForUs: boolean): void {
+    // `pbprot` says what the sender does if we fall silent: `silence` (it takes over) or `proof STATE` (it needs
+    // fencing, and its devices are in that state).
     const reported = textOf(message, 'pbprot') ?? 'silence';
     if (reported !== 'silence' && !reported.startsWith('proof unconfigured')) this.#pairIsFenced = true;
     else if (isForUs && this.#daemon.engine.node.options.fencing === undefined) this.#pairIsFenced = false;
   }
 
+  /**
+   * Keeps the newest report of a guardian. `pbnum` numbers the reports, and `pbhold` lists what may still run:
+   * `p:GROUP` (still stopping), `f:GROUP` (the stop failed) or `p:*` (anything).
+   */
   #recordGuardianReport({ generation, message }: VerifiedPacket): void {
     const number = Number.parseInt(textOf(message, 'pbnum') ?? '', 16);
     if (number > (this.#guardians.get(generation)?.number ?? 0))
@@ -215,6 +232,7 @@ export class ReferenceModel {
     if (isHeld(statement.ownership)) return `the report shows ${statement.ownership}`;
     const ours = this.#daemon.engine.node.groups.find(({ configuration }) => configuration.key === group)!;
     const owner = effectiveOwner(ours.configuration.owner, statement.owner);
+    // `found` means that the group was found running here, so this node need not be its preferred owner.
     if (found !== true && owner !== this.#daemon.machine.name && !isOffered(statement.ownership))
       return 'it is neither ours nor offered';
     const withdrawnAt = this.#withdrawnAt.get(group);
@@ -253,6 +271,10 @@ export class ReferenceModel {
     return this.#packets.read(this.#daemon.engine.transport, bytes);
   }
 
+  /**
+   * Returns whether the sender has accepted our current generation. A keepalive from a sender that has accepted none
+   * yet (0) also counts.
+   */
   #isMeantForUs({ forPairbeat, type }: VerifiedPacket): boolean {
     if (forPairbeat?.acceptedGeneration === this.#generation) return true;
     return type === 'status' && forPairbeat?.acceptedGeneration === 0;
@@ -283,6 +305,7 @@ export class ReferenceModel {
   }
 }
 
+/** Returns the sender's deadtime in milliseconds, from Heartbeat's hexadecimal `dt` field. */
 function deadtimeOf({ message }: VerifiedPacket): number {
   return Number.parseInt(textOf(message, 'dt') ?? '0', 16);
 }

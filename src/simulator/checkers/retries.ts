@@ -16,11 +16,13 @@ const failuresPerSecondMax = 4;
 export function createRetryChecker(): Checker {
   const inFlight = new WeakMap<Daemon, Map<number, Operation>>();
   const failedAtUs = new Map<string, readonly number[]>();
+  /** The resources whose last `migrate_to` failed, so that they may still run on the source node. */
   const hasNotLeft = new Set<string>();
   return {
     effect(world, daemon, effect) {
       if (effect.type !== 'operation') return;
       const { id, action, group } = effect.operation;
+      // Status checks and announcements of an address (gratuitous ARP) repeat by design.
       if (action === 'status' || action === 'announce') return;
       inFlight.set(daemon, (inFlight.get(daemon) ?? new Map()).set(id, effect.operation));
       if (action === 'migrate_to') hasNotLeft.delete(group);

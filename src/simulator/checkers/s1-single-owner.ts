@@ -8,6 +8,11 @@
  *
  * One rule holds even without fencing. If only the daemon died, its guardian must release the addresses before the peer
  * starts them, and must keep reporting the resources that it is still stopping.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. `world.truth` is what really runs, as opposed to what the daemons believe. `written` is a
+ * resource as the configuration spells it, and serves as its ID. A false confirmation is a fence device or an operator
+ * that calls a running node off.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -44,7 +49,7 @@ export function createSingleOwnerChecker(): Checker {
         world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
       );
       overlapSinceUs.set(name, world.nowUs);
-      guardianWasInTime(world, node, instance, other);
+      checkGuardianWasInTime(world, node, instance, other);
     },
     stopped(world, node, instance) {
       const name = instance.written;
@@ -56,7 +61,7 @@ export function createSingleOwnerChecker(): Checker {
       if (!isOneInContact(world)) contactSinceUs = undefined;
       else contactSinceUs ??= world.nowUs;
       if (overlapSinceUs.size > 0 && contactSinceUs !== undefined)
-        overlapsEnd(world, daemon, overlapSinceUs, contactSinceUs);
+        checkOverlapsEnd(world, daemon, overlapSinceUs, contactSinceUs);
     },
   };
 }
@@ -103,7 +108,8 @@ function clearUnprotectedFlags(world: World): void {
   }
 }
 
-function overlapsEnd(world: World, { machine }: Daemon, since: Map<string, number>, contactSinceUs: number): void {
+/** Reports each overlap that has lasted longer, since contact returned, than detection and the stops can take. */
+function checkOverlapsEnd(world: World, { machine }: Daemon, since: Map<string, number>, contactSinceUs: number): void {
   const { setup } = world;
   const stopsMs =
     2 *
@@ -150,9 +156,10 @@ function hasFailedStop(world: World, name: string): boolean {
  * Checks the guardian's guarantee. It applies if the peer's daemon is dead, its guardian works, and this node received
  * its last keepalive.
  */
-function guardianWasInTime(world: World, node: number, instance: Instance, other: Instance): void {
+function checkGuardianWasInTime(world: World, node: number, instance: Instance, other: Instance): void {
   const there = world.machines[1 - node]!;
   const here = world.machines[node]!;
+  // `lastBeatUs` is the time of that machine's last keepalive. A machine that was frozen since then could not act.
   if (there.daemon !== undefined || !there.powered || there.frozen || there.thawedUs > (there.lastBeatUs ?? 0)) return;
   if (
     there.host === undefined ||
@@ -166,11 +173,14 @@ function guardianWasInTime(world: World, node: number, instance: Instance, other
   const peer = here.daemon?.engine.transport.peer;
   if (peer === undefined || here.clockOf(there.lastBeatUs) > peer.lastStatusUs) return;
   if (!other.isAddress) {
+    // Only addresses must be gone in time. For a slower resource the guardian must still be sending reports, provided
+    // that it knows of a peer that reads them (`incarnationWithListener`).
     const isReporting = world.nowUs - there.host.reportedUs <= there.worldUsFor(reportIntervalUs);
     if (!isReporting && there.host.incarnationWithListener !== undefined)
       world.violate('S1', `guardian silent: the peer started ${instance.written} without a report that it still runs`);
     return;
   }
+  // An injected fault of the agents excuses a late release.
   if (there.agents.faults.stopFails > 0 || there.agents.faults.slow > 0 || there.agents.broken.size > 0) return;
   if (there.host.inventory.get(other.written)?.state === 'stop-failed') return;
   world.violate(

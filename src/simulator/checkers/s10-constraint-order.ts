@@ -2,6 +2,9 @@
  * The simulator's checker for S10 (order) between resources in crm mode. A resource that is ordered after another may
  * start only where that one runs, and must stop before it. An urgent release of addresses is exempt, because S1 (single
  * owner) takes precedence.
+ *
+ * In crm mode, each `group` of the daemon is a single resource. `world.truth` is what really runs, as opposed to what
+ * the daemons believe.
  */
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import { stageOf } from '../../core/node/state.ts';
@@ -15,6 +18,8 @@ export function createConstraintOrderChecker(): Checker {
       const { machine } = daemon;
       const { action, group } = effect.operation;
       const orders = machine.files.orders ?? [];
+      // Order cannot be kept if the agent host (the process that runs the agents) is dead, or has `acted`: stopped
+      // everything by itself because the daemon died or hung.
       if (machine.host?.alive !== true || machine.host.acted) return;
       // Starting a running resource only adopts it, and stopping a stopped one changes nothing, so order does not
       // matter for these.
@@ -48,6 +53,8 @@ function isToStop(daemon: Daemon, key: string, base: string): boolean {
 /** Returns whether the stop is part of a planned shutdown, rather than the resolution of a split brain. */
 function isLeavingInOrder({ engine: { node } }: Daemon, key: string): boolean {
   if (stageOf(node) !== 'leaving') return false;
+  // The stop is in this node's own transition (`begun` holds task indexes), or the peer runs the transition and asks
+  // for it.
   const plan = node.crm?.plan;
   const planned = [...(plan?.begun ?? [])].map((at) => plan!.tasks[at]!);
   return (

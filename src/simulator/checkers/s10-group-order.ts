@@ -3,6 +3,11 @@
  * the group, and may stop only after those behind it, whatever interrupts the sequence. The checker compares the
  * daemon's operations with the agent host's inventory. An urgent release of addresses is exempt, because S1 (single
  * owner) takes precedence.
+ *
+ * The agent host is the separate process that runs resource agents; its guardian stops the resources if the daemon dies
+ * or hangs. The inventory is the agent host's list of the resources that it has started. `host.acted` means that the
+ * guardian has stopped everything and the daemon does not know it yet. `written` is a resource as the configuration
+ * spells it, and serves as its ID.
  */
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';

@@ -2,6 +2,10 @@
  * The simulator's checker for S10 (order) in promotable clones. Only a running instance may be promoted, and a promoted
  * instance must be demoted before it is stopped. An instance that dies, or whose stop is killed, loses its role without
  * a demotion.
+ *
+ * The daemon models the Promoted role as a group of its own: its key is the instance's key plus `promotedSuffix`, and
+ * `roleOf` names the instance. Starting that group promotes, and stopping it demotes. `world.truth` is what really
+ * runs, as opposed to what the daemons believe.
  */
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Checker } from './checker.ts';

@@ -3,6 +3,9 @@
  * predecessor wrote, or the content that it was writing when it died. It must never read an older version, a mixture or
  * nothing. The checker also verifies that a generation number is never used twice (S16, no replay). Each simulated disk
  * has one instance and reports every read and write to it.
+ *
+ * A generation is the increasing number of a daemon's run. It is stored in both identity files. Every other file keeps
+ * its last content in `NAME.previous`, which is read if the current copy is corrupted.
  */
 
 /** The contents that one file may legitimately have. */

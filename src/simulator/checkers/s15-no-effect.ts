@@ -8,11 +8,15 @@
 import type { Daemon } from '../world/daemon.ts';
 import { WholePackets } from './whole-packets.ts';
 
-/** Wraps the step in which the daemon processes a forged datagram, and checks that it has no effect. */
+/**
+ * Wraps the step in which the daemon processes a forged datagram, and checks that it has no effect. `take` runs that
+ * step.
+ */
 export function expectNoEffect(daemon: Daemon, take: () => void): void {
   const { machine, engine } = daemon;
   const { transport } = engine;
-  // Any packet makes a stalled daemon notice its stall, which has effects of its own.
+  // Any packet makes a stalled daemon (one that did not run for longer than its deadtime) notice its stall, which has
+  // effects of its own.
   const hasStalled = machine.clock() - transport.lastKeepaliveUs > transport.ownDeadtime.deadtimeMs * 1000;
   const before = fingerprint(daemon);
   const seen: string[] = [];
@@ -27,6 +31,7 @@ export function expectNoEffect(daemon: Daemon, take: () => void): void {
   if (after !== before) machine.world.violate('S15', `${machine.name}: a forged packet changes ${before} to ${after}`);
 }
 
+/** Serializes the parts of the daemon's state that a valid packet could change, for a comparison before and after. */
 function fingerprint({ engine: { transport, node } }: Daemon): string {
   const { peer } = transport;
   return JSON.stringify([
@@ -61,6 +66,7 @@ export class ReplayChecker {
     if ((counters.accepted ?? 0) === before || packet === undefined) return;
     const name = `${packet.uuid} ${packet.generation} ${packet.sequence}`;
     const { world, disk, name: node } = daemon.machine;
+    // A machine that lost its record of the peer's generation (run number) to a disk fault cannot recognize a replay.
     if (this.#seen.has(name) && !disk.hasForgottenPeer)
       world.violate(
         'S16',

@@ -12,6 +12,7 @@ export function createGenerationChecker(): Checker {
       const { peer } = engine.transport;
       if (peer === undefined || peer.heard === 'never') return;
       const node = machine.index;
+      // A corrupted or restored disk has lost the stored generation of the peer, which excuses accepting an older one.
       if (machine.disk.takeForgotPeer()) {
         world.count('older peer generation after bit rot');
         highest[node] = 0;

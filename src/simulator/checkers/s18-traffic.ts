@@ -11,13 +11,20 @@ import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { WholePackets } from './whole-packets.ts';
 
-/** The limits are repeated here on purpose, so that a change of the transport's limits is noticed. */
+/**
+ * The MTU minus the IPv6 and UDP headers. The limits are repeated here on purpose, so that a change of the transport's
+ * limits is noticed.
+ */
 const datagramBytesMax = 1280 - 40 - 8;
 const windowUs = 2 * usPerSecond;
-/** The bursts of all four send budgets, plus two seconds of their rates. */
+/**
+ * The transport limits four classes of messages with a token bucket (a budget) each. This is the sum of their bursts,
+ * plus two seconds of their rates.
+ */
 const budgetedPerWindow = 850 + 2 * 500;
 /** No simulated configuration needs the whole budget for this long, so longer means a message storm. */
 const stormUs = 3 * usPerSecond;
+/** Requests to retransmit one message must be 50 ms apart, and 100 ms after this many of them. */
 const quickRequests = 10;
 const requestsMax = 40;
 
@@ -27,7 +34,10 @@ interface Traffic {
   /** The shortest keepalive interval that was active in this window. */
   keepaliveMs: number;
   requestsSeen: number;
-  /** The retransmission requests, by both generations and the sequence number of the missing message. */
+  /**
+   * The retransmission requests, by both generations (the run numbers of the two daemons) and the sequence number of
+   * the missing message.
+   */
   readonly requests: Map<string, { readonly count: number; readonly lastUs: number }>;
 }
 
@@ -35,6 +45,7 @@ export function createTrafficChecker(): Checker {
   const all = new WeakMap<Daemon, Traffic>();
   return {
     stepped(world, daemon, _event, effects) {
+      // A daemon that runs the previous release is not checked.
       if (effects.length === 0 || daemon.core !== world.coreOf('present') || daemon.ended) return;
       let traffic = all.get(daemon);
       if (traffic === undefined) {
@@ -51,6 +62,7 @@ export function createTrafficChecker(): Checker {
 
 function checkRate(world: World, { engine: { transport }, machine }: Daemon, traffic: Traffic): void {
   const { nowUs, options, accounts, outbox, ownDeadtime } = transport;
+  // `delayed` is the period for which messages have been waiting for a budget.
   if (outbox.delayed !== undefined && outbox.delayed.lastUs - outbox.delayed.sinceUs > stormUs)
     world.violate('S18', `${machine.name}: a storm: it has been sending as fast as it may for 3 s`);
   const transmitted = accounts.counters.transmitted ?? 0;
@@ -67,6 +79,8 @@ function checkSizes(world: World, { engine: { transport }, machine }: Daemon, ef
   for (const effect of effects) {
     if (effect.type !== 'transmit' || effect.bytes.length <= datagramBytesMax) continue;
     const { peer, nowUs, startedUs, options } = transport;
+    // A peer that has not been heard within initdead may be an older release, which cannot join a message that is split
+    // into parts. The sender may then use large datagrams.
     const mayBeOlder = peer?.readsParts === undefined && nowUs - startedUs >= options.timing.initdeadMs * usPerMs;
     if (!mayBeOlder && world.network.hasOneRelease)
       world.violate('S18', `${machine.name}: a datagram of ${effect.bytes.length} bytes, at most ${datagramBytesMax}`);
@@ -82,6 +96,7 @@ function checkBackOff(world: World, daemon: Daemon, traffic: Traffic, effects: r
   for (const effect of effects) {
     if (effect.type !== 'transmit' || effect.link !== transport.options.links[0]) continue;
     const packet = packets.read(transport, effect.bytes);
+    // `NS_rexmit` is Heartbeat's request to retransmit the messages from `firstseq` to `lastseq`.
     if (packet?.type !== 'NS_rexmit') continue;
     const [first, last] = [Number(textOf(packet.message, 'firstseq')), Number(textOf(packet.message, 'lastseq'))];
     for (let number = first; number <= last; number++) noteRequest(world, daemon, traffic, number);

@@ -2,6 +2,9 @@
  * The simulator's checker for the silence part of S2 (evidence). When a node declares its peer dead, the peer's
  * deadtime must have expired, and no valid keepalive may have reached the node's sockets within that deadtime. The
  * checker parses the recorded arrivals again to verify this.
+ *
+ * A keepalive is a packet of type `status`. An incarnation is one run of a daemon, until it exits or stalls; its
+ * generation is its increasing number.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -39,6 +42,10 @@ function check(world: World, daemon: Daemon): void {
   }
 }
 
+/**
+ * Returns whether the transport should have accepted this datagram as a sign of life: it is authentic, comes from the
+ * peer's current incarnation, is newer than the last keepalive, and is addressed to our incarnation.
+ */
 function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
   const { transport } = engine;
   const { peer } = transport;
@@ -48,15 +55,12 @@ function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
   if (packet?.type !== 'status' || textOf(packet.message, 'src') !== peer.name) return false;
   if (packet.generation !== peer.generation || packet.sequence <= peer.lastStatusSequence) return false;
   if (wasGivenUp(engine, packet.sequence)) return false;
-  const {
-    acceptedGeneration,
-    acceptedIncarnationId: acceptedId,
-    incarnationId: firstPackets,
-  } = packet.forPairbeat ?? {};
-  if (acceptedGeneration === 0) return isSameIncarnation(firstPackets, peer.incarnationId);
+  const { acceptedGeneration, acceptedIncarnationId: acceptedId, incarnationId: senderId } = packet.forPairbeat ?? {};
+  // 0 means that the sender has not accepted any generation of ours yet.
+  if (acceptedGeneration === 0) return isSameIncarnation(senderId, peer.incarnationId);
   return (
     acceptedGeneration === transport.generation &&
-    isSameIncarnation(firstPackets, peer.incarnationId) &&
+    isSameIncarnation(senderId, peer.incarnationId) &&
     isSameIncarnation(acceptedId, transport.incarnationId)
   );
 }

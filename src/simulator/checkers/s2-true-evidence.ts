@@ -2,6 +2,11 @@
  * The simulator's checker for S2 (evidence): every start carries evidence that the peer does not run the resource, and
  * the evidence is true. The checker compares it with what really runs on the other machine at the moment of the
  * decision, not with the node's own view.
+ *
+ * `world.truth` is what really runs, as opposed to what the daemons believe. An instance there is `unprotected` if it
+ * was started without fencing or on a false confirmation, which excuses an overlap. A report is the list of group
+ * states that a node sends in every keepalive. The agent host is the separate process that runs resource agents; its
+ * guardian stops the resources if the daemon dies or hangs.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -19,6 +24,7 @@ type Fenced = Extract<StartEvidence, { kind: 'peerFenced' }>;
 type Start = Extract<EngineEffect, { type: 'operation' }>;
 
 export function createEvidenceChecker(): Checker {
+  /** The daemon runs that have shut down cleanly, as `NODE GENERATION`. */
   const left = new Set<string>();
   return {
     effect(world, daemon, effect) {
@@ -42,6 +48,8 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
   switch (evidence.kind) {
     case 'peerConfirmedStopped':
       world.count('start: peerConfirmedStopped');
+      // `letter` is the group's state in the peer's report. Any state but `stopped` here is an offer: an invitation to
+      // start the group.
       if (decodeOwnership(evidence.letter) !== 'stopped') world.count('offer accepted');
       return confirmedStopped(world, daemon, start);
     case 'peerShutDown':
@@ -58,11 +66,13 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
       return fenced(world, daemon, start, evidence);
     case 'operator':
       world.count('start: operator');
+      // The operator has either confirmed that the peer is off, or cleaned up a stop that failed on the peer.
       if (daemon.engine.node.fencing.proof?.by === 'operator') return reallyOff(world, daemon, start);
       if (!daemon.operatorCleaned.has(start.operation.group))
         reportViolation(world, daemon, start, 'no operator confirmed it');
       return;
     case 'shared':
+      // `shared` claims that the resource is a clone instance, which may run on both nodes.
       if (!isShared(world, start.operation.group)) reportViolation(world, daemon, start, 'it may run on one node only');
       return;
     case 'heldHere':
@@ -157,6 +167,7 @@ function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): 
     if (node.peer.presence !== 'silent') reportViolation(world, daemon, start, `the peer is ${node.peer.presence}`);
     return;
   }
+  // The peer has never been seen, so the node must have waited for it (initdead, after a boot).
   const waitedMs = (daemon.machine.clock() - daemon.machine.clockOf(daemon.waitingSinceUs)) / usPerMs;
   if (waitedMs < daemon.waitMs)
     reportViolation(world, daemon, start, `it waited only ${waitedMs} of ${daemon.waitMs} ms for the peer`);

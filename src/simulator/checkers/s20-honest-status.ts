@@ -1,6 +1,9 @@
 /**
  * The simulator's checker for S20 (honest status). A node may report `PROTECTED` only while it is in contact with its
  * peer and both nodes have a fence device. A group that it reports as stopped must not be running in its agent host.
+ *
+ * `PROTECTED` is the status that tells the administrator that a takeover would be fenced. The agent host is the
+ * separate process that runs resource agents, and its inventory lists what it has started.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -21,6 +24,7 @@ export function createHonestStatusChecker(): Checker {
       if (++steps % every !== 0 || world.violation !== undefined) return;
       const { machine, engine } = daemon;
       const { node } = engine;
+      // Only the present release is checked; a simulated node may also run the previous one.
       if (daemon.core === presentCore && protectionOf(node).state === 'PROTECTED') {
         const why = node.options.fencing === undefined ? 'without fence devices' : 'without contact to its peer';
         if (node.options.fencing === undefined || node.peer.presence !== 'up')
@@ -32,6 +36,8 @@ export function createHonestStatusChecker(): Checker {
         if (world.nowUs - sinceUs > 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs)
           world.violate('S20', `${machine.name}: reports PROTECTED, but ${machine.other.name} has no fence device`);
       }
+      // `acted`: the agent host has stopped everything by itself because the daemon hung, and the daemon does not know
+      // it yet.
       if (machine.host?.alive !== true || machine.host.acted) return;
       for (const group of node.groups) {
         const { key } = group.configuration;

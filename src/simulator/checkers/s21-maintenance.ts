@@ -2,6 +2,9 @@
  * The simulator's checker for S21 (unmanaged means untouched) in crm mode. While the configuration makes a resource
  * unmanaged, neither a daemon nor a guardian may start or stop it, and no node may be fenced automatically in
  * maintenance mode. The only exception is a resource that also runs on the peer (S1, single owner).
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. `world.truth` is what really runs, as opposed to what the daemons believe.
  */
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
@@ -24,12 +27,16 @@ export function createMaintenanceChecker(): Checker {
     },
     stopped: (_, node, { group }) => void unmanaged[node]!.delete(group),
     stopOrdered(world, machine, group) {
+      // `stopOrder` is the guardian's copy of the configuration. A stop is a violation only if that copy has the flag
+      // too.
       if (!unmanaged[machine.index]!.has(group) || machine.host?.stopOrder?.[group]?.isUnmanaged !== true) return;
       if (!isActiveOnPeer(machine, group))
         world.violate('S21', `${machine.name}: stop of ${group}, which is unmanaged`);
     },
     effect(world, { machine, engine: { node } }, effect) {
       const { crm } = node.options;
+      // An administrator has ordered the fencing, or has confirmed that the peer is off. That is allowed in
+      // maintenance.
       const isOrdered = node.fencing.ordered !== undefined || node.fencing.confirmation !== undefined;
       if (effect.type === 'fence' && crm?.maintenance?.isClusterWide === true && !isOrdered)
         world.violate('S21', `${machine.name}: fences ${effect.target} in maintenance mode`);
@@ -40,6 +47,9 @@ export function createMaintenanceChecker(): Checker {
   };
 }
 
+/**
+ * Returns whether the peer's keepalives say that it holds the resource too. A clone instance (`isShared`) never counts.
+ */
 function isActiveOnPeer({ world, daemon }: Machine, group: string): boolean {
   const peer = daemon?.engine.node.peer;
   if (peer?.presence !== 'up' || isShared(world, group)) return false;

@@ -5,6 +5,9 @@
  * The exceptions are a shutdown of the node and the cases in which S1 (single owner) takes precedence: a stall, an
  * action of the guardian, a lost agent host, and a split brain that this node loses. The previous release is exempt,
  * because it continued a handover that had already begun.
+ *
+ * The agent host is the separate process that runs resource agents; its guardian stops the resources if the daemon dies
+ * or hangs. A stall means that the daemon did not run for longer than the deadtime.
  */
 
 /** The events that may stop an unmanaged group. */
@@ -19,6 +22,7 @@ import { type Checker, isLog } from './checker.ts';
 const forcing: ReadonlySet<string> = new Set(['ownPause', 'guardianActed', 'hostLost', 'hostReady', 'stopRequested']);
 
 export function createUnmanagedChecker(): Checker {
+  /** The keys of the groups that were unmanaged after each daemon's previous step. */
   const before = new WeakMap<Daemon, readonly string[]>();
   /** The groups that lost a split brain and are not stopped yet, which can take a few steps. */
   const yielding = new WeakMap<Daemon, readonly unknown[]>();
@@ -26,14 +30,14 @@ export function createUnmanagedChecker(): Checker {
   return {
     stepped(world, daemon, event, effects) {
       const { node } = daemon.engine;
-      const held = before.get(daemon) ?? none;
+      const wasUnmanaged = before.get(daemon) ?? none;
       const isAny = node.groups.some(({ unmanaged }) => unmanaged !== undefined);
-      if (isAny || held.length > 0)
+      if (isAny || wasUnmanaged.length > 0)
         before.set(
           daemon,
           node.groups.flatMap(({ unmanaged, configuration }) => (unmanaged === undefined ? [] : [configuration.key])),
         );
-      if (held.length === 0) return void yielding.delete(daemon);
+      if (wasUnmanaged.length === 0) return void yielding.delete(daemon);
       const now = effects.flatMap((each) => (isLog(each, 'split-yielded') ? [each.message.fields['group']] : []));
       const yielded = [...(yielding.get(daemon) ?? none), ...now];
       const isThere = (name: unknown): boolean =>
@@ -42,12 +46,15 @@ export function createUnmanagedChecker(): Checker {
       if (stageOf(node) !== 'member' || isForced(event)) return;
       if (daemon.machine.version === 'previous') return;
       for (const effect of effects) {
+        // `announce` only repeats the gratuitous ARP of an address.
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
         const { group, action } = effect.operation;
         // A status check is allowed for the role of an unmanaged instance, because the node must know whether it is
         // promoted.
-        if (action === 'status' && !held.includes(group)) continue;
-        if (!held.some((key) => instanceOf(key) === instanceOf(group)) || yielded.includes(group)) continue;
+        if (action === 'status' && !wasUnmanaged.includes(group)) continue;
+        // `instanceOf` maps the group of a promoted role to its clone instance, so that each of the two protects the
+        // other.
+        if (!wasUnmanaged.some((key) => instanceOf(key) === instanceOf(group)) || yielded.includes(group)) continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
       }
     },

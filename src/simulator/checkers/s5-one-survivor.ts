@@ -5,6 +5,8 @@
  * Both nodes decide from the same two reports, so they must reach opposite results, unless the state changed just
  * before the partition. If both are fenced anyway, because of a slow device or a short delay, that is counted but is
  * not a violation.
+ *
+ * A report is the list of group states that a node sends in every keepalive.
  */
 
 /** A node's decision to fence its peer, with the delay that it chose. */
@@ -42,6 +44,7 @@ export function createOneSurvivorChecker(): Checker {
       const decision = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), states, agreedUs };
       decisions[machine.index] = decision;
       const theirs = decisions[1 - machine.index];
+      // Both decisions must belong to the same loss of contact.
       const isOneSilence = theirs !== undefined && theirs.agreedUs === agreedUs && hasNotBooted(world, agreedUs);
       if (!isOneSilence || engine.node.options.fencing!.delayMs === 0) return;
       if (theirs.delayMs === 0 && decision.delayMs > 0) world.count('the peer fences first');

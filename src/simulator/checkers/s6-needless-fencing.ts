@@ -2,6 +2,9 @@
  * The simulator's checker for S6 (no needless fencing). A node must never fence itself or a peer that has shut down
  * cleanly. It must not fence a peer whose deadtime has not expired, unless that peer reports a failed stop. The checker
  * compares each fence request with the state of the node's transport.
+ *
+ * The transport is the part of the daemon that receives packets; `heard` is `never`, `up` or `silent`, and
+ * `lastStatusUs` is the arrival of the last keepalive.
  */
 import { usPerMs } from '../../core/base/types.ts';
 import { hasLeftResourcesRunning } from '../../core/node/fencing/maintenance.ts';
@@ -18,9 +21,10 @@ export function createNeedlessFencingChecker(): Checker {
       if (effect.target !== machine.other.name) reportViolation('which is not its peer');
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
         reportViolation(`with ${effect.device}, which is not its device`);
-      // An administrator may fence a stopped node that has left unmanaged resources running.
-      const { confirmation: word, ordered } = engine.node.fencing;
-      if ((word ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
+      // An administrator may fence a stopped node that has left unmanaged resources running, by ordering it (`ordered`)
+      // or by declaring the node off (`confirmation`).
+      const { confirmation, ordered } = engine.node.fencing;
+      if ((confirmation ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
       if (peer === undefined || peer.heard === 'never') return;
       if (peerReportsFailure(engine.node)) return;

@@ -5,6 +5,8 @@
  *
  * A restarted daemon inherits the release of its predecessor in two cases: it starts within the peer's deadtime, or the
  * predecessor had lost the peer at most five minutes ago.
+ *
+ * `peer.presence` is a node's view of its peer: `never` heard, `up`, `silent` for its deadtime, or `left` cleanly.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -13,7 +15,9 @@ import type { HostHello } from '../../ports/agents.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 
+/** The five minutes for which the loss of the peer is inherited. */
 const pendingForUs = 300_000_000;
+/** After a clean stop, a daemon inherits only if it starts within this time or the deadtime, whichever is longer. */
 const restartWithinUs = 5_000_000;
 
 export function createWaitForAllChecker(): Checker {
@@ -24,7 +28,11 @@ export function createWaitForAllChecker(): Checker {
    * The last time at which a released daemon had lost its peer without proof that it is off, by its machine's clock.
    */
   const lostUs = new WeakMap<Daemon, number>();
-  const continues = ({ machine }: Daemon, { lastBeatUs, promisedDeadtimeMs = 0 }: HostHello): boolean => {
+  /**
+   * Returns whether a booting daemon inherits the release. The agent host, a process that outlives the daemon, tells it
+   * the time of the predecessor's last keepalive and the deadtime that was announced in it.
+   */
+  const inheritsRelease = ({ machine }: Daemon, { lastBeatUs, promisedDeadtimeMs = 0 }: HostHello): boolean => {
     const before = machine.lastBooted;
     if (before === undefined || !released.has(before)) return false;
     const nowUs = machine.clock();
@@ -52,18 +60,20 @@ export function createWaitForAllChecker(): Checker {
       );
     },
     stepped(world, daemon, event) {
-      // Record the confirmation now: the first start may come after the peer has power again, and a device may report
-      // ON while its OFF is still being written to disk.
+      // `proof` is a confirmation that the peer is off, and `unrecorded` is one that is not on disk yet. Record it now:
+      // the first start may come after the peer has power again, and a device may report ON while its OFF is still
+      // being written to disk.
       const { proof, unrecorded } = daemon.engine.node.fencing;
       if ((proof ?? unrecorded) !== undefined && world.fences.hasReportedOff(daemon.machine)) mayStart.add(daemon);
       const { presence } = daemon.engine.node.peer;
       const what = event?.to === 'node' ? event.event : undefined;
       const isConfirmation = what?.type === 'command' && what.command.verb === 'confirmOff';
+      // The daemon continues a predecessor that had just fenced the peer, or whose release it inherits.
       const follows =
         what?.type === 'boot' &&
         ((what.fencedPeer !== undefined &&
           what.nowUs - what.hello.lastBeatUs <= daemon.machine.files.deadtimeMs * usPerMs) ||
-          continues(daemon, what.hello));
+          inheritsRelease(daemon, what.hello));
       if (presence === 'up' || presence === 'left' || presence === 'silent' || isConfirmation || follows)
         released.add(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;

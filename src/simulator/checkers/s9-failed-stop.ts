@@ -2,6 +2,11 @@
  * The simulator's checker for S9 (a failed stop blocks every start). A node that knows of a failed stop on its peer
  * must not start that group, until an operator cleans it up, the peer is fenced, or the stop succeeds after all. A
  * restarted daemon knows the failed stops that it had written to disk.
+ *
+ * A report is the list of group states in the peer's keepalives, and `statementOf` returns one group's entry. It is
+ * `fresh` if the peer wrote it for this run of our daemon. A start's evidence is its reason for believing that the peer
+ * does not run the group. The guardian is the part of the agent host (the process that runs resource agents) that stops
+ * the resources if the daemon dies or hangs.
  */
 
 import { isShared } from '../world/clones.ts';
@@ -16,6 +21,7 @@ function isClearedByPeer({ engine }: Daemon, key: string): boolean {
 }
 
 export function createFailedStopChecker(): Checker {
+  /** For each daemon, the groups whose stop it knows to have failed on the peer. */
   const known = new WeakMap<Daemon, Set<string>>();
   return {
     effect(world, daemon, effect) {
@@ -23,6 +29,7 @@ export function createFailedStopChecker(): Checker {
       if (isLog(effect, 'peer-fenced') || isLog(effect, 'operator-confirmed-off')) known.delete(daemon);
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       const { group } = effect.operation;
+      // A clone instance may run on both nodes anyway.
       if (isShared(world, group)) return;
       if (isClearedByPeer(daemon, group)) return;
       if (wasEnded(effect.evidence?.kind)) known.get(daemon)?.delete(group);

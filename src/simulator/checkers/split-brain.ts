@@ -2,6 +2,10 @@
  * The simulator's checker for the end of a split brain. One node must keep the group without an interruption, and it
  * must be the node that ran the group before the partition. Each node decides alone, so the checker reports a violation
  * if both nodes stop the group, or if the wrong one does.
+ *
+ * To yield a group is to stop it in favour of the peer. A node flags a group that it took over without fencing
+ * (`takenUnfenced`), and the node with the flag yields. `world.truth` is what really runs, as opposed to what the
+ * daemons believe. There, such a start is `unprotected`, and `evidence` is the reason that allowed it.
  */
 
 import type { NodeState } from '../../core/node/state.ts';
@@ -16,12 +20,14 @@ import { isLog } from './checker.ts';
  * is no excuse for yielding.
  */
 export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
+  /** For each group, the last yield: by which node, when, and the start time of the instance that it yielded to. */
   const yielded = new Map<string, { readonly node: number; readonly atUs: number; readonly theirStartUs: number }>();
   return {
     effect(world, daemon, effect) {
       if (!isLog(effect, 'split-yielded')) return;
       world.count('split yielded');
       const { machine, engine } = daemon;
+      // The peer does not receive our packets, so it cannot see the conflict and this node must yield.
       if (engine.node.peer.notReceivingSinceUs !== undefined) {
         world.count('yielded over a one-way link');
         if (!linksAreSymmetric) return;

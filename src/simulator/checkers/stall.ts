@@ -1,6 +1,7 @@
 /**
  * A simulator check for stalls. A daemon that was not scheduled for longer than its deadtime must release its managed
- * addresses as soon as it resumes, because the peer may have taken over. Violations are reported under the label F2.
+ * addresses as soon as it resumes, because the peer may have taken over. `world.truth` is what really runs, and `F2` is
+ * only the label of this check's violations.
  */
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import type { Daemon } from '../world/daemon.ts';
@@ -23,6 +24,7 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
   return () => {
     if (daemon.ended) return;
     for (const { group, index, written } of held) {
+      // The address is gone, or the process that runs the agents is working on it. `written` is its ID.
       if (world.truth.find(machine.index, written) === undefined || machine.host?.isBusyWith(written)) continue;
       const known = daemon.engine.node.groups.find((candidate) => candidate.configuration.key === group);
       if (known?.snapshot.value === 'stopFailed' || known?.snapshot.value === 'stopped') continue;

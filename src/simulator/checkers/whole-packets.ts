@@ -27,6 +27,8 @@ export class WholePackets {
     const link = options.links[0]!;
     const packet = opened.ok ? readHeader(link, opened.value) : undefined;
     if (packet?.type !== partType) return packet;
+    // `pbpart` begins with the digest of the whole message, this part's index and the number of parts. `data` is the
+    // slice.
     const [digest, index, count] = (textOf(packet.message, 'pbpart') ?? '').split(' ');
     const key = `${digest} ${count}`;
     const parts = this.#parts.get(key) ?? new Map<number, Uint8Array>();

@@ -1,6 +1,11 @@
 /**
  * Simulator faults on the network: an attacker who does not know the key (`../world/adversary.ts`), a path that drops
- * large packets, and a link that flaps. `fault.ts` defines how a fault is drawn and injected.
+ * large packets, and a link that flaps. A path is one direction of one link, and `episode` changes paths until the
+ * repair.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import { type Attack, attacks } from '../world/adversary.ts';
 import { nodeNames } from '../world/setup.ts';

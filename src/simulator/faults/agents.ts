@@ -1,6 +1,10 @@
 /**
  * Simulator faults of resources and disks: agents that fail, are slow or report a wrong status, resources that die, and
- * disks that are slow or fail. `fault.ts` defines how a fault is drawn and injected.
+ * disks that are slow or fail.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import type { Draw } from '../world/draw.ts';
 import type { Machine } from '../world/machine.ts';
@@ -57,9 +61,9 @@ export const death: FaultKind<{ readonly node: string; readonly which: number }>
   draw: (draw) => ({ node: draw.pick(nodeNames), which: draw.between(0, 11) }),
   inject: (world, { node, which }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
-    const mortal = resourcesThatMayDie(world, machine);
-    if (mortal.length === 0) return 'missed';
-    const { group, index } = mortal[which % mortal.length]!;
+    const candidates = resourcesThatMayDie(world, machine);
+    if (candidates.length === 0) return 'missed';
+    const { group, index } = candidates[which % candidates.length]!;
     world.count('service died by itself');
     const known = machine.daemon?.engine.node.groups.find(({ configuration }) => configuration.key === group);
     if (known?.unmanaged !== undefined) world.count('died while unmanaged');
@@ -70,7 +74,7 @@ export const death: FaultKind<{ readonly node: string; readonly which: number }>
 
 /**
  * Returns the resources that may die now. One with an operation in flight is excluded, because that would be a failed
- * start.
+ * start. `truth` is what really runs, and `host` is the process that runs the agents.
  */
 function resourcesThatMayDie({ truth }: World, { index, host }: Machine) {
   return [...truth.all(index)].filter(
@@ -82,6 +86,10 @@ function resourcesThatMayDie({ truth }: World, { index, host }: Machine) {
   );
 }
 
+/**
+ * Defines a fault that makes something misbehave with a probability between `low` and `high`. `set` applies the
+ * probability to a machine, and 0 repairs it. `together` is the chance that both nodes are hit.
+ */
 function unreliable(low: number, high: number, set: (machine: Machine, probability: number) => void) {
   return {
     share: 1,

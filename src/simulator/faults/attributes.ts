@@ -1,7 +1,10 @@
 /**
  * A simulator fault in which an agent sets a transient node attribute, and often deletes it again, as agents do with
- * the promotion score of a stopped instance. It exercises the exchange of attributes between the nodes. `fault.ts`
- * defines how a fault is drawn and injected.
+ * the promotion score of a stopped instance. It exercises the exchange of attributes between the nodes.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
@@ -23,6 +26,7 @@ export const attributeChange: FaultKind<AttributeChange> = {
   inject: (world, { node, name, deleteAfterMs }) => {
     const machine = world.machines.find((each) => each.name === node)!;
     const { daemon } = machine;
+    // The fault skips a node that runs the previous release.
     if (daemon === undefined || machine.version !== 'present') return 'missed';
     daemon.command({ verb: 'attribute', name, value: String(world.nowUs) });
     if (deleteAfterMs !== undefined)

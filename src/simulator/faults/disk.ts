@@ -1,6 +1,10 @@
 /**
  * Simulator faults that test crash safety: a power loss in the middle of a disk write, and a flipped bit in a stored
- * file. Slow and failing disks are in `agents.ts`. `fault.ts` defines how a fault is drawn and injected.
+ * file. Slow and failing disks are in `agents.ts`.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
@@ -33,6 +37,7 @@ export const plugPulled: FaultKind<PlugPulled> = {
       machine.killDaemon();
       world.schedule(toUs(restartMs), () => machine.runUnlessFrozen(() => machine.startDaemon()), 0);
     }
+    // The repair cancels a power loss that has not happened yet.
     return () => machine.disk.noPlugPulled();
   },
 };

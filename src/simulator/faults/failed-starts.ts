@@ -1,7 +1,11 @@
 /**
  * A simulator fault in which the daemon is killed, and several daemons that the init system starts afterwards fail
- * during start-up. The guardian must still stop the resources in time. `fault.ts` defines how a fault is drawn and
- * injected.
+ * during start-up. The guardian must still stop the resources in time. The agent host is the separate process that runs
+ * resource agents; its guardian stops the resources if the daemon dies or hangs.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import type { Machine } from '../world/machine.ts';
 import { deadtimes, drawNodes, type FaultKind, toUs } from './fault.ts';

@@ -13,7 +13,7 @@ import type { World } from '../world/world.ts';
 export interface When {
   /** The time since the beginning of the run. */
   readonly atMs: number;
-  /** If this is set, the fault waits from `atMs` until the pair is in this phase. */
+  /** If this is set, the fault waits from `atMs` until the pair is in this phase, such as a handover. */
   readonly when?: Phase;
 }
 
@@ -35,6 +35,7 @@ export interface FaultKind<Drawn extends object = object> {
   readonly share: number;
   /** Returns whether the fault applies to a pair with this setup. */
   readonly applies?: (setup: Setup) => boolean;
+  /** Picks the parameters of one fault. `Draw` is a seeded source of random numbers. */
   draw(draw: Draw, pair: Pair): Drawn;
   /** Injects the fault and returns its repair, or `missed` if it has no target at this moment. */
   inject(world: World, drawn: Drawn): Repair | 'missed' | undefined;

@@ -1,7 +1,10 @@
 /**
  * Simulator faults of fencing: fence devices that are unreachable or misbehave, changes of the fence lines in ha.cf,
- * and operators who confirm that a node is off, rightly or wrongly. `fault.ts` defines how a fault is drawn and
- * injected.
+ * and operators who confirm that a node is off, rightly or wrongly.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import { type FenceBehaviour, fenceBehaviours } from '../world/fence-devices.ts';
 import type { Machine } from '../world/machine.ts';
@@ -22,6 +25,7 @@ export const fenceUnreachable: FaultKind<{
   share: 2,
   applies: hasFencing,
   draw: (draw, pair) => {
+    // `node1/fence0` is unreachable from node1 only, and `fence0` from both nodes.
     const from = draw.pick(['', 'node1/', 'node2/']);
     const names = Array.from({ length: pair.setup.fencing?.devices ?? 0 }, (_, index) => `${from}fence${index}`);
     return {
@@ -40,6 +44,7 @@ export const fenceUnreachable: FaultKind<{
   },
 };
 
+/** Makes the devices handle a command in the given way, such as "says yes, does nothing", with probability `often`. */
 export const fenceMisbehaves: FaultKind<{
   readonly behaviour: FenceBehaviour;
   readonly often: number;
@@ -82,6 +87,7 @@ export const fenceLines: FaultKind<{
   inject: (world, { node, devices }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
     world.count(devices === undefined ? 'fence devices on one node only' : 'fence devices changed');
+    // `areNew` marks the devices' parameters as changed.
     machine.writeFenceLines({ devices, areNew: devices !== undefined });
     return () => machine.writeFenceLines({ devices: world.setup.fencing?.devices, areNew: false });
   },
@@ -100,9 +106,9 @@ export const operatorConfirms: FaultKind<{
   draw: (draw) => ({ to: draw.pick(nodeNames), mistaken: draw.chance(0.3), insists: draw.chance(0.5) }),
   inject: (world, { to, mistaken, insists }) => {
     // A mistaken operator works on a node that has lost its peer, if there is one.
-    const misses = ({ daemon }: Machine) => daemon !== undefined && daemon.engine.node.peer.presence !== 'up';
+    const hasLostPeer = ({ daemon }: Machine) => daemon !== undefined && daemon.engine.node.peer.presence !== 'up';
     const named = world.machines.find(({ name }) => name === to)!;
-    const { daemon, other } = mistaken ? (world.machines.find(misses) ?? named) : named;
+    const { daemon, other } = mistaken ? (world.machines.find(hasLostPeer) ?? named) : named;
     if (daemon === undefined) return 'missed';
     if (!mistaken) other.crash();
     if (other.powered) world.count('operator was mistaken');

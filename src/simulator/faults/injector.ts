@@ -33,12 +33,16 @@ export class Faults {
 
   begin({ faults, setup, mute }: Plan): void {
     const world = this.#world;
+    // `mute` lists the resources whose script has no working `status` action.
     for (const name of mute) for (const machine of world.machines) machine.agents.withoutStatus.add(name);
+    // Packets are recorded only if a fault will send them again, because recording is slow.
     world.network.recording = faults.some(({ kind }) => kind === 'replay');
     world.adversary.active = faults.some(({ kind }) => kind === 'adversary');
     for (const [place, fault] of faults.entries()) {
       const { applies } = faultKinds[fault.kind as FaultName];
       if (applies?.(setup) === false) continue;
+      // The last argument orders events with equal times. Giving it avoids a random draw, which would change the rest
+      // of the run.
       world.schedule(toUs(fault.atMs), () => this.#due(fault), place);
     }
   }
@@ -52,7 +56,9 @@ export class Faults {
     world.network.recording = false;
     world.network.heal();
     world.fences.heal();
+    // Cancel any power loss that still waits for a disk write.
     for (const { disk } of world.machines) disk.noPlugPulled();
+    // `configurations` are the simulated CIB stores of crm mode. Without them, `files` is the configuration.
     world.configurations?.heal();
     for (const machine of world.machines) {
       Object.assign(machine.agents.faults, { startFails: 0, stopFails: 0, slow: 0, wrongStatus: 0 });
@@ -130,6 +136,7 @@ interface Waiting {
   readonly fault: Fault;
   readonly untilUs: number;
   readonly notBeforeUs: number;
+  /** The number of retries that are left. */
   readonly again: number;
 }
 

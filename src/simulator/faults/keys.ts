@@ -1,6 +1,10 @@
 /**
  * Two simulator faults: a rotation of the keys in authkeys while the pair runs, in the right order or a wrong one, and
- * a jump of the wall clock. `fault.ts` defines how a fault is drawn and injected.
+ * a jump of the wall clock.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 
 import { changeKeys, signingWith, withKey, withOnly, writeKeys } from '../world/keys.ts';
@@ -35,9 +39,11 @@ export const keyRotation: FaultKind<{
     const steps = (['add', 'sign', 'drop'] as const).flatMap((step) =>
       [there, there.other].map((machine) => ({ step, machine })),
     );
+    // The wrong order first makes one node sign with the new key (step 2) and drop the old one (step 4), before its
+    // peer has the new key.
     const rotation = { index, steps: inOrder ? steps : [steps[2]!, steps[4]!, ...steps] };
     world.keyRotation = rotation;
-    const go = (): void => {
+    const runNextStep = (): void => {
       if (world.keyRotation !== rotation) return;
       const [next] = rotation.steps;
       if (next === undefined) {
@@ -45,15 +51,16 @@ export const keyRotation: FaultKind<{
         return world.count('key rotated');
       }
       // A step in the wrong order is tried only once.
-      if (take(next.machine, next.step, index) || rotation.steps.length > steps.length) rotation.steps.shift();
-      world.schedule(toUs(everyMs), go, 0);
+      if (applyStep(next.machine, next.step, index) || rotation.steps.length > steps.length) rotation.steps.shift();
+      world.schedule(toUs(everyMs), runNextStep, 0);
     };
-    go();
+    runNextStep();
     return () => endRotation(world);
   },
 };
 
-function take(machine: Machine, step: Step, index: number): boolean {
+/** Applies one step for the key with this index, and returns whether the daemon accepted it. */
+function applyStep(machine: Machine, step: Step, index: number): boolean {
   const { keys } = machine;
   if (step === 'add') return changeKeys(machine, withKey(keys, index));
   const known = keys.keys.some((key) => key.index === index);

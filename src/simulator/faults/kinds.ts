@@ -1,6 +1,13 @@
 /**
  * The table of all kinds of fault that the simulator can inject. The keys are the names that plans, traces and reports
  * use. `fault.ts` defines what a kind of fault consists of.
+ *
+ * Most names say what happens. `damage` flips bits in packets, `adversary` is an attacker without the key, `sizeLoss`
+ * drops large packets, `outsideCut` cuts off the ping nodes, and `unplugged` pulls the cable of the client network.
+ * `hostKill` kills the agent host (the process that runs resource agents), and `bothKill` the daemon too. `freeze`
+ * suspends a machine, and `daemonStop` only its daemon. `death` makes a resource die. `plugPulled` cuts the power
+ * during a disk write. `fenceLines` edits the fence devices in ha.cf, `operator` runs commands such as standby,
+ * `workByHand` unmanages a group, and `wallJump` sets the wall clock.
  */
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';

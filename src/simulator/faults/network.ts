@@ -1,7 +1,10 @@
 /**
  * Simulator faults of the network: lost, duplicated, corrupted, reordered and replayed packets, cut links, and lost
- * connectivity to clients or ping nodes. A path is one direction of one link, written as `node1>node2#0`. `fault.ts`
- * defines how a fault is drawn and injected.
+ * connectivity to clients or ping nodes. A path is one direction of one link, written as `node1>node2#0`.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import type { Draw } from '../world/draw.ts';
 import type { PathFaults } from '../world/network.ts';
@@ -36,6 +39,7 @@ export const reordering: FaultKind<Delay> = {
   }),
   inject: (world, { paths, probability, delayMs }) => {
     const reorderUs = toUs(delayMs);
+    // The checkers allow for the longest delay of the run.
     world.longestDelayUs = Math.max(world.longestDelayUs, reorderUs);
     return episode(world, paths, { reorder: probability, reorderUs }, { reorder: 0 });
   },
@@ -102,6 +106,7 @@ export const unplugged: FaultKind<{ readonly nodes: readonly string[]; readonly 
   },
 };
 
+/** Defines a fault that hits each packet with a probability between `low` and `high`. */
 function noise(what: 'loss' | 'duplicate' | 'corrupt', low: number, high: number): FaultKind<WithProbability> {
   return {
     share: 1,
@@ -122,6 +127,7 @@ function cutOf(paths: (draw: Draw, pair: Pair) => string[]): FaultKind<OnPaths> 
   };
 }
 
+/** Applies the settings `begin` to the paths, and returns a repair that applies `end`. */
 export function episode(
   world: World,
   paths: readonly string[],

@@ -1,6 +1,12 @@
 /**
  * Simulator faults of machines and their processes: power loss, a killed daemon or agent host, a frozen machine, clock
- * drift, a clean shutdown and a restore from backup. `fault.ts` defines how a fault is drawn and injected.
+ * drift, a clean shutdown and a restore from backup. The agent host is the separate process that runs resource agents
+ * and outlives the daemon.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime. `world.count` records that the run has reached a situation, for the
+ * coverage statistics.
  */
 import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
@@ -33,6 +39,7 @@ export const daemonKill = nodeFault(0.02, 20, (machine) => {
   return () => machine.startDaemon();
 });
 
+/** Kills both processes of a machine: the daemon and the agent host. */
 export const bothKill = nodeFault(0.02, 20, (machine) => {
   if (machine.daemon === undefined) return 'missed';
   machine.killDaemon();
@@ -111,6 +118,7 @@ function nodeFault(low: number, high: number, act: Act): FaultKind<OnNodes> {
   };
 }
 
+/** Defines a fault that suspends something, and counts whether the pause outlasted the deadtime. */
 function pause(act: Act): FaultKind<Pause> {
   return {
     share: 2,

@@ -1,6 +1,10 @@
 /**
  * Operator actions that the simulator injects like faults: handover requests, cleanups, unmanaging a group, and editing
- * the configuration. `fault.ts` defines how a fault is drawn and injected.
+ * the configuration.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { Draw } from '../world/draw.ts';
@@ -11,12 +15,15 @@ import type { World } from '../world/world.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
 
 interface Command {
+  /** `acknowledgeSplit` dismisses the alarm that a split brain leaves behind. */
   readonly verb: 'standby' | 'takeover' | 'cleanup' | 'acknowledgeSplit';
   readonly nodes: readonly string[];
   readonly scope?: StandbyScope;
   /** The index of the group. Without it, the command applies to all groups. */
   readonly group?: number;
-  /** Whether the operator runs the command on the node that is waiting for a confirmation. */
+  /**
+   * Whether the operator runs the command on the node that is waiting for a cleanup because a stop failed on its peer.
+   */
   readonly whereNeeded?: boolean;
 }
 
@@ -25,6 +32,7 @@ export const operator: FaultKind<Command> = {
   draw: (draw) => {
     const scope = draw.pick(['all', 'local', 'foreign'] as const);
     const nodes = [draw.pick(nodeNames)];
+    // 40% standby, 10% standby on both nodes at once, 20% takeover, 20% cleanup, 10% acknowledgement.
     const which = draw.between(0, 9);
     const group = draw.between(0, 5);
     if (which < 4) return { verb: 'standby', nodes, scope };
@@ -97,6 +105,7 @@ interface Edit {
   readonly secondMs: number;
 }
 
+/** Edits the configuration on the node `first` and reloads it, and later does the same on the other node. */
 export const reload: FaultKind<Edit> = {
   share: 1,
   draw: (draw, pair) => ({
@@ -106,6 +115,7 @@ export const reload: FaultKind<Edit> = {
   }),
   inject: (world, { change, files, first, secondMs }) => {
     const machine = world.machines.find(({ name }) => name === first)!;
+    // With simulated CIB stores (crm mode), the change is a commit, which the stores replicate themselves.
     if (world.configurations !== undefined) return world.configurations.edit(machine, change);
     const written =
       files === undefined ? changedFiles(world.files, new Draw(change, 'files')) : { ...world.files, ...files };

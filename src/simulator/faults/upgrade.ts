@@ -1,14 +1,18 @@
 /**
  * A simulator fault that upgrades one node to the present release or downgrades it to the previous one. It checks that
- * a pair with mixed releases keeps its invariants. `fault.ts` defines how a fault is drawn and injected.
+ * a pair with mixed releases keeps its invariants.
+ *
+ * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
+ * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
+ * draws a duration in multiples of the deadtime.
  */
 import { nodeNames, type Setup } from '../world/setup.ts';
 import type { Version } from '../world/versions.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
 
 /**
- * With `inPlace`, only the daemon is replaced while its agent host keeps running. Otherwise the node shuts down and
- * starts again.
+ * With `inPlace`, only the daemon is replaced while its agent host (the process that runs the resource agents) keeps
+ * running, and so do the resources. Otherwise the node shuts down and starts again.
  */
 export const upgrade: FaultKind<{
   readonly node: string;
@@ -32,7 +36,7 @@ export const upgrade: FaultKind<{
     const machine = world.machines.find(({ name }) => name === node)!;
     const { daemon } = machine;
     if (daemon === undefined || machine.version === to) return 'missed';
-    // The previous release refuses a restored peer forever.
+    // The previous release forever refuses a peer whose disk was restored from a backup.
     if (to === 'previous' && world.machines.some(({ disk }) => disk.wasRestored)) return 'missed';
     world.count(to === 'previous' ? 'went back to the previous release' : 'upgraded to the present release');
     machine.version = to;

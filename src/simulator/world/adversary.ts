@@ -14,7 +14,11 @@ import { transportSettings } from './engine.ts';
 import type { Machine } from './machine.ts';
 import type { World } from './world.ts';
 
-/** The kinds of attack, each of which sends one packet. */
+/**
+ * The kinds of attack, each of which sends one packet. An incarnation is one run of a daemon. `reflect` returns a
+ * node's own packet to it. `foreign cluster` uses the peer's name with another key, `clash of names` the victim's name
+ * with another key, and `cloned machine` the victim's name with the real key.
+ */
 export const attacks = [
   'play back',
   'play back an earlier incarnation',
@@ -81,6 +85,7 @@ export class Adversary {
         return this.#playBack(machine, this.#pick(this.#runs[1 - at]!.slice(0, -1).flat()));
       case 'reflect': {
         const own = this.#pick([...this.#recent[at]!, ...this.#runs[at]!.flat()]);
+        // The two flags of `receive` are `intact` and `forged`. They tell the checkers what to expect.
         if (own !== undefined) machine.receive(own.link, own.bytes, false, true);
         return;
       }
@@ -166,6 +171,7 @@ export class Adversary {
 
   #garbage(): Uint8Array {
     const draw = this.#draw;
+    // Sometimes begin like one of Heartbeat's message formats, so that the parser gets further.
     const start = draw.pick(['', '', '###\n', '>>>\n', '$$$\n', '###\n14:', '###\n99999:']);
     return new Uint8Array([...new TextEncoder().encode(start), ...this.#noise(draw.between(0, 600))]);
   }
@@ -225,6 +231,7 @@ class Stranger {
     this.nextPackets('start');
   }
 
+  /** Advances this machine's clock to its next timer, and returns the packets that it sends then. */
   nextPackets(type: 'start' | 'timer' = 'timer'): Uint8Array[] {
     this.#nowUs = Math.max(this.#nowUs, transportDeadline(this.#transport) ?? 0);
     const effects = stepTransport(this.#transport, { type, nowUs: this.#nowUs });

@@ -1,7 +1,11 @@
 /**
  * The simulator's model of the agent host, the process that runs resource agents for the daemon. It runs the operations
  * of each resource in order, applies their results to the ground truth (`truth.ts`), and keeps the inventory of started
- * resources. Its guardian is the product's real one, connected by `guardian.ts`.
+ * resources. Its guardian is the product's real one, connected by `guardian.ts`: it stops the resources if the daemon
+ * dies or hangs, and `sender` reports its progress to the peer.
+ *
+ * An incarnation is one run of a daemon. `written` is a resource as the configuration spells it, and serves as its ID.
+ * A start carries evidence: the reason for which the node believes that its peer does not run the resource.
  */
 
 import type { Guardian } from '../../agent-host/guardian/guardian.ts';
@@ -30,6 +34,7 @@ import type { Machine } from './machine.ts';
 import type { ScheduledEvent } from './queue.ts';
 import { startedInstance } from './started-instance.ts';
 
+/** Converts an entry of a dead agent host. Its successor cannot know whether the resource still runs. */
 function leftBehind(entry: InventoryEntry): InventoryEntry {
   if (entry.state === 'stop-failed') return entry;
   return { ...entry, state: 'unknown', ...(entry.state === 'running' ? { wasRunning: true } : {}) };
@@ -45,6 +50,7 @@ interface Job {
   readonly done: (outcome: OperationOutcome) => void;
 }
 
+/** The queue of one resource. `finishing` is the scheduled end of the current job. */
 interface Lane {
   current: Job | undefined;
   finishing: ScheduledEvent | undefined;
@@ -100,6 +106,10 @@ export class AgentHost {
     return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#stopOrder;
   }
 
+  /**
+   * Connects a daemon and returns the greeting for it. `adopted` is true if this host was already running before that
+   * daemon started.
+   */
   connect(daemon: Daemon, adopted: boolean): HostHello {
     this.daemon = daemon;
     this.hasStartingDaemon = false;
@@ -128,6 +138,7 @@ export class AgentHost {
     this.#guardian.daemonConnected(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
+  /** Stores what the guardian needs to send reports in the daemon's name. `listener` is set if the peer reads them. */
   setGuardianCredentials(credentials: GuardianCredentials): void {
     if (credentials.listener !== undefined) this.incarnationWithListener = credentials.incarnation;
     else if (credentials.incarnation === this.incarnationWithListener) this.incarnationWithListener = undefined;
@@ -162,6 +173,7 @@ export class AgentHost {
       );
     };
     if (this.alive && isStart(operation)) this.#guardian.startBegins();
+    // Once the guardian has stopped everything, or has told the peer that this incarnation is over, starts fail.
     const refused = !this.alive
       ? 'unknown'
       : isStart(operation) && (this.acted || this.sender.isIncarnationEnded())
@@ -176,6 +188,8 @@ export class AgentHost {
     this.#guardian.startBegins();
     for (const operation of operations) {
       const { group, index, resource } = operation;
+      // `isAdopted`: the daemon has accepted the resource as its own. Otherwise it is only `found`, and the decision is
+      // open.
       if (operation.isAdopted === true) this.#note(operation, 'running');
       else if (!this.inventory.has(resource.written))
         this.inventory.set(resource.written, { group, index, resource, state: 'running', found: true });
@@ -336,6 +350,7 @@ export class AgentHost {
       const held = this.inventory.get(written);
       if (reported === 'running' && held !== undefined)
         this.inventory.set(written, { ...held, statusSeenRunning: true });
+      // `endsHold` marks the check after a failed stop: a resource that is gone needs no further stop.
       if (reported === 'not-running' && operation.endsHold === true) this.inventory.delete(written);
       return reported;
     }
@@ -378,6 +393,7 @@ export class AgentHost {
     if (streams.failures.chance(0.5)) world.truth.stop(this.#machine.index, resource.written);
   }
 
+  /** Records the state of the operation's resource in the inventory. */
   #note({ group, index, resource }: Operation, state: InventoryEntry['state']): void {
     const seen = this.inventory.get(resource.written)?.statusSeenRunning === true;
     const entry = { group, index, resource, state };

@@ -11,6 +11,7 @@ import type { Machine } from './machine.ts';
 import type { Streams } from './streams.ts';
 import type { World } from './world.ts';
 
+/** `startFails`, `stopFails` and `slow` are probabilities per operation. */
 export interface AgentFaults {
   startFails: number;
   stopFails: number;
@@ -64,6 +65,7 @@ export class Agents {
     const { truth } = this.#world;
     if (isRefused(truth, this.#node, operation))
       return { tookUs, outcome: 'failed', runsAfterwards: action === 'stop', isRefused: true };
+    // The Promoted role is modelled as a resource whose stop is the demotion. Here its clone instance no longer runs.
     if (hasGoneWithItsInstance(truth, this.#node, operation)) {
       // A broken agent also fails the demotion of an instance that does not run.
       const isBroken = this.broken.get(`${operation.group}#${operation.index}`) === 'stop';
@@ -109,6 +111,7 @@ export class Agents {
     if (this.broken.get(key) === action) return true;
     const probability = action === 'start' ? this.faults.startFails : this.faults.stopFails;
     if (!draw.chance(probability)) return false;
+    // Some failures are permanent, until an operator repairs the agent.
     if (draw.chance(0.4)) this.broken.set(key, action);
     return true;
   }

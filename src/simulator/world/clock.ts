@@ -6,6 +6,7 @@
 interface Segment {
   /** The world time at which this rate began. */
   readonly fromUs: number;
+  /** The reading of this clock at `fromUs`. */
   readonly readUs: number;
   /** The microseconds of this clock per microsecond of world time. */
   readonly rate: number;

@@ -2,6 +2,9 @@
  * Simulates how agents behave for clones, roles and live migration in crm mode. A clone instance may run on both nodes.
  * The Promoted role is modelled as a separate resource, named after its instance with a suffix, which can run only
  * where that instance runs.
+ *
+ * In crm mode, a `group` of the daemon is one resource or role. `instanceOf` strips the suffix, so it changes only the
+ * name of a role; starting a role promotes, and stopping it demotes. `truth` is what really runs on each node.
  */
 import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Operation } from '../../ports/agents.ts';
@@ -47,7 +50,7 @@ export function migrate(machine: Machine, { resource }: Operation): 'done' | 'fa
 export const hasGoneWithItsInstance = (truth: Truth, node: number, { action, group }: Operation): boolean =>
   action === 'stop' && instanceOf(group) !== group && truth.ofGroup(node, instanceOf(group)).length === 0;
 
-/** The exit code with which the monitor of a running instance reports its role. */
+/** The exit code with which the monitor of a running instance reports its role: 8 is OCF_RUNNING_PROMOTED. */
 export function roleCodeOf(truth: Truth, node: number, { action, group }: Operation): { readonly exitCode?: number } {
   if (action !== 'status' || instanceOf(group) !== group) return {};
   return { exitCode: truth.ofGroup(node, `${group}${promotedSuffix}`).length > 0 ? 8 : 0 };

@@ -9,7 +9,7 @@ import type { Machine } from './machine.ts';
 export interface Configurations extends Checker {
   /** Called before a daemon starts on the machine, so that the store loads the configuration from its disk. */
   begins(machine: Machine): void;
-  /** Called when the daemon on the machine has exited, and its planner with it. */
+  /** Called when the daemon on the machine has exited, and with it the planner, the process that hosts the store. */
   ended(machine: Machine): void;
   powerLost(machine: Machine): void;
   /** Commits a change on the machine. The change is drawn from the seed `change`. */

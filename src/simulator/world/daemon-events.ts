@@ -1,6 +1,9 @@
 /**
  * Builds the events that a simulated daemon (`daemon.ts`) feeds to the node state machine: boot, network changes,
  * operation results and scheduler plans. They mirror the events that the real daemon in `src/daemon` builds.
+ *
+ * The node state machine is the daemon's pure logic for membership, fencing and resources. The agent host is the
+ * separate process that runs resource agents, and the planner is the one that runs the scheduler.
  */
 
 import { isAddressResource } from '../../core/network/view.ts';
@@ -12,6 +15,11 @@ import type { HostHello, OperationResult } from '../../ports/agents.ts';
 import type { Daemon } from './daemon.ts';
 import type { Machine } from './machine.ts';
 
+/**
+ * Builds a daemon's first event. `written` holds the records that earlier daemons stored on disk, such as failed stops.
+ * `hello` is the agent host's greeting, with the resources that it still holds. `generation` numbers the runs of the
+ * daemon from 1.
+ */
 export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello): NodeEvent {
   const { generation } = engine.transport;
   return {
@@ -82,6 +90,10 @@ export function planAnswered(daemon: Daemon, plan: CrmPlan | undefined): void {
   });
 }
 
+/**
+ * Builds the event for an agent's result. `isFollowed` tells the node that another result comes at once, so that it may
+ * postpone its decisions. With `answersTogether`, every third result claims that.
+ */
 export function resultEvent(machine: Machine, result: OperationResult): NodeEvent {
   const isFollowed = machine.world.setup.answersTogether === true && result.id % 3 === 0;
   return { type: 'operationResult', nowUs: machine.clock(), result, ...(isFollowed ? { isFollowed } : {}) };

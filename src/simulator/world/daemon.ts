@@ -2,6 +2,11 @@
  * The simulated daemon process. It runs the product's real core (the engine), and carries out its effects on the
  * simulated network, disk, agent host and fence devices, as `src/daemon/driver/driver.ts` does on the real ones. While
  * the process is suspended, its input waits in queues.
+ *
+ * The engine consists of two pure state machines that take events and return effects: `transport` (packets and
+ * liveness) and `node` (membership, fencing and resources). The agent host is the separate process that runs resource
+ * agents; its guardian stops the resources if the daemon dies or hangs. A generation is the increasing number of a
+ * daemon's run; a daemon that has stalled for longer than the deadtime rejoins with a new one.
  */
 
 import type { LinkId } from '../../core/base/types.ts';
@@ -27,7 +32,10 @@ import type { ScheduledEvent } from './queue.ts';
 import { describeFiles, type Setup } from './setup.ts';
 import type { Core } from './versions.ts';
 
-/** The input queues of the process. Order is kept within a queue but not between queues. */
+/**
+ * The input queues of the process. Order is kept within a queue but not between queues. `host` is the agent host,
+ * `control` carries commands, and `outside` carries the replies of ping nodes.
+ */
 export type Source = 'sockets' | 'host' | 'disk' | 'control' | 'outside';
 const everySource: readonly Source[] = ['sockets', 'host', 'disk', 'control'];
 
@@ -43,6 +51,7 @@ export interface Arrival {
 
 export class Daemon {
   readonly machine: Machine;
+  /** The code of the release that this daemon runs. `engine` is its state. */
   readonly core: Core;
   readonly engine: Engine;
   readonly bootedUs: number;
@@ -51,7 +60,10 @@ export class Daemon {
   /** Whether this process is suspended (SIGSTOP) while its machine keeps running. */
   stopped = false;
   ended = false;
-  /** The credentials that were last given to the guardian. */
+  /**
+   * The credentials that were last given to the guardian, with which it sends reports to the peer in this daemon's
+   * name.
+   */
   guardianCredentials: GuardianCredentials | undefined;
   /** The world time from which `initdead`, or the wait after a rejoin, is counted. */
   waitingSinceUs: number;
@@ -95,6 +107,7 @@ export class Daemon {
     // The peer still applies the longer deadtime that was announced before the restart.
     if (promisedMs > deadtimeMs) this.#reconfigure({ ...machine.files, deadtimeMs: promisedMs });
     const { files, index, version } = machine;
+    // The peer can send keepalives to this address when all configured links are down.
     if (files.serviceNetwork === true && version === 'present') {
       const addresses = [`198.18.0.${index + 1}`];
       this.feed({ to: 'node', event: { type: 'ownAddresses', nowUs: machine.clock(), port: 694, addresses } });
@@ -175,6 +188,10 @@ export class Daemon {
     else this.#queues[source].push(run);
   }
 
+  /**
+   * Receives a datagram. The flags are for the checkers: `intact` marks an undamaged one from the peer, and `forged`
+   * one that must have no effect.
+   */
   arrive(link: LinkId, bytes: Uint8Array, intact: boolean, forged: boolean): void {
     const { machine } = this;
     if (!this.runs && this.#queues.sockets.length >= receiveBufferMax) {
@@ -199,10 +216,10 @@ export class Daemon {
 
   /** Passes a datagram to the core, and shows it to the checkers that inspect packets. */
   #receive(bytes: Uint8Array, take: () => void): void {
-    const { world, replayChecker: actedOn } = this.machine;
+    const { world, replayChecker } = this.machine;
     const model = modelOf(world, this);
     const read = model === undefined ? take : () => model.arrives(bytes, take);
-    if (world.adversary.active) actedOn.expectOnce(this, bytes, read);
+    if (world.adversary.active) replayChecker.expectOnce(this, bytes, read);
     else read();
   }
 
@@ -313,6 +330,7 @@ export class Daemon {
         this.guardianCredentials = { ...effect.voice, authentication: this.engine.transport.authentication, links: [] };
         return machine.host?.setGuardianCredentials(this.guardianCredentials);
       case 'keep':
+        // These resources were found running, and the agent host adds them to its inventory.
         return machine.host?.keep(effect.operations);
       case 'regroup':
         return machine.host?.reorder(effect.group, effect.resources);
@@ -323,6 +341,7 @@ export class Daemon {
       case 'releaseAddresses':
         return machine.host?.release(effect.operations);
       case 'drainSockets':
+        // Before it declares the peer dead, the transport asks for all waiting datagrams to be read.
         this.#afterStep.push(() => {
           const queue = this.#queues.sockets;
           while (queue.length > 0 && this.runs) queue.shift()!();

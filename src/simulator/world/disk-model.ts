@@ -29,6 +29,7 @@ export class DiskModel {
   /** The unsynced changes of names, in order, each with the directory whose fsync makes it durable. */
   #unsure: { readonly directory: string; readonly change: NameChange }[] = [];
 
+  /** Returns at most one byte more than the limit, so that the caller can detect a file that is too large. */
   read(path: string, limitBytes: number): Uint8Array | undefined {
     return this.#names.get(path)?.seen.slice(0, limitBytes + 1);
   }
@@ -38,7 +39,8 @@ export class DiskModel {
     let content = this.#names.get(path);
     if (content === undefined) {
       const created: Content = { seen: new Uint8Array(), sure: new Uint8Array() };
-      this.#rename(path, (names) => names.set(path, created));
+      /** Applies a change of names for readers at once, and queues it until its directory is synced. */
+      this.#changeNames(path, (names) => names.set(path, created));
       content = created;
     }
     content.seen = bytes.slice();
@@ -62,14 +64,14 @@ export class DiskModel {
   rename(from: string, to: string): void {
     const content = this.#names.get(from);
     if (content === undefined) throw fileError('ENOENT');
-    this.#rename(to, (names) => {
+    this.#changeNames(to, (names) => {
       names.delete(from);
       names.set(to, content);
     });
   }
 
   remove(path: string): void {
-    if (this.#names.has(path)) this.#rename(path, (names) => names.delete(path));
+    if (this.#names.has(path)) this.#changeNames(path, (names) => names.delete(path));
   }
 
   syncDirectory(directory: string): void {
@@ -125,7 +127,7 @@ export class DiskModel {
     return true;
   }
 
-  #rename(path: string, change: NameChange): void {
+  #changeNames(path: string, change: NameChange): void {
     change(this.#names);
     this.#unsure.push({ directory: dirname(path), change });
   }

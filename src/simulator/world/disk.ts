@@ -2,6 +2,10 @@
  * The simulated disk of one machine. It runs the product's real procedures for its state files
  * (`src/io/files/durable-file.ts`, `src/io/files/node-identity.ts`, `src/daemon/state/records.ts`) step by step in
  * simulated time. It can be slow, fail a write in several ways, flip a bit, and lose power between any two steps.
+ *
+ * A generation is the increasing number of a daemon's run; a node stores its own and the last one that it accepted from
+ * its peer. Records are the other state files, such as the list of failed stops. A procedure is a generator that yields
+ * file operations (steps).
  */
 
 import { type Result, success } from '../../core/base/result.ts';
@@ -27,6 +31,7 @@ import type { Machine } from './machine.ts';
 export interface DiskFaults {
   /** The factor on the normal duration of a write. */
   slowness: number;
+  /** The probability that a write fails. */
   fails: number;
 }
 
@@ -84,8 +89,8 @@ export class SimDisk {
     return this.#peers;
   }
 
-  savePeer({ node, uuid, generation, life: firstPackets }: PersistedPeer, then: (ok: boolean) => void): void {
-    this.#peers = withPeer(this.#peers, node, uuid, generation, firstPackets);
+  savePeer({ node, uuid, generation, life: incarnationId }: PersistedPeer, then: (ok: boolean) => void): void {
+    this.#peers = withPeer(this.#peers, node, uuid, generation, incarnationId);
     this.#write(peersFile, peersContent(this.#peers), then);
   }
 
@@ -124,6 +129,7 @@ export class SimDisk {
     return this.#pull !== undefined;
   }
 
+  /** Cancels the power loss that `pullPlugAfter` has scheduled. */
   noPlugPulled(): void {
     this.#pull = undefined;
   }
@@ -223,7 +229,10 @@ export class SimDisk {
     });
   }
 
-  /** Runs file procedures one at a time. A power loss or the death of the daemon ends a procedure between two steps. */
+  /**
+   * Runs file procedures one at a time. A power loss or the death of the daemon ends a procedure between two steps.
+   * `syncs` gives the number of file and directory fsyncs in the procedure, over which its duration is spread.
+   */
   #runQueued<Value>(
     procedure: FileProcedure<Result<Value>>,
     syncs: { readonly contents: number; readonly directories: number },
@@ -251,6 +260,8 @@ export class SimDisk {
         const step = next.value;
         const costUs = step.do === 'writeSynced' ? contentUs : step.do === 'syncDirectory' ? directoryUs : 0;
         if (costUs > 0) {
+          // The bytes are written now and synced after the delay, so the power can fail before or between the two.
+          /** Counts one step towards a scheduled power loss, and cuts the power if it is due. */
           if (step.do === 'writeSynced' && this.#isPulled()) return;
           if (step.do === 'writeSynced' && failing !== 'EROFS') this.#model.write(step.path, step.bytes);
           machine.world.schedule(costUs, () =>

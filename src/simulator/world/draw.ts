@@ -11,6 +11,7 @@ export class Draw {
   #given: readonly number[] = [];
 
   constructor(seed: number, stream: string) {
+    // Hash the name into the seed, with the FNV-1a prime.
     let mixed = seed | 0;
     for (let index = 0; index < stream.length; index++) mixed = Math.imul(mixed ^ stream.charCodeAt(index), 0x01000193);
     this.#state = createRandom(mixed);

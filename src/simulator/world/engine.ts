@@ -1,6 +1,10 @@
 /**
  * Builds the core (the transport and the node state machine) of a simulated daemon from the machine's setup and disk.
  * It mirrors what the real daemon builds from its configuration files.
+ *
+ * Both are pure state machines: the transport handles packets and liveness, and the node handles membership, fencing
+ * and resources. `files` is the machine's current configuration. `generation` is the increasing number of this run of
+ * the daemon.
  */
 
 import type { CrmConfiguration } from '../../core/config/crm-configuration.ts';
@@ -29,6 +33,8 @@ export function createEngine(machine: Machine, generation: number): Engine {
     persistedPeers: machine.disk.peers,
     hashes: world.hashes,
     entropy: `entropy of ${machine.name}, life ${++machine.daemonStarts}`,
+    // The present release announces that it reads the reports of a guardian (which stops the resources of a dead
+    // daemon), and messages that are split into parts.
     capabilities: machine.version === 'present' ? [guardianCapability, partsCapability] : [],
     wallSeconds: 1_700_000_000,
     loadAverage: '0.00 0.00 0.00 1/1 1',
@@ -45,6 +51,10 @@ export function createEngine(machine: Machine, generation: number): Engine {
   return { transport, node };
 }
 
+/**
+ * Builds the resource list of crm mode, in which each group is one resource. `isShared` marks a clone instance, and
+ * `roleOf` marks the Promoted role of the instance that it names.
+ */
 function crmConfiguration(files: Setup): CrmConfiguration {
   const { groups, startTimeoutMs, stopTimeoutMs, fencing, crmDigest, lettingGo } = files;
   return {
@@ -68,6 +78,7 @@ function crmConfiguration(files: Setup): CrmConfiguration {
 export function transportSettings(files: Setup): TransportSettings {
   const { keepaliveMs, deadtimeMs, warntimeMs, initdeadMs, links, messageFormat } = files;
   const timing = { keepaliveMs, deadtimeMs, warntimeMs, initdeadMs, deadpingMs: deadtimeMs };
+  // The detour sends keepalives over the service network while all configured links are down.
   const detour = files.serviceNetwork === true;
   return { links, timing, messageFormat, hopfudge: 1, maxRexmitDelayMs: 250, detour };
 }
@@ -75,6 +86,7 @@ export function transportSettings(files: Setup): TransportSettings {
 function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings | undefined {
   if (fencing === undefined || lines.devices === undefined) return undefined;
   const { action, timeoutMs, delayMs, waitForAll, probeIntervalMs } = fencing;
+  // `isNew` marks a device whose parameters a reload has changed.
   const isNew = lines.areNew ? { isNew: true } : {};
   const devices = Array.from({ length: lines.devices }, (_, index) => ({
     name: `fence${index}`,
@@ -99,6 +111,7 @@ function nodeSettings(files: Setup, lines: FenceLines): NodeSettings {
     keepaliveMs: files.keepaliveMs,
     initdeadMs: files.initdeadMs,
     autoFailback: files.autoFailback,
+    // The nodes compare these two values to detect different configurations. Here they always agree.
     configurationDigest: '0123456789abcdef',
     configurationMeaning: [],
     startTimeoutMs: files.startTimeoutMs,
@@ -117,6 +130,7 @@ function nodeSettings(files: Setup, lines: FenceLines): NodeSettings {
         targets: [{ address: name, family: 4 as const }],
         intervalUs: files.keepaliveMs * 1000,
         deadUs: files.deadpingMs * 1000,
+        // A `ping` line of ha.cf, as opposed to a host that only pingd watches.
         listed: true,
       })),
       ipfail: files.ipfail,

@@ -2,6 +2,9 @@
  * Simulates the fence devices of a pair, and records what they really did for the checkers. A device's effect and its
  * reported result are independent: it may not answer, answer late, or report a wrong result. A command that has reached
  * a device is carried out even if its sender dies.
+ *
+ * `host` is a machine's agent host, the process that runs the fence agent for the daemon. If it dies meanwhile, the
+ * result is `unknown`.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -74,6 +77,7 @@ export interface Attempt {
 
 interface Answer {
   readonly outcome: FenceOutcome;
+  /** Whether the target was seen to be off afterwards. A reset cannot be verified. */
   readonly verified: boolean;
 }
 
@@ -83,9 +87,10 @@ export class FenceDevices {
   /** The current misbehaviour, and its probability per command. */
   behaviour: { readonly is: FenceBehaviour; readonly often: number } | undefined;
   /** For each machine, whether it was falsely confirmed to be off and has not been off since. */
-  readonly #lies: [boolean, boolean] = [false, false];
+  readonly #falselyConfirmed: [boolean, boolean] = [false, false];
   /** The times at which each machine got a confirmation that its peer is off, by its own clock. */
   readonly #confirmed = new Set<string>();
+  /** For each machine, the last power state of its peer that a device reported to it. */
   readonly #power = new Map<number, { readonly is: FencePower; readonly atUs: number; readonly boots: number }>();
   readonly recent: Attempt[] = [];
   readonly #world: World;
@@ -99,7 +104,7 @@ export class FenceDevices {
 
   /** Returns whether this machine was falsely confirmed to be off and has not been off since. */
   isFalselyConfirmedOff(machine: Machine): boolean {
-    return this.#lies[machine.index]!;
+    return this.#falselyConfirmed[machine.index]!;
   }
 
   wasConfirmed(machine: Machine, atUs: number): boolean {
@@ -108,11 +113,11 @@ export class FenceDevices {
 
   /** Records an operator's confirmation. A mistaken one counts like a false report of a device. */
   recordConfirmation(machine: Machine): void {
-    if (machine.powered) this.#lies[machine.index] = true;
+    if (machine.powered) this.#falselyConfirmed[machine.index] = true;
   }
 
   wasOff(machine: Machine): void {
-    this.#lies[machine.index] = false;
+    this.#falselyConfirmed[machine.index] = false;
   }
 
   /** Cancels an attempt. A device that has already accepted the command may still carry it out. */
@@ -146,6 +151,7 @@ export class FenceDevices {
     return reported?.is === 'off' && reported.boots === machine.boots;
   }
 
+  /** Simulates the health check of a device. With `power`, the device also reports whether the peer is on. */
   probe(machine: Machine, daemon: Daemon, { device, timeoutMs, power }: Probe): void {
     const ok = this.#reaches(machine, device);
     const answer = (): Partial<Record<'power', FencePower>> => {
@@ -214,10 +220,10 @@ export class FenceDevices {
     const behaviour = this.behaviour !== undefined && draw.chance(this.behaviour.often) ? this.behaviour.is : 'works';
     const tookUs = draw.between(...fencing.latencyUs);
     // A device handles one command at a time, and a command that waits beyond its timeout never begins.
-    const box = fencing.shared ? 'shared' : `${machine.other.name}/${effect.device}`;
-    const waitsUs = Math.max(0, (this.#busyUntilUs.get(box) ?? 0) - world.nowUs);
+    const deviceKey = fencing.shared ? 'shared' : `${machine.other.name}/${effect.device}`;
+    const waitsUs = Math.max(0, (this.#busyUntilUs.get(deviceKey) ?? 0) - world.nowUs);
     if (waitsUs >= limitUs) return answer(limitUs, unknown, 'busy');
-    this.#busyUntilUs.set(box, world.nowUs + waitsUs + tookUs);
+    this.#busyUntilUs.set(deviceKey, world.nowUs + waitsUs + tookUs);
     const attempt: Attempt = {
       by: machine.index,
       beganUs: world.nowUs,
@@ -232,19 +238,20 @@ export class FenceDevices {
     const laterUs = behaviour === 'says nothing, does it later' ? limitUs + draw.between(0, 2 * limitUs) : 0;
     const hit = behaviour === 'hits the wrong node' ? machine : machine.other;
     const { boots, host } = machine;
-    const strikesUs = waitsUs + Math.round(tookUs * 0.9);
+    const effectInUs = waitsUs + Math.round(tookUs * 0.9);
     const judge = (): void => {
       if (laterUs === 0 && !attempt.isCancelled) this.#checkTargetIsLost(machine, daemon, host, hit);
     };
     // An attempt cannot be cancelled after its timeout, so the sender is judged by what it knew at that time.
-    if (hasEffect(behaviour) && strikesUs > limitUs) world.schedule(limitUs, judge);
+    if (hasEffect(behaviour) && effectInUs > limitUs) world.schedule(limitUs, judge);
     if (hasEffect(behaviour))
-      world.schedule(strikesUs + laterUs, () => {
+      world.schedule(effectInUs + laterUs, () => {
         // A command that was still queued when its sender died never began.
         if (waitsUs > 0 && (!machine.powered || machine.boots !== boots)) return;
         // A device that acts late ignores a cancellation.
         if (attempt.isCancelled && laterUs === 0) return;
-        if (strikesUs <= limitUs) judge();
+        if (effectInUs <= limitUs) judge();
+        /** Cuts the power of `machine`, and schedules its next boot. */
         this.#hit(attempt, hit, effect.action);
       });
     const answersUs = waitsUs + tookUs;
@@ -280,7 +287,7 @@ export class FenceDevices {
     if (outcome === 'confirmed') {
       this.#confirmed.add(`${machine.index} ${machine.clock()}`);
       if ((detail === 'says yes, does nothing' || detail === 'hits the wrong node') && machine.other.powered)
-        this.#lies[machine.other.index] = true;
+        this.#falselyConfirmed[machine.other.index] = true;
     }
     world.count(`fence result ${outcome}`);
     daemon.feed({

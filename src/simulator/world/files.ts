@@ -2,6 +2,9 @@
  * Draws random configuration changes for a simulation run in haresources mode. Each call makes one change of a kind
  * that a reload supports: it adds, removes, moves or reorders a resource, adds or removes a group, or changes the owner
  * or the timing.
+ *
+ * `files` is the simulated content of ha.cf and haresources, and `draw` is a seeded source of random numbers. `written`
+ * is a resource as the configuration spells it, and serves as its ID.
  */
 
 /** The counter that gives each added resource and group a new name. */

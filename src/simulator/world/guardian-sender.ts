@@ -1,6 +1,9 @@
 /**
  * Connects the product's guardian sender to a simulated machine's clock, network and state. The guardian sender is the
  * code that reports to the peer which resources are still being stopped after the daemon has died.
+ *
+ * It runs in the agent host, the process that runs resource agents and outlives the daemon. An incarnation is one run
+ * of a daemon. The sender ends it when it begins to report, so that this run can start nothing any more.
  */
 
 import type { GuardianSenderSystem } from '../../agent-host/guardian/guardian-sender.ts';
@@ -12,6 +15,7 @@ interface SenderHost {
   readonly isAlive: () => boolean;
   /** Called for each report that is sent. */
   readonly reported: () => void;
+  /** Returns the groups that have a resource in the agent host's inventory, and so may still run. */
   readonly held: () => readonly GroupKey[];
   /** Returns the groups that have an operation in flight or queued. */
   readonly busy: () => readonly GroupKey[];
@@ -43,18 +47,19 @@ export function guardianSenderSystemOf(machine: Machine, host: SenderHost): Guar
   };
 }
 
+/** Calls `run` at this interval while the agent host lives, and returns a function that cancels the calls. */
 function every(machine: Machine, intervalUs: number, isAlive: () => boolean, run: () => void): () => void {
   let isOver = false;
-  const plan = (): void => {
+  const scheduleNext = (): void => {
     machine.world.schedule(intervalUs, () =>
       machine.runUnlessFrozen(() => {
         if (isOver || !isAlive()) return;
         run();
-        plan();
+        scheduleNext();
       }),
     );
   };
-  plan();
+  scheduleNext();
   return () => {
     isOver = true;
   };

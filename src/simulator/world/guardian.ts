@@ -1,6 +1,7 @@
 /**
  * Connects the product's real guardian (`agent-host/guardian/guardian.ts`) to a simulated agent host and to simulated
- * time. The guardian is the part of the agent host that stops the node's resources when the daemon dies or stalls.
+ * time. The agent host is the process that runs resource agents, and the guardian is the part of it that stops the
+ * node's resources when the daemon dies or stalls.
  */
 
 import { createGuardian, type Guardian } from '../../agent-host/guardian/guardian.ts';
@@ -15,7 +16,10 @@ interface Operations {
   killInFlight(): void;
 }
 
-/** Returns the guardian's margin for a deadtime. The margin keeps its proportion when a reload changes the deadtime. */
+/**
+ * Returns the guardian's margin: how long before the end of the deadtime it acts, so that the addresses are gone when
+ * the peer takes over. The margin keeps its proportion when a reload changes the deadtime.
+ */
 export function guardianMarginOf({ world: { setup } }: Machine, deadtimeMs: number): number {
   return Math.round((deadtimeMs * setup.guardianMarginMs) / setup.deadtimeMs);
 }
@@ -67,16 +71,19 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
       isBusy: () => host.busy,
     },
     sender: host.sender,
+    // The real daemon also publishes the time of its last keepalive outside the socket. That is not simulated.
     sharedKeepaliveUs: () => undefined,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
     lettingGo: () => host.stopOrder,
     log: () => undefined,
+    // Called when the guardian has finished, with the resources that it did not stop.
     acted(remaining) {
       unsent = remaining;
     },
     releaseFailed: () => undefined,
     deadlinePassed: () => undefined,
+    // Without a daemon and without resources, the agent host exits.
     nothingLeft: () => host.kill(),
     isConnected: () => host.daemon !== undefined || host.hasStartingDaemon,
   });

@@ -22,6 +22,7 @@ export const fakeHashes: Hashes = {
       low = Math.imul(low ^ bytes[index]!, 0x01000193);
       high = (high + (low >>> 7)) | 0;
     }
+    // Repeat the 16 hex digits to the length of the real digest: 64 for SHA-256, otherwise 32.
     const half = eightDigits(low) + eightDigits(high);
     const digits = half + half;
     return method === 'sha256' ? digits + digits : digits;

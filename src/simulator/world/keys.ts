@@ -8,6 +8,10 @@ import type { Machine } from './machine.ts';
 
 type Method = AuthenticationKey['method'];
 
+/**
+ * Returns the initial file: one key. `sendIndex` is the `auth` line, and `weaknesses` would hold warnings about weak
+ * keys.
+ */
 export function firstKeys(method: Method): Authentication {
   return { sendIndex: 1, keys: [keyOf(1, method)], weaknesses: [] };
 }

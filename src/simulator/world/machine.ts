@@ -1,6 +1,10 @@
 /**
  * One simulated computer: its power, clock, disk and configuration files, and its two processes, the daemon and the
  * agent host. Faults call its methods to cut the power, freeze it, or kill and restart a process.
+ *
+ * The agent host is the separate process that runs resource agents; its guardian stops the resources if the daemon dies
+ * or hangs. An incarnation is one run of a daemon; a guardian ends it when it tells the peer that the daemon is gone.
+ * World time is the simulation's own time.
  */
 
 import { type LinkId, type NodeName, usPerMs } from '../../core/base/types.ts';
@@ -20,6 +24,7 @@ import { type Streams, streamsOf } from './streams.ts';
 import type { Version } from './versions.ts';
 import type { World } from './world.ts';
 
+/** The delay after which the init system restarts a daemon that has failed. */
 const restartUs = 1_000_000;
 
 export class Machine {
@@ -151,11 +156,13 @@ export class Machine {
     const opened = this.disk.open();
     if (opened === undefined) return this.#startAgain();
     this.world.configurations?.begins(this);
+    // A new daemon adopts a surviving agent host. Otherwise a new host starts with the old one's list of resources.
     let adopted = true;
     if (this.host === undefined || !this.host.alive) {
       adopted = false;
       this.host = new AgentHost(this, this.host?.inventory ?? new Map<string, InventoryEntry>());
     }
+    // In crm mode, the CIB may reach the daemon only some time after its start, or never.
     const configuredInMs = this.world.configuredInMs(this);
     this.isConfigured = configuredInMs === 0;
     const daemon = new Daemon(this, opened.generation, opened.written);
@@ -218,7 +225,10 @@ export class Machine {
     });
   }
 
-  /** Simulates the clean exit of the daemon. */
+  /**
+   * Simulates the clean exit of the daemon. With `keepHost`, the agent host and the resources keep running for the next
+   * daemon.
+   */
   daemonExited(keepHost: boolean): void {
     this.daemon?.end();
     this.daemon = undefined;
@@ -268,6 +278,7 @@ export class Machine {
 
   /**
    * Delivers a datagram to the daemon. `forged` marks one that was made without the key, or in this machine's own name.
+   * `intact` marks an undamaged one from the peer. Both flags are only for the checkers.
    */
   receive(link: LinkId, bytes: Uint8Array, intact: boolean, forged = false): void {
     const { daemon } = this;

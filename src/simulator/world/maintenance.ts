@@ -1,12 +1,14 @@
 /**
  * Applies maintenance to the configuration of a simulated node in crm mode. A simulated CIB version lists, for each
  * node, the resources that are unmanaged there. This file marks them in the settings of the core and in the stop order
- * of the guardian.
+ * of the guardian. The core is the daemon's pure logic. The guardian is the part of the agent host (the process that
+ * runs resource agents) that stops the resources if the daemon dies or hangs.
  */
 import type { CrmConfiguration, CrmMaintenance } from '../../core/config/crm-configuration.ts';
 
 export interface NodeMaintenance {
   readonly unmanaged: readonly string[];
+  /** Set if the whole cluster or a node is in maintenance, rather than single resources. */
   readonly maintenance?: CrmMaintenance;
 }
 
@@ -18,7 +20,7 @@ export function withMaintenance(crm: CrmConfiguration, here: NodeMaintenance | u
   return {
     ...crm,
     resources: crm.resources.map((resource) => marked(resource.id, resource)),
-    lettingGo: Object.fromEntries(Object.entries(crm.lettingGo ?? {}).map(([id, way]) => [id, marked(id, way)])),
+    lettingGo: Object.fromEntries(Object.entries(crm.lettingGo ?? {}).map(([id, entry]) => [id, marked(id, entry)])),
     ...(maintenance === undefined ? {} : { maintenance }),
   };
 }

@@ -10,6 +10,7 @@ import { Draw } from './draw.ts';
 import { nodeNames } from './setup.ts';
 import type { World } from './world.ts';
 
+/** `loss`, `duplicate`, `corrupt` and `reorder` are probabilities per packet. */
 export interface PathFaults {
   cut: boolean;
   loss: number;
@@ -27,6 +28,7 @@ const recordedMax = 64;
 
 export class SimNetwork {
   readonly #world: World;
+  /** The paths, by the index of the sending node and then of the link. */
   readonly paths: readonly [PathFaults[], PathFaults[]];
   readonly #recorded: readonly [Recording[], Recording[]] = [[], []];
   recording = false;
@@ -52,9 +54,10 @@ export class SimNetwork {
     }));
     this.#recorder = new Draw(world.seed, 'recorder');
     this.payloadLimit = world.setup.payloadLimit ?? Number.POSITIVE_INFINITY;
-    // The last path is the service network, which only the detour uses.
-    const ways = world.setup.links.length + (world.setup.serviceNetwork === true ? 1 : 0);
-    const make = () => Array.from({ length: ways }, () => perfectPath());
+    // The last path is the service network, which only the detour uses: the fallback for keepalives while all
+    // configured links are down.
+    const pathCount = world.setup.links.length + (world.setup.serviceNetwork === true ? 1 : 0);
+    const make = () => Array.from({ length: pathCount }, () => perfectPath());
     this.paths = [make(), make()];
   }
 

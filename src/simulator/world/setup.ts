@@ -21,10 +21,16 @@ export interface Setup {
   readonly warntimeMs: number;
   readonly autoFailback: boolean;
   readonly links: readonly LinkId[];
-  /** Whether the nodes also have addresses on a service network, which the detour can use. */
+  /**
+   * Whether the nodes also have addresses on a service network, which carries the keepalives while all links are down
+   * (the detour).
+   */
   readonly serviceNetwork?: boolean;
   readonly groups: readonly GroupConfiguration[];
-  /** Whether the pair runs in crm mode. Each group is then one CIB resource, and `WorldOptions.planner` places it. */
+  /**
+   * Whether the pair runs in crm mode. Each group is then one CIB resource, and `WorldOptions.planner`, the stand-in
+   * for the process that runs the scheduler, places it.
+   */
   readonly crm?: boolean;
   /** The digest of the CIB version that `groups` come from. Requests to the planner refer to it. */
   readonly crmDigest?: string;
@@ -38,12 +44,14 @@ export interface Setup {
   readonly stopTimeoutMs: number;
   readonly stopRetryDelayMs: number;
   readonly stopRetryMax: number;
+  /** The interval at which a running address is announced again by gratuitous ARP. 0 turns that off. */
   readonly announceIntervalMs: number;
   readonly monitoring: MonitoringOptions;
   /** The addresses of the ping nodes. They always answer unless a network fault intervenes. */
   readonly pingNodes: readonly string[];
   readonly deadpingMs: number;
   readonly ipfail: boolean;
+  /** How long before the end of the deadtime the guardian acts, which stops the resources of a dead or hung daemon. */
   readonly guardianMarginMs: number;
   /** The fence devices. If there are none, a node takes over without fencing. */
   readonly fencing: FenceSetup | undefined;
@@ -100,6 +108,10 @@ export const plainSetup: Setup = {
 
 export type ResourceKind = 'address' | 'service';
 
+/**
+ * Builds a haresources group with one made-up resource per entry of `kinds`. `written` is the resource as haresources
+ * would spell it.
+ */
 export function makeGroup(
   key: string,
   owner: NodeName,

@@ -2,6 +2,10 @@
  * Builds the ground-truth record (`truth.ts`) of a resource that a simulated agent starts. The record notes whether the
  * start was unprotected, that is, not backed by true evidence that the peer has stopped the resource. The S1 checker
  * (single owner) allows an overlap only for such starts.
+ *
+ * Evidence is the reason that allowed a start. `unprotected` is a takeover on silence alone, `peerFenced` and
+ * `operator` are confirmations that the peer is off, and `heldHere` means that the group already runs here; its `first`
+ * is the kind of evidence with which the group began.
  */
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import type { Operation } from '../../ports/agents.ts';

@@ -13,7 +13,10 @@ export interface Instance {
   readonly written: string;
   readonly isAddress: boolean;
   readonly sinceUs: number;
-  /** The evidence that allowed the start. It is `undefined` for a resource that a scenario placed directly. */
+  /**
+   * The reason that allowed the start, such as `peerFenced`. It is `undefined` for a resource that a scenario placed
+   * directly.
+   */
   readonly evidence: StartEvidence['kind'] | undefined;
   /**
    * Whether it was started without fencing and the nodes have not agreed on its owner since. It may then also run on
@@ -23,9 +26,11 @@ export interface Instance {
 }
 
 export class Truth {
+  /** For each node (0 or 1), its running resources by `written`. */
   readonly #running: readonly [Map<string, Instance>, Map<string, Instance>] = [new Map(), new Map()];
   /**
-   * The latest instance of each resource, even if it has stopped. A restart in place inherits its `unprotected` flag.
+   * The latest instance of each resource, even if it has stopped. A restart on the same node inherits its `unprotected`
+   * flag.
    */
   readonly #last: readonly [Map<string, Instance>, Map<string, Instance>] = [new Map(), new Map()];
   /** Called at once for every start and stop. */
@@ -45,7 +50,7 @@ export class Truth {
     if (instance === undefined) return;
     this.#running[node]!.delete(written);
     this.onStopped(node, instance);
-    // A clone instance that stops loses its Promoted role.
+    // A clone instance that stops loses its Promoted role, which is modelled as a resource with a suffix in its name.
     for (const { written: role } of this.ofGroup(node, `${instance.group}${promotedSuffix}`)) this.stop(node, role);
   }
 

@@ -2,6 +2,8 @@
  * Lets a simulated daemon run either the present core or a frozen copy of the previous release's core. Runs with both
  * check that the releases work together over the network and on the same disk. The accessors here read the state of
  * either release.
+ *
+ * The core is the daemon's pure logic: two state machines (node and transport) that together form the engine.
  */
 
 import { type Engine, engineDeadline, stepEngine, stepTimers } from '../../core/engine.ts';
@@ -22,6 +24,7 @@ export interface Core {
   readonly stepEngine: typeof stepEngine;
   readonly stepTimers: typeof stepTimers;
   readonly engineDeadline: (engine: Engine) => number | undefined;
+  /** Returns whether this release has the operator's command. */
   knows(command: NodeCommand): boolean;
 }
 
@@ -35,8 +38,8 @@ export const presentCore: Core = {
 };
 
 /**
- * Returns the ownership state of a group. It is derived from the state machine, because the previous release has no
- * `ownership` field.
+ * Returns the ownership state of a group, such as `running` or `stopFailed`. It is derived from the state machine,
+ * because the previous release has no `ownership` field.
  */
 export const ownershipOf = ({ snapshot }: Pick<GroupState, 'snapshot'>): OwnershipState =>
   ownershipOfMachineState[snapshot.value] ?? 'unknown';

@@ -2,6 +2,9 @@
  * The world of one deterministic simulation run: two machines, the network between them, the fence devices, simulated
  * time, the ground truth of what runs where, and the checkers. It runs the product's real core on each machine, and
  * stops at the first violation of an invariant. The same seed and setup always give the same run.
+ *
+ * The core is the daemon's pure logic: in one step it takes an event and returns effects. The planner is the process in
+ * crm mode that stores the CIB and runs the scheduler.
  */
 
 import { assert } from '../../core/base/assert.ts';
@@ -87,6 +90,7 @@ export class World {
   /** The longest extra delay that a fault has given a datagram. */
   longestDelayUs = 0;
   steps = 0;
+  /** A running FNV hash of all steps. Two runs of the same seed must end with the same value. */
   hash = 0x811c9dc5;
   readonly #queue: EventQueue;
   readonly #checkers: Checker[];
@@ -132,6 +136,7 @@ export class World {
   askPlanner(question: CrmQuestion, answered: (plan: CrmPlan | undefined) => void): void {
     const { planner } = this.#options;
     assert(planner !== undefined, 'crm mode has a planner');
+    // The question's number decides, so that no random number is used: every 17th kills the planner, every 5th is slow.
     const dies = question.id % 17 === 0;
     const afterMs = dies ? 1000 : question.id % 5 === 0 ? 400 : 5;
     this.schedule(afterMs * 1000, () => {
@@ -208,6 +213,7 @@ export class World {
       );
       return;
     }
+    /** Adds a step to `hash`. */
     this.#mix(daemon, effects.length);
     if (effects.length > effectsPerStepMax)
       this.violate('livelock', `${daemon.machine.name}: one step asks for ${effects.length} effects`);
@@ -220,6 +226,7 @@ export class World {
     for (const checker of this.#checkers) checker.stepped?.(this, daemon, event, effects);
   }
 
+  /** Tells the checkers that a stop of the group has been requested on this machine. */
   stopOrdered(machine: Machine, group: string): void {
     for (const checker of this.#checkers) checker.stopOrdered?.(this, machine, group);
   }
@@ -269,6 +276,7 @@ export class World {
         this.trace(machine, 'exit', () => `${effect.code}${effect.keepHost ? ' keeping the host' : ''}`);
       else if (effect.type === 'persist') this.trace(machine, 'do', () => `persist ${effect.name} ${effect.content}`);
     }
+    // The membership stage and one letter per group. `*` marks a group that was taken over without fencing.
     const states = `${stageOf(engine.node)} ${engine.node.groups.map((group) => encodeOwnership(ownershipOf(group)) + (group.takenUnfenced ? '*' : '')).join(' ')}`;
     if (states !== daemon.tracedStates) {
       daemon.tracedStates = states;
