@@ -4,6 +4,8 @@
  * It first finds out which kinds of words may follow, such as `<node>` or `<parameter>=`: from the parser for a
  * `configure` statement, and from the usage text for other commands. It then replaces each kind with the names in the
  * draft, the installed agents or the known options. Completion in bash, zsh and fish is in completion-script.ts.
+ *
+ * The draft is the configuration with the changes that `configure` has not yet committed.
  */
 import type { RawElement } from '../../core/cib/model.ts';
 import { namesOf, type OptionScope, optionNamed, optionsByScope } from '../../core/cib/options.ts';
@@ -74,6 +76,7 @@ export function expectedByUsage(usage: string, at: number): readonly string[] {
   return [...words, ...options];
 }
 
+/** For each kind of name, the CIB elements whose IDs it offers, as a pattern for the element's name. */
 const kinds: Readonly<Record<string, RegExp>> = {
   '<resource>': /^(primitive|group|clone|master|bundle)$/,
   '<primitive>': /^primitive$/,
@@ -87,6 +90,7 @@ const kinds: Readonly<Record<string, RegExp>> = {
 
 const optionNames = (scope: OptionScope): string[] => optionsByScope[scope].flatMap(namesOf).map((name) => `${name}=`);
 
+/** Returns the candidates for one expected word: the names of that kind, or the word itself if it is a literal. */
 function namesFor(
   context: ShellContext,
   { session }: WorkingCopy,
@@ -103,6 +107,7 @@ function namesFor(
     const ids = idsOf(draft.objects().filter(({ name }) => kind.test(name)));
     return expected.startsWith('@') ? ids.map((id) => `@${id}`) : ids;
   }
+  // The agent is the third word, as in `primitive ID AGENT`.
   const factsOf = () => {
     const { class: agentClass = '', provider = '', type = '' } = parseAgentName(words[2] ?? '');
     return askAgent(agentClass, provider, type);

@@ -31,7 +31,8 @@ function choicesOf({ usage }: Pick<Command, 'usage'>): { readonly words: string;
 
 /**
  * Returns the shell code that bash and zsh share. It is the body of a loop over the words after `crm`, followed by the
- * code that stores the candidates in `offered`.
+ * code that stores the candidates in `offered`. The loop finds the `level` and the `command`. It keeps the previous
+ * word in `before`, to skip the value of `-c` or `-f`. `kinds` selects the lines of the names file to offer.
  */
 function candidateSelectionCode(): string {
   const branches = [root, ...levels].map((level) => {

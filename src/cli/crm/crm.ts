@@ -4,6 +4,9 @@
  * It parses the options and then runs one command from the arguments, a script from a file or pipe, or the interactive
  * prompt. After a single command or a script, a changed `configure` draft is committed automatically. The exit code is
  * nonzero if any line failed.
+ *
+ * A level is a group of commands, such as `resource`. The draft holds the changes that the `configure` level has not
+ * yet committed.
  */
 
 import { readFileSync } from 'node:fs';
@@ -45,6 +48,7 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     return code === exitCodes.ok ? runScript(shell, read.script) : code;
   }
   if (read.words.length > 0) {
+    // Warnings are collected, so that the command and its commit print a single JSON document.
     if (read.json) context.deferredRemarks = [];
     const code = await shell.run(lineOf(read.words));
     const readsLines = code === exitCodes.ok && (shell.level.name !== '' || read.script === '-');

@@ -73,6 +73,7 @@ export async function runInHaresourcesMode(level: Level, keyword: string, call: 
   );
   if (isStatusOfGroups && unknownGroup !== undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: unknownGroup, kind: 'group' } });
+  // The equivalent takes at most one argument. Further ones would be lost, so the command is refused.
   const surplus = isStatusOfGroups ? [] : call.words.slice(translation.argument === 'none' ? 0 : 1);
   if (surplus.length > 0)
     return call.refuse({ code: 'crm-haresources-mode', fields: { command: [command, ...call.words].join(' ') } });

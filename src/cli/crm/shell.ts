@@ -167,6 +167,7 @@ export class Shell {
     return (await runInHaresourcesMode(level, command.keyword, checked)) ?? command.run(checked);
   }
 
+  /** Adds a "did you mean" name to the problem that an object does not exist. */
   #withNearest(problem: Problem): Problem {
     const { id, kind } = problem.fields;
     if (problem.code !== 'crm-no-such-object') return problem;

@@ -88,6 +88,10 @@ export interface PairbeatServices {
     readonly conf?: string;
     readonly everySeconds: number;
   }): Promise<Result<number>>;
+  /**
+   * For `observe`: passes every UDP datagram on this device and port to `see`. `dropped` counts those that the kernel
+   * lost.
+   */
   capture(
     device: string,
     port: number,
@@ -107,6 +111,10 @@ export interface HaresourcesSource {
   readonly places: InstalledScripts;
 }
 
+/**
+ * The part of the configuration that `loadLinks` returns. `digestLines` are the normalized settings that the nodes
+ * compare.
+ */
 export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udpport' | 'digestLines'> {
   readonly authentication?: Authentication;
 }

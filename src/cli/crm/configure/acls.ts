@@ -47,6 +47,7 @@ export function readRole(cursor: Cursor): RawElement {
  */
 function readPermissions(cursor: Cursor, kind: string): RawElement[] {
   const description = cursor.match(/^description=([\s\S]*)$/)?.[1];
+  // `attr:NAME` may stand before or after `type:`.
   const before = readAttribute(cursor);
   const prefixes = ['xpath:', 'ref:', 'type:', ...Object.keys(shortcuts)];
   const word = cursor.take('xpath, ref, type or a shortcut', ...prefixes);

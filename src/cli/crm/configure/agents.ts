@@ -96,6 +96,7 @@ function operationErrors(resource: RawElement): string[] {
     for (const { attributes } of childrenOf(operation, 'instance_attributes')) {
       const name = attributes['name'] ?? '';
       const intended = timeAttributes.find((known) => known !== name && editDistance(name.toLowerCase(), known) <= 1);
+      // It is a misspelling only if the real attribute is not set. The parser stores a missing interval as 0.
       if (intended !== undefined && operation.attributes[intended] === (intended === 'interval' ? '0' : undefined))
         errors.push(`${subject}: unknown attribute "${name}"; did you mean ${intended}?`);
     }

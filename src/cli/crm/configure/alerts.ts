@@ -12,6 +12,7 @@ import { element } from './elements.ts';
 import { readId } from './resources.ts';
 import { quoted } from './tokenize.ts';
 
+/** The keyword that `show` prints for each kind of attribute set. */
 const setNames = { instance_attributes: 'attributes', meta_attributes: 'meta' } as const;
 
 export function readAlert(cursor: Cursor): RawElement {

@@ -87,6 +87,7 @@ function readPair(cursor: Cursor, needsValue: boolean): RawElement | undefined {
   if (called !== undefined) return element('nvpair', { id: called[1], name: called[1], value: called[2] });
   const pair = cursor.match(/^([^=\s:$][^=\s]*)=([\s\S]*)$/);
   if (pair !== undefined) return element('nvpair', { name: pair[1], value: pair[2] });
+  // A word is left, so `end` throws "Unknown arguments".
   if (needsValue && bareName.test(cursor.nextWord)) cursor.end();
   const bare = cursor.match(bareName);
   return bare === undefined ? undefined : element('nvpair', { name: bare[0] });

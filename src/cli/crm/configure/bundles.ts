@@ -13,6 +13,7 @@ import { type Container, readId } from './resources.ts';
 import { quoted } from './tokenize.ts';
 
 const containers = ['docker', 'podman', 'rkt'];
+/** The keyword, and element name, of the entries inside each part. */
 const mappings: Readonly<Record<string, string>> = { network: 'port-mapping', storage: 'storage-mapping' };
 
 export function readBundle(cursor: Cursor): Container {

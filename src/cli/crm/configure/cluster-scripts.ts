@@ -17,7 +17,9 @@ export interface ScriptParameter {
 export interface ClusterScript {
   readonly name: string;
   readonly summary: string;
+  /** Returns the parameters of the script. They can depend on the node names. */
   readonly ingredients: (nodes: readonly string[]) => readonly ScriptParameter[];
+  /** Returns the statements for these parameter values. */
   readonly lines: (values: Readonly<Record<string, string>>, nodes: readonly string[]) => readonly string[];
   readonly example: string;
 }

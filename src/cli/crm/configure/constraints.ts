@@ -85,6 +85,8 @@ export function readColocation(cursor: Cursor): RawElement {
   cursor.requireArguments(2);
   const id = readId(cursor);
   const score = readScore(cursor);
+  // The keyword `_rsc_set_` forces sets even for two resources. In a pair, `detail` is the role or action after the
+  // colon.
   const isSet = takeSetKeyword(cursor);
   const sets = readSets(cursor, 'role');
   const attribute = cursor.match(/^node-attribute=(.+)$/, 'node-attribute=')?.[1];
@@ -135,6 +137,10 @@ export function readOrder(cursor: Cursor): RawElement {
   });
 }
 
+/**
+ * Reads the kind of an order. A score in its place is the older syntax: 0 means Optional, and any other score
+ * Mandatory.
+ */
 function kindOf(cursor: Cursor, typed: string): string {
   const kind = kinds.find((item) => item.toLowerCase() === typed.toLowerCase());
   if (kind !== undefined) return kind;

@@ -62,6 +62,7 @@ export class Draft {
     this.#previous = previous === undefined ? undefined : new Draft(previous);
   }
 
+  /** Gives a new object the inner IDs and passwords of the object with the same ID in the previous configuration. */
   withPreviousIds(created: RawElement): RawElement {
     const known = [...(this.#previous?.settings() ?? []), ...(this.#previous?.objects() ?? [])];
     const previous = known.find((item) => item.name === created.name && idOf(item) === idOf(created));
@@ -82,6 +83,7 @@ export class Draft {
   }
 
   setChildren(section: Section, children: readonly RawElement[]): void {
+    // The section is created if it is missing, and an optional one is removed when it becomes empty.
     const changed = element(section, {}, children);
     const before = this.#root.children;
     const at = before.findIndex(({ name }) => name === section);
@@ -94,6 +96,7 @@ export class Draft {
       const place = before.findIndex(({ name }) => rank(name) > rank(section));
       this.#root = { ...this.#root, children: before.toSpliced(place < 0 ? before.length : place, 0, changed) };
     }
+    // Statements leave inner elements without IDs, which the CIB requires.
     this.#root = completeElementIds(this.#root);
   }
 

@@ -4,6 +4,9 @@
  *
  * `ConfigureSession` runs them, and restores the draft if one throws a `StatementError`. The statements that create
  * objects are in statements.ts. The commands that need files, programs or the cluster are in ../levels/configure.ts.
+ *
+ * The draft is the configuration with the changes that are not yet committed. Remarks are the INFO and WARNING lines
+ * that a command prints.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -22,6 +25,7 @@ interface SessionState {
   readonly draft: Draft;
   /** The configuration before the draft's changes. */
   readonly committed: RawElement;
+  /** If true, `show` sorts objects by name instead of printing them in document order. */
   readonly isSorted: boolean;
 }
 
@@ -166,6 +170,7 @@ function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
       remarks.push({ level: 'INFO', text: `hanging primitive:${idOf(created)} deleted` });
       deleteObject(draft, idOf(created), remarks);
     }
+  // The members of a deleted group or clone stay, and the first one inherits its constraints.
   const formerMembers = found.name === 'bundle' ? [] : found.children.filter(isResource);
   // Detaching also removes containers that become empty, such as the clone of a deleted group. Their references go too.
   const before = draft.objects().map(idOf);
@@ -293,6 +298,9 @@ function withPair(object: RawElement, name: string, value: string): RawElement |
   return undefined;
 }
 
+/**
+ * Returns the object with a new value in one of its operations. The interval is needed only if several have that name.
+ */
 function withOperation(
   object: RawElement,
   [operation = '', interval]: readonly string[],

@@ -68,6 +68,10 @@ function targetOf(word: string): Record<string, string> | undefined {
   return word.endsWith(':') ? { target: word.slice(0, -1) } : undefined;
 }
 
+/**
+ * Prints the statement for `show`, without targets if every node has the same levels. It returns nothing if there are
+ * no levels, or if `selected` includes none of them.
+ */
 export function fencingTopologyText(
   draft: Draft,
   { nodes }: PrintOptions,

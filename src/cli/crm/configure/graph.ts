@@ -39,8 +39,8 @@ function boxOf(resource: ResourceDefinition): readonly string[] {
 }
 
 function arrowsOf(constraint: Constraint): readonly string[] {
-  const arrow = (from: string, to: string, label: string, printOptions: string): string =>
-    `${quoted(from)} -> ${quoted(to)} [label=${quoted(label)}, style=${printOptions}];`;
+  const arrow = (from: string, to: string, label: string, style: string): string =>
+    `${quoted(from)} -> ${quoted(to)} [label=${quoted(label)}, style=${style}];`;
   const members = constraint.sets.flatMap((set) => set.members);
   const pairs = members.slice(1).map((to, at) => [members[at]!, to] as const);
   const { id } = constraint;

@@ -10,6 +10,7 @@ import type { RawElement } from '../../../core/cib/model.ts';
 import { maskedValue } from '../../../core/cib/secret.ts';
 import { defaultAttributes } from './default-attributes.ts';
 
+/** Returns `created`, the new definition, with the IDs and passwords of `known`, the existing one. */
 export function keepIds(known: RawElement, created: RawElement): RawElement {
   const used = new Set<RawElement>();
   const children = created.children.map((child) => {
@@ -20,6 +21,7 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
   });
   const { id } = known.attributes;
   const value = created.attributes['value'] === maskedValue ? known.attributes['value'] : undefined;
+  // `show` omits attributes that have their default value. They are restored, so that the XML does not change.
   const omittedDefaults = Object.entries(defaultAttributes(created.name)).filter(
     ([name, defaultValue]) => known.attributes[name] === defaultValue && created.attributes[name] === undefined,
   );

@@ -5,6 +5,8 @@
  * `update` adds and replaces objects; `replace` and `push` replace the whole configuration. The text is applied
  * completely or not at all, and all its errors are reported together. The order of statements does not matter: those
  * that fail are retried until a pass makes no progress.
+ *
+ * The draft is the configuration with the changes that are not yet committed.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -39,6 +41,7 @@ export function load(
 ): { readonly faults: readonly FileError[]; readonly remarks: readonly Remark[] } {
   if (text.trimStart().startsWith('<')) return { faults: loadXml(session, method, text), remarks: [] };
   const before = session.draft.root;
+  // The statements run in a separate session, so that a failure leaves the caller's draft untouched.
   const reader = new ConfigureSession(method === 'update' ? before : emptyConfiguration(), {
     replacesExisting: true,
     previous: before,

@@ -14,9 +14,11 @@ import { xmlText } from './xml-statement.ts';
 
 interface SettingsSection {
   readonly section: Section;
+  /** The element name of a set in this section. */
   readonly set: string;
   /** The ID of the set to use if the statement names none. */
   readonly defaultSetId: string;
+  /** The kind of names in the set, for hints and completion. */
   readonly names: Expected;
 }
 
@@ -43,7 +45,7 @@ const sectionsByKeyword: Readonly<Record<string, SettingsSection>> = {
 
 export function changeProperties(draft: Draft, cursor: Cursor): void {
   cursor.requireArguments(1);
-  const { section, set: name, defaultSetId: usual, names } = sectionsByKeyword[cursor.keyword]!;
+  const { section, set: name, defaultSetId, names } = sectionsByKeyword[cursor.keyword]!;
   const id = cursor.match(/^([\p{L}_][\p{L}\p{N}\p{M}_.-]*):$/u)?.[1];
   const set = readSet(cursor, name, names, id);
   const empty = set.children.find((child) => child.name === 'nvpair' && child.attributes['value'] === '');
@@ -58,8 +60,9 @@ export function changeProperties(draft: Draft, cursor: Cursor): void {
   if (set.attributes['score'] !== undefined)
     cursor.failAtPrevious(`Unknown arguments: ${set.attributes['score']}:`, names);
   cursor.end();
+  // The scope selects the table of option names. That of clones includes the meta attributes of all resources.
   const scope = section === 'crm_config' ? 'cluster' : 'clone';
-  const wanted = idOf(set) || usual;
+  const wanted = idOf(set) || defaultSetId;
   const sets = draft.childrenOf(section);
   const at = sets.findIndex((item) => idOf(item) === wanted);
   const known = sets[at];

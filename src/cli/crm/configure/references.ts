@@ -3,6 +3,8 @@
  *
  * Constraints, tags, fencing levels, ACL permissions and primitives that use a template all refer to objects by ID. The
  * functions here change the draft and return what they changed, which edits.ts prints in the words of crmsh.
+ *
+ * The draft is the configuration with the changes that are not yet committed.
  */
 import { newId } from '../../../core/cib/ids.ts';
 import type { RawElement } from '../../../core/cib/model.ts';

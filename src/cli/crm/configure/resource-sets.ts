@@ -19,9 +19,11 @@ const qualifierValues: Readonly<Record<Qualifier, readonly string[]>> = {
 
 interface Item {
   readonly id: string;
+  /** The role or action after the colon. */
   readonly detail: string | undefined;
 }
 
+/** The set that is being read. `bracket` is the one that opened it, or empty for plain names. */
 interface OpenSet {
   readonly attributes: Record<string, string>;
   readonly items: Item[];

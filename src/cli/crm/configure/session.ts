@@ -4,6 +4,8 @@
  * `ConfigureSession.run` takes one line: a statement that defines an object (statements.ts), an editing command
  * (edits.ts) or `xml <...>`. It changes the draft, or returns an error with its position in the line. A line that fails
  * changes nothing. The session does no I/O; the caller prints the results and commits the draft.
+ *
+ * The draft is the `<configuration>` element with the changes that are not yet committed.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -111,6 +113,7 @@ export class ConfigureSession {
           `Cannot create fencing_topology with ID 'fencing_topology': Found existing fencing_topology with same ID.`,
         );
       const cursor = new Cursor(statement.keyword, words);
+      // A statement with `change`, such as `property`, edits a section. The others create an object.
       if ('change' in statement) statement.change(this.draft, cursor, remarks);
       else this.#apply(statement.keyword, statement.read(cursor));
       if (statement.keyword !== typed && statementNamed(typed) !== undefined)
@@ -186,6 +189,7 @@ export class ConfigureSession {
   }
 
   #apply(keyword: string, created: RawElement | Container): void {
+    // A group, clone or bundle comes as an `element` with the IDs of its members. Anything else is the element itself.
     if (!('element' in created)) return this.#add(keyword, created);
     const id = idOf(created.element);
     try {

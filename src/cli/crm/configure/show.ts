@@ -5,6 +5,8 @@
  * Objects are printed by kind, in the order of the table in statements.ts. The arguments select objects by ID, by glob
  * pattern or with a filter such as `type:primitive`. An object that no statement can express is printed as an `xml`
  * statement.
+ *
+ * The draft is the configuration with the changes that are not yet committed.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';

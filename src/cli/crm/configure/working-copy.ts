@@ -4,6 +4,8 @@
  * It lives from the first `configure` line until `commit` or `refresh`. It validates the draft against the CIB schema
  * and the resource agents, and builds the whole document to commit. It does not notice changes by other users; the
  * commit detects those.
+ *
+ * The draft is the `<configuration>` element as the session has changed it so far.
  */
 import { checkCharacters } from '../../../core/cib/characters.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';

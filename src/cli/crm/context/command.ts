@@ -26,6 +26,7 @@ export interface Level {
 
 /** One invocation of a command. The three methods print text or JSON, and return the exit code. */
 export interface Call {
+  /** The state of the shell: its options, the CIB to work on, and access to the system. */
   readonly context: ShellContext;
   /** The arguments without the options. They match one of the command's forms, and keywords are in lower case. */
   readonly words: readonly string[];

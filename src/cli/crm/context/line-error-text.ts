@@ -22,6 +22,7 @@ export function lineErrorText({ message, at, length = 1, hint }: LineError, { fi
   const lines: string[] = [];
   if (at !== undefined && part !== undefined && line.text.trim() !== '') {
     const column = Math.min(at - part.at, part.text.length);
+    // For an error far to the right, the excerpt begins 40 characters before it.
     const from = column > maxColumns - 40 ? column - 40 : 0;
     const shown = part.text.slice(from, from + maxColumns).replaceAll('\t', ' ');
     const underline = `^${'~'.repeat(Math.max(0, Math.min(length, shown.length - (column - from)) - 1))}`;

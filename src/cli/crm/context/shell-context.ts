@@ -22,7 +22,9 @@ export type { CibSnapshot };
 
 export interface CommitOutcome {
   readonly version: string;
+  /** A warning for the user, present if the commit is stored on this node only. */
   readonly notice?: string;
+  /** The peer is up but does not have the commit yet. The cluster does not act on it until the peer has it. */
   readonly isHeldUp?: true;
   /** The changes to the configuration, as lines of text. */
   readonly difference: readonly string[];

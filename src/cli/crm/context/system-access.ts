@@ -23,6 +23,7 @@ export interface SystemAccess {
   interfaces(): readonly string[];
   /** Opens the named file, or the CIB of the cluster if there is none. */
   openCib(file: string | undefined): Promise<Result<CibSource>>;
+  /** Returns the parameters and actions that an installed agent declares. */
   readonly askAgent: AskAgent;
   /** The installed resource agents and their metadata. */
   readonly agents: {
@@ -37,6 +38,7 @@ export interface SystemAccess {
    * shell's standard input.
    */
   runProgram(program: string, argv: readonly string[], input?: string | Uint8Array): Promise<number>;
+  /** Like `runProgram`, but returns the output instead of printing it. */
   programOutput(
     program: string,
     argv: readonly string[],

@@ -25,6 +25,7 @@ const parseEntry: JsonParser<UndoEntry> = jsonParser({
 export interface UndoEntry {
   readonly before: string;
   readonly after: string;
+  /** The command that made the commit, such as `crm resource stop`. */
   readonly tool: string;
   /** The time of the commit, in ISO 8601. */
   readonly at: string;
@@ -84,6 +85,7 @@ export class UndoStack {
     return join(this.#root(), `unconfirmed-${token}`);
   }
 
+  /** Returns the tokens of the commits that await `crm confirm`. */
   pending(): readonly string[] {
     const root = this.#root();
     const names = existsSync(root) ? readdirSync(root) : [];

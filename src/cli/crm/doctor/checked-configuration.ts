@@ -54,6 +54,7 @@ export interface Finding {
   /** The stable name of this kind of finding, which scripts can filter by. */
   readonly id: string;
   readonly severity: 'error' | 'warning';
+  /** What the finding concerns, such as a resource ID, a node or a property. */
   readonly about: string;
   /** The problem and its consequence. */
   readonly reason: string;
@@ -74,7 +75,7 @@ export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
     const template = templates.get(primitive.template ?? '');
     const { class: agentClass = '', provider = '', type = '' } = template ?? primitive;
     const facts = ask(agentClass, provider, type);
-    const system = [clone, group].filter((item) => item !== undefined);
+    const parents = [clone, group].filter((item) => item !== undefined);
     return {
       id: primitive.id,
       agent: [agentClass, provider, type].filter((part) => part !== '').join(':'),
@@ -84,7 +85,7 @@ export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
       meta: Object.assign(
         {},
         defaults,
-        ...system.map(({ meta }) => valuesOf(meta)),
+        ...parents.map(({ meta }) => valuesOf(meta)),
         valuesOf(template?.meta ?? []),
         valuesOf(primitive.meta),
       ),

@@ -15,11 +15,12 @@ import {
   isFenceDevice,
 } from './checked-configuration.ts';
 
-const managedPrimitivesIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
+/** Returns the primitives that are not fence devices. */
+const ordinaryPrimitivesIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
   primitives.filter((primitive) => !isFenceDevice(primitive));
 
 const notMonitored: DoctorRule = (checked) =>
-  managedPrimitivesIn(checked)
+  ordinaryPrimitivesIn(checked)
     .filter(
       ({ operations }) =>
         !operations.some(({ name, interval }) => name === 'monitor' && (parseDurationMs(interval ?? '0') ?? 0) > 0),
@@ -33,8 +34,9 @@ const notMonitored: DoctorRule = (checked) =>
     }));
 
 const shortTimeouts: DoctorRule = (checked) =>
-  managedPrimitivesIn(checked).flatMap(({ id, operations, facts }) =>
+  ordinaryPrimitivesIn(checked).flatMap(({ id, operations, facts }) =>
     operations.flatMap(({ name, attributes }) => {
+      // `facts` is the agent's meta-data.
       const advised = facts?.actions.find((action) => action.name === name)?.timeout;
       const [given, wanted] = [attributes['timeout'], advised].map((text) =>
         text === undefined ? undefined : parseDurationMs(text),
@@ -58,7 +60,7 @@ const shortTimeouts: DoctorRule = (checked) =>
   );
 
 const thresholdWithoutTimeout: DoctorRule = (checked) => {
-  const seen = managedPrimitivesIn(checked).filter(
+  const seen = ordinaryPrimitivesIn(checked).filter(
     ({ meta }) => meta['migration-threshold'] === '1' && (parseDurationMs(meta['failure-timeout'] ?? '0') ?? 0) === 0,
   );
   return seen.map(({ id }) => ({
@@ -76,7 +78,7 @@ const thresholdWithoutTimeout: DoctorRule = (checked) => {
  * outages.
  */
 const failbackOfData: DoctorRule = (checked) =>
-  managedPrimitivesIn(checked)
+  ordinaryPrimitivesIn(checked)
     .filter(
       (primitive) =>
         holdsData(primitive) &&
@@ -87,6 +89,7 @@ const failbackOfData: DoctorRule = (checked) =>
       const preference = checked
         .locationsOf(primitive)
         .find(({ score = '', node }) => node !== undefined && /^\+?(\d|inf)/i.test(score) && score !== '0');
+      // `cli-` constraints come from `move` and `ban`, and leftovers.ts reports those.
       if (preference === undefined || /^cli-/.test(preference.id)) return [];
       return [
         {
@@ -100,7 +103,7 @@ const failbackOfData: DoctorRule = (checked) =>
     });
 
 const cannotFailOver: DoctorRule = (checked) =>
-  managedPrimitivesIn(checked).flatMap((primitive) => {
+  ordinaryPrimitivesIn(checked).flatMap((primitive) => {
     const bans = checked
       .locationsOf(primitive)
       .filter(({ id, score = '', node }) => /^-inf/i.test(score) && node !== undefined && !id.startsWith('cli-'));
@@ -120,7 +123,7 @@ const cannotFailOver: DoctorRule = (checked) =>
 const optInWithoutLocation: DoctorRule = (checked) =>
   parseBoolean(checked.option('symmetric-cluster')) !== false
     ? []
-    : managedPrimitivesIn(checked)
+    : ordinaryPrimitivesIn(checked)
         .filter((primitive) => checked.locationsOf(primitive).length === 0)
         .map(({ id }) => ({
           id: 'opt-in-without-location',
@@ -132,7 +135,7 @@ const optInWithoutLocation: DoctorRule = (checked) =>
         }));
 
 const drbdWithoutNotify: DoctorRule = (checked) =>
-  managedPrimitivesIn(checked)
+  ordinaryPrimitivesIn(checked)
     .filter(
       ({ type, clone, meta }) =>
         type === 'drbd' && clone !== undefined && parseBoolean(meta['notify'] ?? 'false') !== true,
@@ -196,8 +199,9 @@ const fileSystemLast: DoctorRule = ({ cib }) =>
 
 const sameDevice: DoctorRule = (checked) => {
   const seen = new Map<string, string>();
-  return managedPrimitivesIn(checked).flatMap(({ id, type, params, clone }) => {
+  return ordinaryPrimitivesIn(checked).flatMap(({ id, type, params, clone }) => {
     const device = params['device'];
+    // A device with a colon is a network file system, which may be mounted twice.
     if (type !== 'Filesystem' || device === undefined || clone !== undefined || /[:]|^tmpfs$/.test(device)) return [];
     const first = seen.get(device);
     seen.set(device, first ?? id);

@@ -83,6 +83,7 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       `The device does not respond${device.detail === undefined ? '' : ` (${device.detail})`}, so a failed node cannot be fenced.`,
       'pairbeat fence-status',
     );
+  // `troubles` are the current failures that `pairbeat status` shows first.
   const known = new Set(found.map(({ id }) => id));
   for (const { code, text, advice, state } of condition?.troubles ?? [])
     if (!known.has(code)) add(state === 'down' ? 'error' : 'warning', code, 'now', text, advice);

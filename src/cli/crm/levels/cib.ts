@@ -126,6 +126,10 @@ const shadowExists = ({ context }: Call, name: string): boolean =>
 const refuseUnknownShadow = (call: Call, id: string): number =>
   call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'shadow' } });
 
+/**
+ * Selects a shadow, or the cluster for `undefined`. It discards the draft of `configure`, which belongs to the previous
+ * CIB.
+ */
 function switchTo(context: ShellContext, name: string | undefined): void {
   context.shadow = name;
   context.editing = undefined;
@@ -182,6 +186,10 @@ async function copyLive(call: Call, name: string): Promise<number> {
   return typeof text === 'number' ? text : writeShadow(call, name, text);
 }
 
+/**
+ * Returns the XML of the real CIB, ignoring any shadow. If that fails, it reports the problem and returns the exit
+ * code.
+ */
 async function liveText({ context, refuse }: Call): Promise<string | number> {
   const source = await context.system.openCib(context.options.file);
   const snapshot = source.ok ? await source.value.read() : source;

@@ -20,6 +20,7 @@ import { shadowPath } from '../context/shell-context.ts';
 import { flagsWithoutEffect, simulationFlags } from '../context/syntax.ts';
 
 const nodeStates = { online: 'up', offline: 'down', unclean: 'failed' } as const;
+/** The names that `op` accepts for OCF exit codes. */
 const exitCodeNames: Readonly<Record<string, number>> = {
   success: 0,
   ok: 0,

@@ -111,6 +111,7 @@ async function runOnNode(call: Call, node: string, commandLine: CommandLine): Pr
 async function leastBusyFirst(call: Call, nodes: readonly string[]): Promise<readonly string[]> {
   if (nodes.length < 2) return nodes;
   const status = await ask(call.context.system.directories.runDir, 'status', {});
+  // `groups` are the lines of haresources, or single resources in crm mode. `holdings` is the state on each node.
   const groups = status.ok ? status.value.groups : [];
   const runningOn = (node: string): number => groups.filter(({ holdings }) => holdings[node] === 'running').length;
   return nodes.toSorted((left, right) => runningOn(left) - runningOn(right));

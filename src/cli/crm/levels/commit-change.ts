@@ -44,6 +44,7 @@ export function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>):
     if (isUnchanged(snapshot.cib, cib)) return answerAfterWaiting(call, {}, { ...data, changed: false }, message);
     const committed = await context.commit(snapshot, cib, request);
     if (!committed.ok) return call.refuse(committed.problem);
+    // `notice` is a warning that the commit is stored on this node only.
     const { difference, notice } = committed.value;
     printWarning(context, notice);
     const { dryRun } = context.options;

@@ -5,6 +5,8 @@
  * resulting actions and outages, and is asked before a commit that stops resources. A script is never asked. With
  * `--confirm TIME`, the commit is reverted unless `crm confirm` is run on either node in time, which protects against a
  * change that cuts off the user's own access.
+ *
+ * The draft is the configuration with the changes made since it was read (`context.editing`).
  */
 
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
@@ -61,6 +63,7 @@ export async function commit(call: Call): Promise<number> {
   }
   const source = await context.source();
   // A cluster enforces the deadline itself. For a CIB file, a background process has to wait for it.
+  // Only the CIB of a running cluster has a `confirm` method.
   const isForCluster = source.ok && source.value.confirm !== undefined;
   const rollbackTimer = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
   const done = await context.commit(snapshot, after.cib, 'crm configure', {

@@ -3,6 +3,8 @@
  *
  * `delete`, `erase`, `edit` and `filter` first change the draft and then call `keepRunningResources`, which reverts
  * the change if it deleted one. `load` is an explicit request for the file's contents, so it only warns.
+ *
+ * The draft is the configuration with the changes that are not yet committed.
  */
 import { deletedRunningResources } from '../../../admin/deletion.ts';
 import type { RawElement } from '../../../core/cib/model.ts';

@@ -4,6 +4,8 @@
  *
  * The objects are printed as statements with their passwords, and the result is loaded back into the draft. If the
  * edited text has errors, an interactive user can reopen it, so the changes are not lost.
+ *
+ * The draft is the configuration with the changes that are not yet committed.
  */
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -95,6 +97,7 @@ async function applyEditedText(
   { text, selected, file }: EditedText,
 ): Promise<boolean> {
   const before = session.draft.root;
+  // An object that the user has removed from the text is deleted, except a node.
   const editedIds = selected?.filter(({ name }) => name !== 'node').map(idOf);
   const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text, editedIds);
   for (const { fault, line } of faults) reportLineError(context, fault, { file, line });

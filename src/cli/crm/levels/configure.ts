@@ -193,6 +193,7 @@ export async function runConfigureLine(context: ShellContext, line: string): Pro
   if (error !== undefined) return reportLineError(context, error, sourceOfLine(line));
   const refusal = isUnforcedDeletion(line) ? await keepRunningResources(context, session.draft, before) : undefined;
   if (refusal !== undefined) return reportLineError(context, refusal, sourceOfLine(line));
+  // `crm --json` with a single statement: the commit that follows prints the warnings, in its one JSON document.
   if (context.deferredRemarks !== undefined && session.isChanged) {
     context.deferredRemarks.push(...remarks);
     return exitCodes.ok;

@@ -22,6 +22,10 @@ export interface RollbackTimer {
   cancel(): void;
 }
 
+/**
+ * Creates a marker file, named after a random token, and starts the detached process. Deleting the file cancels the
+ * rollback.
+ */
 export function startRollbackTimer(context: ShellContext, confirmMs: number): RollbackTimer {
   const token = randomBytes(8).toString('hex');
   const path = context.undo.pendingPath(token);
@@ -48,6 +52,7 @@ export async function confirm(call: Call): Promise<number> {
   const { context } = call;
   const pendingTokens = context.undo.pending();
   const source = await context.source();
+  // Only the CIB of a running cluster has a `confirm` method.
   if (source.ok && source.value.confirm !== undefined) {
     const done = await source.value.confirm('crm confirm');
     if (done.ok) return call.answer({ version: done.value.version }, 'Confirmed: the change stays.\n');

@@ -21,6 +21,7 @@ async function deleteNode(call: Call): Promise<number> {
   const { context, words } = call;
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
+  // ha.cf applies to the running cluster's CIB and to the one stored on this node, but not to an arbitrary file.
   const isLocalCluster = source.value.isLive || source.value.isStored;
   const members = isLocalCluster ? await readMemberNames(context.system.directories) : undefined;
   return commitChange(call, (before) => {

@@ -134,6 +134,7 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
   // The constraint is also removed if the wait fails or is interrupted.
+  // `isHeldUp` means that the peer lacks the commit. Nothing moves until it has it, so there is nothing to wait for.
   const waitCode = committed.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
   return withSnapshot(call, async (current) => {
     const withoutConstraint = clearResource(current.cib, { resource, node }).cib;
@@ -151,6 +152,7 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
   });
 }
 
+/** Runs the scheduler, and returns whether the resource (or its promoted instance) would end up on the node. */
 function wouldRunOn(cib: Cib, resource: string, node: string): boolean {
   const preview = previewCluster(cib);
   return preview.ok && movableRoleOf(preview.value.simulation.applied.cib, resource).nodes.includes(node);

@@ -130,6 +130,7 @@ function standby(call: Call): number | Promise<number> {
 /** Returns a warning if no node remains online. */
 function lastNodeWarning(cib: Cib, leaving: readonly string[]): string {
   const preview = previewCluster(cib);
+  // `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
   if (!preview.ok || preview.value.assumesNodesUp) return '';
   const others = Object.entries(preview.value.simulation.report.nodesBefore).filter(
     ([name]) => !leaving.includes(name),

@@ -83,6 +83,7 @@ function show(call: Call): Promise<number> {
     if (!definitions.ok) return call.refuse(definitions.problem);
     const preview = previewCluster(cib);
     if (!preview.ok) return call.refuse(preview.problem);
+    // `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
     const { assumesNodesUp, simulation } = preview.value;
     const nodes = definitions.value.map(({ uname, id, type, attributes }) => ({
       name: uname,

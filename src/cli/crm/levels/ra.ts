@@ -81,11 +81,11 @@ export const ra: Level = {
       run: (call) => {
         const [agent = '', ...pairs] = call.words;
         const { class: agentClass = '', provider = '', type = '' } = parseAgentName(agent);
-        const cluster = call.context.system.askAgent(agentClass, provider, type);
-        if (cluster === undefined)
+        const metadata = call.context.system.askAgent(agentClass, provider, type);
+        if (metadata === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
         const given = new Set(pairs.map((pair) => pair.split('=')[0]!));
-        const known = cluster.parameters ?? [];
+        const known = metadata.parameters ?? [];
         const missing = known.filter(({ name, required }) => required && !given.has(name)).map(({ name }) => name);
         const unknown =
           known.length === 0 ? [] : [...given].filter((name) => !known.some((candidate) => candidate.name === name));

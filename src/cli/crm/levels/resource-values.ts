@@ -33,6 +33,7 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
       return commitChange(call, (cib) => {
         const changed = changeResourceValue(call, cib, address, value);
         if (!changed.ok) return changed;
+        // The table of clone options includes the meta attributes of all resources.
         const isUnknownMeta = kind === 'meta' && value !== undefined && optionNamed('clone', name) === undefined;
         const warnings = isUnknownMeta ? [`${owner}: unknown attribute '${name}'. The cluster does not use it.`] : [];
         return success({ cib: changed.value, message: '', warnings });

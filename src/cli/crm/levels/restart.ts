@@ -13,6 +13,7 @@ export function restart(call: Call): Promise<number> {
   const { context, words, request } = call;
   const steps: RestartSteps = {
     read: () => context.read(),
+    // The start reverts the stop, so neither commit is recorded for `crm undo`.
     commit: (before, after) => context.commit(before, after, request, { skipUndo: true }),
     wait(committed) {
       printWarning(context, committed.notice);

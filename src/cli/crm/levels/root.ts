@@ -99,6 +99,7 @@ async function explainResource(call: Call): Promise<number> {
   const explanation = explainPlacement(preview.value, name, node?.value.uname);
   if (explanation === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
+  // The daemon does not start resources that may still run on an absent peer, whatever the scheduler plans.
   const absent = await absentPeer(call.context);
   if (absent === undefined)
     return call.answer({ ...explanation }, fitToTerminal(call.context, explanationText(explanation)));
@@ -123,6 +124,7 @@ async function doctor(call: Call): Promise<number> {
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   let findings = runDoctorRules(prepareCheck(snapshot.value.cib, context.system.askAgent));
   const source = await context.source();
+  // `isStored`: the daemon is down, and this is the CIB on its disk. `isLive`: the running cluster serves it.
   if (source.ok && source.value.isStored) findings = [...findings, notRunning];
   if (source.ok && source.value.isLive) {
     const pair = await ask(context.system.directories.runDir, 'status', {});

@@ -71,6 +71,7 @@ async function show(call: Call): Promise<number> {
   const nodes = await readNodeNames(call);
   if (typeof clusterScript === 'number') return clusterScript;
   if (typeof nodes === 'number') return nodes;
+  // `ingredients` are the script's parameters, and `standard` is the default of one. Without a default it is required.
   const parameters = clusterScript.ingredients(nodes);
   const lines = parameters.map(({ name, meaning, standard }) => {
     const marker = standard === undefined ? '*' : standard === '' ? '' : ` [${standard}]`;

@@ -1,6 +1,8 @@
 /**
  * Implements `crm --wait`: after a change, it polls the CIB until the scheduler has nothing left to do, and prints the
  * remaining actions whenever they change. `restart`, `move` and `crash_test` wait in the same way between their steps.
+ *
+ * The cluster has "settled" when no operation is in progress and none is planned.
  */
 import { actionText, pendingWorkOf, previewCluster } from '../../../admin/preview/preview.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

@@ -44,6 +44,8 @@ export const whatIf: Command = {
     const actions = actionsCausedBy(before.value, after.value);
     const { cluster } = after.value.simulation.decision;
     const outages = outagesOf(cib, actions).map(outageText);
+    // The resources that would run without the event, but not with it. `simulation.after` is the state after the
+    // transition.
     const down = after.value.simulation.after.resources
       .map(({ id }) => id)
       .filter(

@@ -34,6 +34,7 @@ export function explainPlacement(
   const mainSentence = usesGroup
     ? `${name} is placed with its group: ${groupExplanation.sentence}`
     : ownExplanation.sentence;
+  // For a CIB without status, the scheduler was run as if both nodes were up.
   const sentence = assumesNodesUp ? `With both nodes up: ${mainSentence}` : mainSentence;
   return {
     resource: name,
@@ -105,6 +106,7 @@ function distinctEntries(entries: readonly ScoreEntry[]): readonly ScoreEntry[] 
   return [...seen.values()];
 }
 
+/** The phrase for each scheduler rule that gives a score. `{by}` is replaced with the ID of the constraint. */
 const sources: Readonly<Record<string, string>> = {
   stickiness: 'because it runs there (resource-stickiness)',
   location: 'by the location constraint {by}',

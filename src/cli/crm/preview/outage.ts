@@ -21,6 +21,7 @@ export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly O
   return actions
     .filter(({ action, from }) => interrupting.has(action) && from !== null)
     .flatMap(({ action, resource = '', from }) => {
+      // A resource that stays stopped has no outage with an end.
       if (action === 'stop') return [];
       const tasks = ['stop', 'start'] as const;
       const longestMs = tasks.reduce((sum, task) => sum + operationTimeoutMs(cib, resource, task), 0);

@@ -36,6 +36,7 @@ export async function sendMail(message: Message, address: string): Promise<void>
   }
 }
 
+/** Splits `HOST`, `HOST:PORT` or `[IPV6]:PORT`. The default port is 25. */
 export function serverOf(smtp: string): { readonly host: string; readonly port: number } {
   const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(smtp) ?? [];
   // An IPv6 address without brackets has no port.

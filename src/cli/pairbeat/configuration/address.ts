@@ -39,6 +39,7 @@ function addEditCommand(program: Command, session: Session, name: string, descri
     const invocation = invocationOf(session, name, options);
     const { haDir, runDir } = directoriesOf(session, options);
     const path = join(haDir, 'haresources');
+    // A dry run first, so that an invalid edit is reported before the address is checked against this machine.
     const planned = editFile(path, (text) => edit(text, address, options.group), true);
     if (!planned.ok) return session.finish(fail(invocation, planned.problem));
     const reason = name === 'add-address' ? await session.services.whyCannotStart(haDir, address) : undefined;

@@ -27,6 +27,7 @@ export async function checkPeer(
   const compared = await compare(services, directories);
   if (!compared.ok) return fail(invocation, compared.problem);
   const { node, peer, difference } = compared.value;
+  // `exitCodes.digest` (104), used below, means that a difference was found.
   const isSame = difference.onlyHere.length + difference.onlyThere.length === 0;
   const text = () =>
     isSame
@@ -40,6 +41,7 @@ async function compare(services: PairbeatServices, { haDir, runDir }: Directorie
   const answer = await ask(runDir, 'configuration', {});
   if (!answer.ok) return answer;
   const { node, peer } = answer.value;
+  // `meaning` is the peer's configuration as normalized lines. `digestLines` is the same for the files here.
   if (peer?.meaning === undefined) return failure('peer-configuration-unknown', { node });
   const files = await services.loadLinks(haDir);
   if (!files.ok) return files;

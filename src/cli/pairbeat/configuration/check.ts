@@ -43,6 +43,7 @@ export function addCheck(program: Command, session: Session): void {
       });
       return session.finish(await checkPeer(invocation, session.services, directories));
     }
+    // With these options the check is about another program or node, so the local daemon is not asked.
     const plain = options.asHeartbeat !== true && options.node === undefined;
     const { haDir, runDir } = directoriesOf(session, {
       ...options,

@@ -53,6 +53,7 @@ async function runImport(session: Session, directory: string | undefined, option
   });
   const source = await session.services.readHaresources(directories.haDir);
   if (!source.ok) return fail(invocation, source.problem);
+  // `places` describes the installed scripts, from which the import chooses each resource's agent.
   const imported = importHaresources(source.value.cluster, source.value.places);
   const { environment } = session.terminal;
   if (options.output === standardOutput) {
@@ -67,6 +68,7 @@ async function runImport(session: Session, directory: string | undefined, option
   const remarks = imported.canFence
     ? imported.remarks
     : [...imported.remarks, { code: 'import-no-fencing', fields: { crm: crmOn(options) } }];
+  // `notice` is a warning about a commit that has succeeded. `isLive` means the CIB of a running cluster.
   const { notice } = written.value;
   const { name, isLive } = target.value;
   const data = {

@@ -78,6 +78,7 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
     await ssh(target, restoreCommand);
     return placed;
   }
+  // 6 is an error in the files, and 127 means that pairbeat is not installed there.
   const checked = await ssh(target, `pairbeat check ${shellQuote(target.directory)}`, '', [0, 6, 127]);
   if (!checked.ok || checked.value.code !== 0) {
     await ssh(target, restoreCommand);
@@ -118,6 +119,7 @@ function readLocal(haDir: string, name: string): string | undefined {
 /** Reads a file on the peer. The value is undefined if it does not exist. */
 async function readRemote(target: Target, name: string): Promise<Result<string | undefined>> {
   const path = shellQuote(join(target.directory, name));
+  // 44 is an arbitrary exit code that tells a missing file from a failed `cat`.
   const read = await ssh(target, `[ -e ${path} ] || exit 44; cat ${path}`, '', [0, 44]);
   if (!read.ok) return read;
   return success(read.value.code === 44 ? undefined : read.value.stdout);
@@ -166,6 +168,7 @@ const lastLines = (text: string): string => text.trim().split('\n').slice(-3).jo
 /** Masks the passwords of fence devices, as `pairbeat check` does. */
 function masked(name: FileName, line: string): string {
   if (name !== 'ha.cf') return line;
+  // The first two characters are the `+ ` or `- ` of the difference.
   return line.slice(0, 2) + sourceOf(withoutFenceSecrets({ file: name, number: 1, text: line.slice(2) }));
 }
 

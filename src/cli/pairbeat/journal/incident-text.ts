@@ -2,6 +2,8 @@
  * Formats the incidents that `pairbeat timeline` has read from the journals of one or both nodes. An incident, such as
  * a crash or a handover, is a list of moments, each with its time, node, phase and description. The end of the output
  * states how well the clocks were aligned, and whether a resource was ever owned by both nodes.
+ *
+ * A journal is a daemon's recording of its events and decisions.
  */
 import type { ClockDifference } from '../../../core/journal/timeline/clocks.ts';
 import type { Incident, MergedTimeline, OwnedByBoth, TimedMoment } from '../../../core/journal/timeline/merged.ts';
@@ -36,6 +38,10 @@ export function withMomentTexts(timeline: MergedTimeline): object {
 
 const otherThan = (node: string, nodes: readonly string[]): string => nodes.find((name) => name !== node) ?? 'the peer';
 
+/**
+ * The title of each kind of incident, after the node's name. `pause` is a stall: the daemon did not run for longer than
+ * the deadtime.
+ */
 const kinds = {
   split: 'lost contact with the peer',
   crash: 'went silent',
@@ -48,6 +54,7 @@ const kinds = {
 
 function incidentText(terminal: Terminal, incident: Incident, nodes: readonly string[]): string {
   const { from, kind, fromWallSeconds, failover, moments } = incident;
+  // `protection` says in a few words what made the takeover safe.
   const back =
     failover === undefined || failover.groups.length === 0
       ? ''
@@ -79,6 +86,10 @@ export function describeMoment({ code, fields, evidence }: TimedMoment, peer: st
   return evidence === undefined ? what : `${what.replace(/\.$/, '')}: ${evidenceText(evidence, peer)}`;
 }
 
+/**
+ * Chooses the colour of a moment: `bad` for failures, and `doubtful` for a takeover without fencing (`unprotected`),
+ * the end of a journal and a stall.
+ */
 function toneOf({ code, evidence }: TimedMoment): Tone | undefined {
   if (code === 'moment-failed' || code === 'moment-fence-failed' || code === 'moment-core-broke') return 'bad';
   if (evidence?.kind === 'unprotected' || code === 'moment-journal-ends' || code === 'moment-own-pause')
@@ -103,6 +114,10 @@ function uncertainty({ uncertaintyUs }: ClockDifference): string {
   return `${(Math.ceil(uncertaintyUs / 100) / 10).toFixed(1)} ms`;
 }
 
+/**
+ * Reports the periods in which both nodes owned a resource. Without `clocks` only one journal was read, and nothing can
+ * be said.
+ */
 function doubleOwnershipText(
   terminal: Terminal,
   clocks: ClockDifference | undefined,
@@ -116,6 +131,7 @@ function doubleOwnershipText(
       '  ',
       '',
     );
+  // How the overlap ended. The guardian is the process that stops a node's resources if its daemon dies or hangs.
   const ends = {
     stopped: (node: string) => `until ${node} had stopped it`,
     guardian: (node: string) => `at most until the guardian of ${node} had released it`,

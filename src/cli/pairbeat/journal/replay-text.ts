@@ -2,6 +2,9 @@
  * Formats the result of `pairbeat replay`: how much was replayed, any gaps in the journal, and either "Identical" or
  * the first event at which this version's core behaves differently. It also formats the single decisions of
  * `--decisions`.
+ *
+ * The core is the daemon's deterministic decision logic. In each step it takes one event and returns effects. The
+ * journal records the steps in files (segments), with occasional checkpoints of the whole state.
  */
 
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
@@ -25,6 +28,7 @@ const parseEffect: JsonParser<NodeEffect> = jsonParser({
   required: ['type'],
 });
 
+/** One step for `--decisions`: its event (`because`) and the effects that count as decisions (`decided`), as text. */
 export interface Decision {
   readonly step: number;
   readonly wallSeconds: number;
@@ -100,6 +104,7 @@ function versionsText(terminal: Terminal, { versions, otherRelease }: ReplayRepo
 function divergenceText(terminal: Terminal, divergence: Divergence): string {
   const { step, wallSeconds, event, agreedAtStep, what, fault } = divergence;
   const head = `DIFFERENT at event ${step}, ${formatTime(wallSeconds)}${event === undefined ? '' : `: ${eventText(event)}`}`;
+  // `quiet` is a step without decisions, of whose effects the journal stores only a digest.
   const reasons = {
     effects: 'This version makes a different decision than the recorded one.',
     quiet: 'This version produces different queries, log lines or messages than the recorded one.',

@@ -1,6 +1,9 @@
 /**
  * `pairbeat replay`: feeds the events of a recorded journal through this version's core, and compares the effects and
  * states with the recorded ones. The core is deterministic, so a difference means that its behaviour has changed.
+ *
+ * The core is the daemon's decision logic: it takes events, and returns effects. The journal is the daemon's recording
+ * of both. A difference gives exit code 104 (`exitCodes.digest`).
  */
 import type { Command } from 'commander';
 import {

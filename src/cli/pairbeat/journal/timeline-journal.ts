@@ -2,6 +2,9 @@
  * Reads the incidents for `pairbeat timeline --last` and `--since` from this node's journal, and optionally merges them
  * with the peer's. It returns the last incident, or all since a given time, and any periods in which both nodes owned a
  * resource.
+ *
+ * A journal is a daemon's recording of its events, and an incident is an episode in it, such as a crash or a handover.
+ * The journal is read as epochs, one for each boot of the machine, because its times are comparable only within a boot.
  */
 
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -40,6 +43,7 @@ export async function timelineOf(
   if (incidents.length === 0)
     return failure('timeline-nothing', sinceSeconds === undefined ? {} : { since: formatTime(sinceSeconds, 0) });
   const fromSeconds = sinceSeconds ?? incidents[0]!.fromWallSeconds;
+  // The periods in which both nodes owned a resource.
   const both = merged
     .flatMap((entry) => entry.both)
     .filter((entry) => entry.fromWallSeconds + entry.ms / 1000 >= fromSeconds);

@@ -2,6 +2,8 @@
  * `pairbeat timeline`: shows how long each phase of the last failovers took, from the running daemon. With `--last`,
  * `--since`, `--peer` or `--journal`, it reads the journal instead, and lists each incident step by step. `--export`
  * writes a part of the journal for the peer.
+ *
+ * The journal is the daemon's recording of its events on disk, so it also covers earlier runs of the daemon.
  */
 
 import type { Command } from 'commander';

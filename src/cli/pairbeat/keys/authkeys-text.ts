@@ -47,6 +47,7 @@ function withRotationComment(lines: readonly string[], { next, old }: KeyRotatio
   ];
 }
 
+/** Only the first letter is tested, because every other line is a key, which begins with a digit, or a comment. */
 function isAuthLine(line: string): boolean {
   return line.trimStart().startsWith('a');
 }

@@ -2,6 +2,8 @@
  * The loop of `pairbeat rotate-key`. It asks rotation.ts for the next step, and either performs it or waits for the
  * peer. A step edits this node's authkeys, has the daemon reload it, and restores the old file if the daemon refuses.
  * Keys are never sent over the network: the operator copies the file.
+ *
+ * The steps are `add` (accept the new key), `sign` (sign with it) and `remove` (drop the old key).
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -41,7 +43,11 @@ export interface RotateOptions {
 }
 
 export interface RotationReport {
+  /**
+   * `step-done`: the single step of `--step` was performed. `waiting`: the peer must act next. `planned`: a dry run.
+   */
   readonly state: 'done' | 'step-done' | 'waiting' | 'planned';
+  /** The numbers of the new key (`next`) and of the key that it replaces (`old`). */
   readonly exchange: KeyRotation;
   /** The steps that this call has performed on this node. */
   readonly steps: readonly RotationStep[];
@@ -52,7 +58,9 @@ const pollMs = 100;
 
 export async function rotate(options: RotateOptions): Promise<Result<RotationReport>> {
   const steps: RotationStep[] = [];
+  /** The step of the peer for which instructions were last printed, so that polling does not repeat them. */
   let announced: string | undefined;
+  /** The text of authkeys in the previous round. The daemon is asked to reload only when it differs. */
   let readText: string | undefined;
   let limitMs = performance.now() + options.waitMs;
   for (;;) {
@@ -137,6 +145,7 @@ async function readState(
   return plan.ok ? success({ plan: plan.value, facts: facts.value, file: file.value }) : plan;
 }
 
+/** Applies `--to`. The old key that the file records is kept only if the file names the same new key. */
 function namedBy(next: number, written: Partial<KeyRotation>): Partial<KeyRotation> {
   return written.next === next ? written : { next };
 }
@@ -203,7 +212,7 @@ function writePeerFile(
   return plan.awaited === 'peer-accepts' ? writePrivate(peerFile, text) : success(undefined);
 }
 
-/** Problem code: keys-heartbeat-cannot. */
+/** Problem code: keys-heartbeat-cannot. A Heartbeat 3 peer can be given only an md5 or sha1 key. */
 function checkMethod(method: string, { peer }: RotationFacts, index: number): Result<void> {
   if (peer.product !== 'heartbeat' || ['md5', 'sha1'].includes(method)) return success(undefined);
   return failure('keys-heartbeat-cannot', { peer: peer.name, index, method });

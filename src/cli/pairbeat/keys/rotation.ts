@@ -12,11 +12,13 @@ export type RotationStep = 'add' | 'sign' | 'remove';
 /** The step that the peer must perform before this node can continue. */
 export type Awaited = 'peer-accepts' | 'peer-signs' | 'peer-removes';
 
+/** The numbers in authkeys of the new key (`next`) and of the key that it replaces (`old`). */
 export interface KeyRotation {
   readonly next: number;
   readonly old: number;
 }
 
+/** What this node does next. In each case, `exchange` names the two keys. */
 export type Plan =
   /** No rotation has begun. `next` is an unused key number. */
   | { readonly kind: 'step'; readonly step: 'add'; readonly exchange: KeyRotation }
@@ -55,6 +57,7 @@ export function planRotation(facts: RotationFacts): Result<Plan> {
   return self.keys.signsWith === next ? planEnd(facts, begun) : planSigning(facts, begun, peer);
 }
 
+/** Begins a rotation only from a clean state: this node has a single key, and the peer has the same one. */
 function planBeginning({ self, peer }: RotationFacts): Result<Plan> {
   const ours = numbersOf(self.keys);
   if (ours.length > 1) return failure('rotation-unclear', { keys: ours.join(' ') });
@@ -76,6 +79,7 @@ function planSigning({ self }: RotationFacts, rotation: KeyRotation, peer: Rotat
   }
   const stated = accepts.find(({ index }) => index === next);
   if (stated === undefined) return success({ kind: 'wait', awaited: 'peer-accepts', exchange: rotation });
+  // `agreement` says whether the peer's key of this number has the same method and secret as this node's.
   if (stated.agreement !== 'same') {
     return failure('rotation-key-differs', { index: next, node: self.name, peer: peer.name });
   }

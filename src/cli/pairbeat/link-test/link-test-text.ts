@@ -2,6 +2,10 @@
  * Evaluates and formats the result of `pairbeat link-test`. Each link gets a verdict from its loss, delay and largest
  * packet size. The output is a table of measurements, followed by an explanation and advice for each link that has a
  * problem.
+ *
+ * For each link, the report counts the probes that this node `sent`, those that `reached` the peer, and those that were
+ * `answered`. Separately, it counts the peer's messages that were `heard` here, out of the number `expected`.
+ * `sidePort` is the UDP port of a test without the daemon.
  */
 import { wireLimits } from '../../../core/transport/codec/limits.ts';
 import type { LinkTestLink, LinkTestReport } from '../../../protocol/link-test.ts';
@@ -12,6 +16,7 @@ export interface LinkVerdict {
   readonly link: string;
   /** The link alone is good enough to keep the nodes from declaring each other dead. */
   readonly carries: boolean;
+  /** The verdict as the table shows it. */
   readonly word: 'good' | 'dead' | 'one way out' | 'one way in' | 'slow' | 'lossy' | 'unprobed' | 'low MTU';
   readonly meaning: string;
   readonly advice: string;
@@ -29,6 +34,7 @@ type Judgement = Omit<LinkVerdict, 'link'>;
 function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
   const { peer, node } = report;
   const receives = link.heard > 0 || link.answered > 0;
+  // The product is unknown if there was no contact with the peer at all.
   if (report.product === 'unknown' || (link.sent === 0 && !receives)) return dead(link, report);
   if (link.sent === 0) return judgeUnprobed(link, report);
   if (!receives && link.reached === 0) return dead(link, report);
@@ -55,16 +61,22 @@ function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
   };
 }
 
+/**
+ * Judges a link that drops large packets. `passesBytes` is the largest UDP payload that arrived (0: none), and
+ * `dropsBytes` the next size tried.
+ */
 function judgeSize(
   { link, device }: LinkTestLink,
   limit: NonNullable<LinkTestLink['sizeLimit']>,
   report: LinkTestReport,
 ): Judgement {
   const { passesBytes, dropsBytes } = limit;
+  // The IP and UDP headers take 48 bytes on an IPv6 link (`ucast6/...`), and 28 with IPv4.
   const headerBytes = /^\w+6\//.test(link) ? 48 : 28;
   const passes = passesBytes === 0 ? '' : `; ${passesBytes} bytes pass (MTU ${passesBytes + headerBytes})`;
   const found = `UDP packets of ${dropsBytes} bytes do not reach ${report.peer}${passes}. The path drops IP fragments, or its MTU is lower than that of ${device}.`;
   const repair = `Let IP fragments pass the firewalls on the way, and give ${device} the MTU of the path on both nodes.`;
+  // The flag is set if both nodes split large messages into small packets themselves.
   if (report.avoidsFragments !== true)
     return {
       carries: false,

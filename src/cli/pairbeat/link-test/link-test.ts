@@ -19,6 +19,7 @@ interface Options extends CommonOptions {
   readonly port?: number;
 }
 
+/** The UDP port for a test without the daemon. */
 const defaultSidePort = 6940;
 const answerTimeoutMs = 60_000;
 
@@ -37,6 +38,7 @@ export function addLinkTest(program: Command, session: Session): void {
     const report = await run(session, invocation, options);
     if (!report.ok) return session.finish(fail(invocation, report.problem));
     const verdicts = judgeLinks(report.value);
+    // `carries` means that the link alone is reliable enough to keep the pair connected.
     const code = verdicts.length > 0 && verdicts.every(({ carries }) => carries) ? exitCodes.ok : exitCodes.error;
     const text = (): string => linkTestText(session.terminal, report.value);
     session.finish(succeed(invocation, { linkTest: report.value, verdicts }, text, code));

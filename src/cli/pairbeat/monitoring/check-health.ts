@@ -52,10 +52,12 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
   const health = healthOf(status);
   const [label, code] = verdicts[health.state];
   const online = status.nodes.filter((node) => node.status === 'up' || node.status === 'active').length;
+  // `groups` are the lines of haresources, or single resources in crm mode. `holdings` is the state on each node.
   const here = status.groups.filter(({ holdings }) => holdings[status.node] === 'running').length;
   const noun = status.resourceManager === 'crm' ? 'resources' : 'groups';
   const summary = `${online} of ${status.nodes.length} nodes online, ${here} of ${status.groups.length} ${noun} here, ${status.protection.state}`;
   const message = health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ');
+  // Performance data has the format 'label'=value;warning;critical;minimum;maximum.
   const data = [
     ['nodes_online', online, status.nodes.length],
     ['groups_here', here, status.groups.length],

@@ -2,6 +2,10 @@
  * Records the packets that `pairbeat observe` captures: when each keepalive arrived from which node on which link,
  * which sequence numbers were seen, and which keys were used. If authkeys is readable, only packets that verify are
  * tracked. Otherwise they are decoded without verification.
+ *
+ * It reads these fields of Heartbeat's messages: `src` (sender), `t` (type; `status` is a keepalive), `seq` (sequence
+ * number), `hg` (generation, which increases with each start of the sender), `dt` (deadtime) and `ts` (time of
+ * sending). The numbers are hexadecimal.
  */
 import type { Authentication, Configuration } from '../../../core/config/configuration.ts';
 import { encryptedStart, findEncrypted } from '../../../core/transport/auth/encryption.ts';
@@ -53,6 +57,7 @@ export interface Observation {
   readonly tracks: ReadonlyMap<string, Track>;
   /** The number of packets for each key, which is written as `INDEX METHOD`. */
   readonly keys: ReadonlyMap<string, number>;
+  /** `refused` packets failed verification, and `strangers` came from a node that ha.cf does not name. */
   readonly counts: { packets: number; unreadable: number; verified: number; refused: number; strangers: number };
   see(datagram: SeenDatagram): void;
 }
@@ -115,6 +120,7 @@ function record(track: Track, message: Message, atUs: number): void {
   }
   if (track.sequences.size < maxKeepalives) track.sequences.add(sequence);
   if (textOf(message, 't') !== 'status') return;
+  // Pairbeat may send a short form of a status, with only the essential fields, just before the complete one.
   if (isShortStatus(message)) track.lastShort = sequence;
   else if (track.lastShort === sequence - 1) return;
   if (track.keepalives.size < maxKeepalives && !track.keepalives.has(sequence)) track.keepalives.set(sequence, atUs);
@@ -142,6 +148,10 @@ function emptyTrack(node: string, link: string, source: string): Track {
 /** Packets do not name their method, but the length of the MAC in hex digits identifies it. */
 const methodByDigits: Readonly<Record<number, string>> = { 32: 'md5', 40: 'sha1', 64: 'sha256', 128: 'sha512' };
 
+/**
+ * Decodes a packet in Heartbeat's classic or netstring format, and finds its key. Of an encrypted packet only the key's
+ * number is readable, and its method is given as `sealed`.
+ */
 function readUnverified(bytes: Uint8Array): { message: Message | undefined; key: string } | undefined {
   if (hasTextAt(bytes, 0, encryptedStart)) {
     const encrypted = findEncrypted(bytes);
@@ -163,6 +173,7 @@ function linkOf(links: Configuration['links'], { device, source, destination }: 
   const multicast = here.find((link) => link.kind === 'mcast' && link.group === destination);
   const unicast = here.find((link) => link.kind === 'ucast' && [source, destination].includes(link.peerAddress));
   const broadcast = here.find((link) => link.kind === 'bcast');
+  // A first octet of 224 to 239 is a multicast address.
   const first = Number.parseInt(destination, 10);
   if (multicast !== undefined) return multicast.id;
   if (first >= 224 && first < 240) return `mcast/${device}/${destination}`;

@@ -1,6 +1,9 @@
 /**
  * Computes the report of `pairbeat observe` from the recorded packets: keepalive intervals, losses, and the smallest
  * deadtime that would have caused no false takeover. `ObserveReport` is also the `--json` output.
+ *
+ * A track holds the packets of one sender on one link. A sender's generation increases with each start, and only tracks
+ * of its newest generation are combined, because sequence numbers begin again.
  */
 import type { Observation, Track } from './observation.ts';
 
@@ -8,6 +11,7 @@ export interface ObserveReport {
   readonly seconds: number;
   readonly packets: number;
   readonly unreadable: number;
+  /** The number of packets from nodes that ha.cf does not name. */
   readonly strangers: number;
   /**
    * The number of packets that the kernel dropped from the capture. Unless it is 0, the loss figures are unreliable.
@@ -20,6 +24,7 @@ export interface ObserveReport {
     readonly weak: boolean;
   }[];
   readonly verification: { readonly possible: boolean; readonly verified: number; readonly refused: number };
+  /** Warnings about weak keys in the local authkeys. */
   readonly weaknesses: readonly string[];
   readonly senders: readonly SenderReport[];
 }

@@ -62,6 +62,10 @@ export function fenceStatusText(terminal: Terminal, report: FenceProbeReport): s
  */
 const answersPerAttempt = 2;
 
+/**
+ * Warns if `fence_delay` is shorter than fencing takes. One node waits for that delay, so that the other wins when both
+ * try to fence.
+ */
 function shortDelay({ devices, delayMs = 0 }: FenceProbeReport): string {
   if (delayMs === 0) return '';
   const slow = devices.find(({ tookMs = 0 }) => tookMs * answersPerAttempt >= delayMs);

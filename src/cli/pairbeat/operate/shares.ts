@@ -87,6 +87,7 @@ function readChange(
   const key = clusterAddressKey(address, part);
   const group = status.groups.find((entry) => entry.key === key);
   if (group === undefined) {
+    // In crm mode the shares are clone instances. The scheduler places those, so this command refuses to move them.
     const instance = status.groups.find(({ resources }) => {
       const share = partOfClone(resources[0]);
       return share?.ip === address && (share.part === part || (part === 'director' && share.leads === true));
@@ -96,6 +97,7 @@ function readChange(
       ? failure('share-unknown', { share: part, address })
       : { ok: false, problem: unknownAddress(address, status) };
   }
+  // `holdings` is the state of the share on each node.
   const isHere = group.holdings[status.node] === 'running';
   if (isHere === (match[1] === '+'))
     return failure(isHere ? 'share-here-already' : 'share-not-here', { share: part, address });
@@ -118,7 +120,10 @@ export function sharedAddresses({ groups, nodes }: Pick<StatusReport, 'groups' |
   return [...found].map(([address, entry]) => ({ address, ...entry }));
 }
 
-/** Finds the address and share of a clone instance in crm mode, whose key does not contain them. */
+/**
+ * Finds the address and share of a clone instance in crm mode, whose key does not contain them. `written` is its
+ * resource in haresources notation. `leads` marks the share whose node is also the director.
+ */
 function partOfClone(
   written = '',
 ): { readonly ip: string; readonly part: ClusterAddressPart; readonly leads?: true } | undefined {

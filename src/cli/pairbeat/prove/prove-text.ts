@@ -2,6 +2,9 @@
  * Formats the result of `pairbeat prove`, most serious first: failures after which a resource ran on both nodes, the
  * configuration lines that prevent them, the longest outage, and resources that stayed down. `storyText` formats a
  * single simulated failure (`--seed`).
+ *
+ * A seed is the number that reproduces one simulated failure. A prevention is a change to the configuration with which
+ * the failures were simulated again. `faults` are bugs in Pairbeat itself that the simulation ran into.
  */
 import { plainText } from '../../../messages/plain-text.ts';
 import type { LongestOutage, Prevention, ProveReport, ProveStory, RanTwice } from '../../../protocol/prove-report.ts';

@@ -36,6 +36,7 @@ export function addProve(program: Command, session: Session): void {
     if (options.seed !== undefined && command.getOptionValueSource('seeds') === 'cli')
       warn(invocation, '--seeds has no effect with --seed');
     const watched = terminal.interactive && !invocation.json;
+    // For the node's own directory, the peer is simulated with the settings that it really runs with.
     const peer = argument === undefined ? await peerCopy(directoriesOf(session, options).runDir) : undefined;
     const answer = await services.prove(directory, {
       ...(peer === undefined ? {} : { peer }),
@@ -49,6 +50,7 @@ export function addProve(program: Command, session: Session): void {
       if (!invocation.json) for (const finding of answer.findings) terminal.error(`${finding}\n`);
       return session.finish(fail(invocation, answer.problem));
     }
+    // With `--seed` the answer is a story: the steps of that one failure. `fault` and `faults` are bugs in Pairbeat.
     const { value } = answer;
     const code = isClean(value) ? exitCodes.ok : exitCodes.error;
     const text = () => ('story' in value ? storyText(terminal, value) : proveText(terminal, value));
@@ -56,7 +58,10 @@ export function addProve(program: Command, session: Session): void {
   });
 }
 
-/** Returns the peer's active settings, if a daemon is running and has received them. */
+/**
+ * Returns the peer's active settings, if a daemon is running and has received them. `meaning` holds them as normalized
+ * configuration lines.
+ */
 async function peerCopy(runDir: string): Promise<PeerConfiguration | undefined> {
   const answer = await ask(runDir, 'configuration', {}, { timeoutMs: answerTimeoutMs });
   const peer = answer.ok ? answer.value.peer : undefined;

@@ -20,8 +20,10 @@ export interface Contribution {
   };
 }
 
+/** The rules for which `why.by` is the ID of a constraint. For all others it is the ID of a resource. */
 const byConstraint = new Set(['location', 'colocation', 'discovery', 'order']);
 
+/** @param as - the name to show for every row, instead of the ID of the resource or instance that was scored. */
 export function contributionsOf(entries: readonly ScoreEntry[], as?: string): Contribution[] {
   const sums = new Map<string, number>();
   return entries.map(({ resource: scored, node: where, score, promotedOnly, why }) => {

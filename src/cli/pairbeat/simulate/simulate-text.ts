@@ -18,6 +18,7 @@ export interface SimulationView {
   readonly answer: SimulationReport;
   readonly cycles: readonly OrderCycle[];
   readonly warnings: readonly Warning[];
+  /** Also prints every action of the transition (`--steps`). */
   readonly steps: boolean;
 }
 
@@ -123,6 +124,7 @@ export function whyText(
   { sentence, advice, nodes, scoreEntries: entries, primitiveId: only }: Explanation,
 ): string {
   const wide = { ...terminal, columns: Number.POSITIVE_INFINITY };
+  // `closed` is the reason why a node cannot run the resource at all.
   const standings = nodes.map(({ node, score, closed }) => [
     { text: `  ${node}` },
     { text: score === undefined ? '' : printScore(score) },

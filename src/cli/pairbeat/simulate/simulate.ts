@@ -93,6 +93,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
   const cycles = orderCyclesIn(decision);
   const findings = prepared.value.findings.map(({ code, fields }) => ({ code, fields }));
   const warnings = [...findings, ...clusterWarnings(decision)];
+  // The time at which the scheduler must run again, for example because a date rule changes.
   const { recheckAtS } = decision.cluster;
   const data = {
     ...answer,
@@ -106,6 +107,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     blocked: blockedActions(decision),
     warnings,
     asPacemaker: asPacemaker ?? seriesOf(original),
+    // The actions of the transition that were not carried out in the simulation.
     left: played.skipped.map((step) => ({
       key: operationKeyOf(step),
       ...(step.node === undefined ? {} : { node: step.node.name }),

@@ -26,5 +26,6 @@ export function fencingText(terminal: Terminal, { fencing }: StatusReport): stri
     peer?.state !== 'works'
       ? ''
       : wrap(`The peer has the fence device ${peer.device}${lastCheck}.`, terminal.columns, '  ', '');
+  // `fencing.now` is the daemon's sentence about fencing that is in progress or confirmed.
   return devices + peerText + (fencing.now === undefined ? '' : wrap(fencing.now, terminal.columns, '  ', ''));
 }

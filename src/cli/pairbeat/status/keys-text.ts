@@ -11,6 +11,7 @@ export function keysText(terminal: Terminal, { nodes }: StatusReport): string {
   if (self?.keys === undefined) return '';
   const parts = [`${self.name} ${signs(self.keys)}`];
   if (other?.keys !== undefined) parts.push(peerPart(other, other.keys));
+  // The peer cannot read this node's packets.
   const unread = other?.product === 'heartbeat' && !isKnownToHeartbeat(self.keys);
   if (unread) parts.push(`${other.name} runs Heartbeat 3 and CANNOT READ the packets of ${self.name}`);
   const text = wrap(`Keys: ${parts.join('; ')}.`, terminal.columns, '  ', '');
@@ -29,6 +30,7 @@ function isKnownToHeartbeat({ signsWith, accepts }: KeysOfNode): boolean {
 
 function peerPart({ name }: NodeReport, keys: KeysOfNode): string {
   if (keys.accepts === undefined) return `${name} ${signs(keys)} and does not report which keys it accepts`;
+  // `other` means that the peer's key of this number has a different method or secret.
   const listed = keys.accepts.map(({ index, agreement }) =>
     agreement === 'other' ? `${index} (a different key!)` : index,
   );

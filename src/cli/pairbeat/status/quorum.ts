@@ -22,6 +22,7 @@ export function addQuorum(program: Command, session: Session): void {
     const invocation = invocationOf(session, 'quorum', options);
     const answer = await ask(directoriesOf(session, options).runDir, 'status', {});
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
+    // A daemon of an earlier release does not report quorum.
     const { quorum } = answer.value;
     if (quorum === undefined) return session.finish(fail(invocation, { code: 'quorum-untold', fields: {} }));
     const code = quorum.quorate ? exitCodes.ok : exitCodes.quorum;

@@ -12,6 +12,10 @@ export function respawnAndWatchdogText(terminal: Terminal, { services, watchdog 
   return programsText(terminal, services ?? []) + watchdogText(terminal, watchdog);
 }
 
+/**
+ * The colour of each state. `pausing` is the delay before a respawn, and `given-up` follows too many exits.
+ * `reboot-failed` means that a `failfast` program has ended, and the reboot that must follow has failed.
+ */
 const phaseTone: Readonly<Record<string, Tone>> = {
   running: 'good',
   pausing: 'doubtful',

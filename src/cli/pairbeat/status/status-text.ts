@@ -48,6 +48,7 @@ const protectionTone: Readonly<Record<Protection, Tone>> = {
   'CANNOT FAIL OVER': 'bad',
 };
 
+/** Formats whether the pair could fail over now, and whether that would be safe from running a resource twice. */
 function protectionText(terminal: Terminal, { protection }: StatusReport): string {
   const head = `${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
   return (
@@ -58,6 +59,7 @@ function protectionText(terminal: Terminal, { protection }: StatusReport): strin
 /** This alarm is omitted, because the first lines already report it. */
 const alarmShownAsCondition = 'waiting-for-peer';
 
+/** Formats a past split brain, a wait for the peer, alarms, differences in the configuration, and weak keys. */
 function troubleText(terminal: Terminal, status: StatusReport): string {
   const lines: string[] = [];
   const add = (tone: Tone, label: string, text: string) => {
@@ -187,6 +189,7 @@ const stateTone: Readonly<Record<string, Tone>> = {
 };
 
 function stateCell(status: StatusReport, group: GroupReport, node: NodeReport): Cell {
+  // `holdings` is the state on each node. `peerStatementMs` is the age of what the peer last said about it.
   const state = group.holdings[node.name] ?? 'unknown';
   const tone = stateTone[state];
   const ageMs = group.peerStatementMs;
@@ -205,6 +208,7 @@ function notes(terminal: Terminal, status: StatusReport): string {
     if (group.because !== undefined && here === 'running') {
       text += wrap(`${group.key} runs here because: ${group.because}`, terminal.columns, '    ', '  ');
     }
+    // `idle` is the reason why a resource is stopped although it should run.
     if (group.idle !== undefined) text += wrap(`${group.key}: ${group.idle}`, terminal.columns, '    ', '  ');
     text += monitoringNotes(terminal, group);
     if (group.lastFailure !== undefined) {
