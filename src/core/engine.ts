@@ -2,6 +2,9 @@
  * Connects the core's two state machines: the transport (packets and liveness) and the node machine (membership and
  * resources). It feeds one event in, passes the resulting messages between the machines in order, and returns the
  * effects that need the outside world. The daemon's driver and the simulator both run this code.
+ *
+ * A stall means that the daemon did not run for longer than the deadtime. Both machines are pure: they take events and
+ * return effects. The driver is the loop that executes those effects.
  */
 import { assert } from './base/assert.ts';
 import type { Microseconds } from './base/types.ts';
@@ -145,8 +148,8 @@ function fromTransport(
 }
 
 /**
- * Routes the node machine's effects. The report is queued before other messages, because the peer may be waiting for
- * it.
+ * Routes the node machine's effects. The keepalive content (`advertise`) is queued before other messages, because the
+ * peer may be waiting for it.
  */
 function fromNode(
   produced: readonly NodeEffect[],

@@ -10,6 +10,7 @@ export type Cable = 'connected' | 'lost' | 'none';
 
 /** Virtual devices whose own carrier is meaningful, because they have another end. */
 const linkedKinds: ReadonlySet<string> = new Set(['veth', 'ipoib', 'ppp', 'wwan']);
+/** Devices that are stacked on one lower device. */
 const partKinds: ReadonlySet<string> = new Set(['vlan', 'macvlan', 'macvtap', 'ipvlan', 'ipvtap']);
 const bundleKinds: ReadonlySet<string> = new Set(['bridge', 'bond', 'team']);
 /** The limit of the recursion through stacked devices. */

@@ -1,6 +1,8 @@
 /**
- * Lists this machine's IP addresses from the kernel's view of the network. The daemon sends them to the node machine,
- * which removes the service addresses and advertises the rest for the detour (node/own-addresses.ts).
+ * Lists this machine's IP addresses from the kernel's view of the network. The daemon removes the service addresses and
+ * advertises the rest for the detour (node/own-addresses.ts).
+ *
+ * The detour is a route to the peer's other addresses, used when the heartbeat links fail.
  */
 import type { NetworkView } from './view.ts';
 

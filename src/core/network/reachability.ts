@@ -2,6 +2,9 @@
  * Determines whether clients could reach each group's address on this machine, from the kernel's view of the network
  * and the configuration. The daemon calls `reachabilityOf` when devices or addresses change, and sends a changed result
  * to the node machine as a `network` event. The result is small, because the journal records it.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode.
  */
 import type { GroupConfiguration, LinkConfiguration, ResourceConfiguration } from '../config/configuration.ts';
 import { type CrmConfiguration, crmResource } from '../config/crm-configuration.ts';
@@ -109,6 +112,10 @@ function deviceIn({ args }: ResourceConfiguration): string | undefined {
   return third === '' || /^\d/.test(third) ? undefined : third.split(':')[0];
 }
 
+/**
+ * Returns the index of the device with the most specific route. Without a prefix in the resource, only a directly
+ * attached subnet counts.
+ */
 function routeTo(view: NetworkView, { args }: ResourceConfiguration, address: string): number | undefined {
   const hasPrefix = (args.join('::').split('/')[1] ?? '') !== '';
   return view.routes

@@ -21,6 +21,7 @@ export interface NetworkDevice {
   readonly lower?: number;
 }
 
+/** An address, and the `index` of the device that has it. A route names its device in the same way. */
 export interface DeviceAddress {
   readonly index: number;
   /** The address in canonical form: RFC 5952 for IPv6, without a zone. */

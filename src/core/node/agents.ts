@@ -2,6 +2,10 @@
  * The operations that the node machine requests from the agent host, and the results and inventory that the host
  * returns. The agent host is the separate process that runs resource agents; its interface is src/ports/agents.ts.
  * These types cross that process boundary and are recorded in the journal, so their property names must stay.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode. The guardian is the part of the agent host that stops the
+ * resources if the daemon dies or hangs.
  */
 
 import type { GroupKey, Microseconds } from '../base/types.ts';
@@ -44,7 +48,7 @@ export interface Operation {
    * without another stop.
    */
   readonly endsHold?: true;
-  /** Set with the `keep` effect if the gate has accepted a resource that was found running. No start follows. */
+  /** Set with the `keep` effect if a resource that was found running may stay. No start follows. */
   readonly isAdopted?: true;
   /** The interval of a recurring `status` (a monitor). It is absent for a probe. */
   readonly intervalMs?: number;
@@ -134,6 +138,7 @@ export interface GroupRenamed {
   readonly resources: readonly ResourceConfiguration[];
 }
 
+/** The agent host's greeting to a daemon that connects. The inventory lists the resources that it has started. */
 export interface HostHello {
   readonly hostPid: number;
   /** The agent host was already running, so a previous daemon started the resources of the inventory. */

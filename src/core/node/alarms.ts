@@ -2,6 +2,8 @@
  * Raises and ends the node's alarms. An alarm is a problem with a start time, which `pairbeat status` shows until its
  * cause ends or an administrator runs a cleanup. The rules of the node machine call these functions; logging is up to
  * the caller.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects.
  */
 
 import type { Problem } from '../base/result.ts';

@@ -41,10 +41,11 @@ export function emitStatusChanges(state: NodeState): void {
   if (status === state.published.peerStatus) return;
   const former = state.published.peerStatus;
   state.published.peerStatus = status;
-  // Heartbeat's fencing result: fencing was not needed, or there is no device.
+  // Heartbeat's fencing results: `unneeded` after a clean shutdown, and `n_stnth` for "no STONITH device".
   const result = state.peer.presence === 'left' ? 'unneeded' : 'n_stnth';
   if (status === 'dead') emitClusterEvent(state, { t: 'stonith', node: peer, result, src: self }, former);
   const { generation, deadtimeMs } = state.peer;
+  // Heartbeat's field names: type, status, deadtime and generation.
   const fields = { t: 'status', st: status, dt: deadtimeMs.toString(16), hg: generation.toString(16), src: peer };
   emitClusterEvent(state, fields, former);
 }
@@ -69,6 +70,9 @@ function textFields(message: Message): Record<string, string> {
   return fields;
 }
 
+/**
+ * Returns this node's status as Heartbeat names it. A node that is not a member yet, or is about to rejoin, is `up`.
+ */
 export function ownStatus(state: NodeState): string {
   const stage = stageOf(state);
   return stage === 'joining' || stage === 'paused' ? 'up' : stage === 'left' ? 'dead' : 'active';

@@ -2,6 +2,9 @@
  * Runs the commands that reach the node machine from the control sockets and the FIFO, such as standby, cleanup and
  * fence. step.ts calls `runCommand` for each `command` event. Every request gets a `reply` effect: a final one at once,
  * or an acceptance now and the final one when the work is done.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one mode, haresources or crm.
  */
 
 import type { Problem } from '../base/result.ts';
@@ -116,8 +119,9 @@ export function cleanup(
   });
   // While the peer is up, only the peer can confirm that the group has stopped.
   const problem = { code: 'cleanup-at-peer', fields: { group: stopFailedAtPeerKey ?? '', peer: state.options.peer } };
-  const isAsked = traitsOf(state).forwardsCleanup(state);
-  replyToCommand(state, requestId, stopFailedAtPeerKey === undefined || isAsked ? undefined : problem);
+  // In crm mode the peer has been sent the same cleanup, so the administrator need not repeat it there.
+  const isForwarded = traitsOf(state).forwardsCleanup(state);
+  replyToCommand(state, requestId, stopFailedAtPeerKey === undefined || isForwarded ? undefined : problem);
 }
 
 /**
@@ -156,6 +160,7 @@ function changeAttributeOn(
   replyToCommand(state, requestId, undefined);
 }
 
+/** Clears the record of a past split brain, which the status shows until an administrator acknowledges it. */
 function acknowledgeSplit(state: NodeState, requestId: number): void {
   state.split = undefined;
   const recordId = state.nextRecordId++;

@@ -1,8 +1,8 @@
 /**
  * The messages between the daemon and the planner process in crm mode: a `CrmQuestion` describes the state of the
  * cluster, and a `CrmPlan` lists the actions that the scheduler wants. Both are small plain data without passwords. The
- * planner has the CIB and decides placement, but only the ownership gate permits a start. Journals record these types,
- * so their property names are fixed.
+ * planner has the CIB and decides placement, but the daemon still checks before each start that the peer does not run
+ * the resource. Journals record these types, so their property names are fixed.
  */
 
 /** The state of a resource on a node, as far as it is known. */
@@ -67,8 +67,9 @@ export interface CrmNode {
 
 export interface CrmQuestion {
   readonly id: number;
-  /** The coordinator, for display only. */
+  /** The node that runs the plans (Pacemaker's DC), for display only. */
   readonly coordinator?: string;
+  /** The digest of the configuration that the question refers to. */
   readonly configuration: string;
   readonly quorum: boolean;
   /** Whether a fence device is configured. */

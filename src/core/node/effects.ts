@@ -3,6 +3,12 @@
  * to the transport, and the daemon's driver executes the rest in order. An action that needs a durable record is
  * emitted only after the `recordPersisted` event; stops and releases never wait. Effects are recorded in the journal,
  * so their names must stay.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. The agent host is the
+ * separate process that runs resource agents; its inventory lists what it has started. The guardian is the part of the
+ * agent host that stops the resources if the daemon dies or hangs. The planner is the process that stores the CIB and
+ * runs the scheduler. An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * The transport is the state machine that sends and receives packets.
  */
 
 import type { LogEffect } from '../base/log-level.ts';
@@ -28,8 +34,8 @@ export type NodeEffect =
       readonly immediately: boolean;
     }
   /**
-   * Runs an agent. Only the ownership gate emits a `start`, together with its evidence: S2 (every start has true
-   * evidence).
+   * Runs an agent. Only ownership/gate.ts emits a `start`, together with the reason why the peer cannot be running the
+   * resource: S2 (every start has true evidence).
    */
   | { readonly type: 'operation'; readonly operation: Operation; readonly evidence?: StartEvidence }
   /** Adds resources that already run to the guardian's inventory, without calling an agent. There is no result. */

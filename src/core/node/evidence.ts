@@ -2,6 +2,10 @@
  * The kinds of evidence that permit a resource to start on this node. Evidence is the reason why the resource cannot be
  * running on the peer. The ownership gate (ownership/gate.ts) attaches it to every start; the log, `pairbeat status`
  * and the journal show it, and the simulator checks that it is true.
+ *
+ * A report holds the group states that a node sends in every keepalive. An incarnation is one run of a daemon, and its
+ * generation is the increasing number of that run. A node's guardian is a separate process that stops its resources if
+ * its daemon dies or hangs.
  */
 import type { Microseconds } from '../base/types.ts';
 import type { FenceAction } from './fencing/settings.ts';
@@ -36,7 +40,10 @@ export type StartEvidence =
       readonly requestedUs: Microseconds;
       readonly confirmedUs: Microseconds;
     }
-  /** The peer has been silent for its deadtime, or was not heard during initdead, and there is no fencing. */
+  /**
+   * The peer has been silent for its deadtime, or was not heard during initdead, and there is no fencing.
+   * `linkViewVersion` is the transport's count of changes in the peer's liveness, at the time of the decision.
+   */
   | {
       readonly kind: 'unprotected';
       readonly peerSeen: boolean;

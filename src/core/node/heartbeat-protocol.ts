@@ -2,6 +2,8 @@
  * The entry points of Heartbeat's own resource protocol, for step.ts and peer-messages.ts: the handover handshake, and the rules for a
  * peer that runs Heartbeat 3. They depend on what the peer runs, not on this node's mode, so they are called in both modes and are not
  * part of `Manager`. Their code is in haresources/, because the protocol deals in the lines of that file.
+ *
+ * A manager holds the rules of one mode, haresources or crm.
  */
 import { type Message, textOf } from '../transport/codec/message.ts';
 import type { StandbyScope } from './groups/command-types.ts';

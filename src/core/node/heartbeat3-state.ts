@@ -5,6 +5,8 @@
  * Heartbeat sends no report per group. It claims whole classes: its own groups (`local`), the other node's (`foreign`),
  * both or none. Here `ours` are the groups that haresources assigns to this node, and `theirs` those of the peer. See
  * docs/internals/heartbeat-interop.md for the safety argument.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 
 import type { Microseconds } from '../base/types.ts';
@@ -20,6 +22,7 @@ export interface Heartbeat3Peer {
    * incarnation.
    */
   knowsUsSince: number | undefined;
+  /** When this node first sent `reqnodes`; `nodesAskedUs` is the last time. */
   firstAskedUs: Microseconds | undefined;
   nodesAskedUs: Microseconds | undefined;
   /** When this node last sent `starting`, and whether either node has sent it. No classes are claimed before that. */
@@ -61,6 +64,7 @@ export interface Heartbeat3Peer {
   declaredUsDeadUs: Microseconds | undefined;
   /** Legacy failback: our groups that it has confirmed not to run, in the current generations of both nodes. */
   released: ReadonlySet<string>;
+  /** Legacy failback: when this node last requested its groups. */
   requestedUs: Microseconds | undefined;
   /** Legacy failback: the groups that it has requested, each with whether this node held it at the time. */
   wanted: ReadonlyMap<string, boolean>;

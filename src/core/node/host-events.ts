@@ -4,6 +4,14 @@
  * for longer than its deadtime; the node then releases its resources and rejoins as a new incarnation.
  *
  * One rule applies throughout: a resource that may be running counts as running until a stop has succeeded.
+ *
+ * The agent host is the separate process that runs resource agents; its inventory lists what it has started. The
+ * guardian is the part of the agent host that stops the resources if the daemon dies or hangs. An incarnation is one
+ * run of a daemon, and its generation is the increasing number of that run. A group is a line of haresources, or one
+ * resource or Promoted role in crm mode. The gate is the check that every start passes; it demands evidence that the
+ * peer does not run the group. The event `suspect` marks a group as possibly running, so that it gets stopped. The
+ * `hello` is the agent host's greeting to a daemon. The functions named `adopt...` restore what a previous daemon
+ * saved.
  */
 
 import type { Problem } from '../base/result.ts';
@@ -44,7 +52,7 @@ import { type NodeState, stageOf } from './state.ts';
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
 export function boot(state: NodeState, booted: EventOf<'boot'>): void {
-  const { inventory, resolveName: nameNow, renamed } = resolveInventory(state, booted.hello.inventory);
+  const { inventory, resolveName: currentName, renamed } = resolveInventory(state, booted.hello.inventory);
   const event = { ...booted, hello: { ...booted.hello, inventory } };
   state.generation = event.generation;
   state.bootUs = event.nowUs;
@@ -54,27 +62,28 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   adoptStopOrder(state, event.hello.lettingGo);
   state.firstStart = isFirstStart(state, event);
   // An administrator is working on these unmanaged groups, so they are neither probed nor stopped.
-  const unmanagedKeys = new Set<string>((event.unmanaged ?? []).map(({ group }) => nameNow(group)));
-  const isDoubtful = ({ key, ownership }: GroupState): boolean =>
+  const unmanagedKeys = new Set<string>((event.unmanaged ?? []).map(({ group }) => currentName(group)));
+  // A group that was matched to a new name may be a different, identical resource, so it is probed.
+  const isUnverifiedRename = ({ key, ownership }: GroupState): boolean =>
     ownership === 'running' && renamed.has(key) && !unmanagedKeys.has(key);
   for (const group of state.groups) {
     adoptInventory(state, group, event.hello.inventory);
-    const isSticky = event.stickyStopFailures.includes(group.configuration.key);
+    const hadFailedStop = event.stickyStopFailures.includes(group.configuration.key);
     if (event.hello.inventoryLost === true && group.ownership === 'stopped')
-      handleLostInventory(state, group, isSticky);
-    else if (!isSticky && isLeftRunning(state, group, event.hello, unmanagedKeys))
+      handleLostInventory(state, group, hadFailedStop);
+    else if (!hadFailedStop && isLeftRunning(state, group, event.hello, unmanagedKeys))
       startProbe(state, group, entriesOf(group, event.hello), true);
-    else if (!isSticky && (needsProbe(state, group, event.hello) || isDoubtful(group))) {
+    else if (!hadFailedStop && (needsProbe(state, group, event.hello) || isUnverifiedRename(group))) {
       if (renamed.has(group.key)) group.isNew = false;
       startProbe(state, group, entriesOf(group, event.hello));
     } else if (!wasGuarded(state, event.hello)) stopUnguarded(state, group);
-    if (isSticky) sendToGroup(state, group, { type: 'restoreFailedStop' });
+    if (hadFailedStop) sendToGroup(state, group, { type: 'restoreFailedStop' });
     if (group.ownership === 'running') {
       const fields = { group: group.configuration.key };
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-adopted', fields } });
     }
   }
-  adoptTakenUnfenced(state, event.takenOnSilence?.map(nameNow) ?? []);
+  adoptTakenUnfenced(state, event.takenOnSilence?.map(currentName) ?? []);
   // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
   if (
     event.hello.adopted ||
@@ -84,7 +93,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
   adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
   adoptStopFailedAtPeer(state, event.stuckAtPeer ?? []);
-  adoptUnmanaged(state, event.unmanaged ?? [], nameNow);
+  adoptUnmanaged(state, event.unmanaged ?? [], currentName);
   adoptProof(state, event.fencedPeer, wasGuarded(state, event.hello));
   adoptRule(state, event.fencingRule);
   const listenMs = inheritPeer(state, event);
@@ -160,8 +169,8 @@ const entriesOf = (
 ): readonly InventoryEntry[] => inventory.filter((entry) => entry.group === configuration.key);
 
 /** The inventory is damaged, so the resource may run. A managed one is stopped; an unmanaged one is probed. */
-function handleLostInventory(state: NodeState, group: GroupState, isSticky: boolean): void {
-  if (isSticky || !isUnmanaged(state, group)) return markSuspect(state, group, 'its record is damaged');
+function handleLostInventory(state: NodeState, group: GroupState, hadFailedStop: boolean): void {
+  if (hadFailedStop || !isUnmanaged(state, group)) return markSuspect(state, group, 'its record is damaged');
   const { key, resources } = group.configuration;
   startProbe(
     state,
@@ -260,6 +269,7 @@ export function settlePaused(state: NodeState): void {
   state.effects.push({ type: 'rejoin' });
 }
 
+/** Begins the new incarnation, whose generation is now on disk. `renewing` means that no stall caused it. */
 export function rejoined(state: NodeState, generation: number): void {
   if (state.renewing === true) return renewed(state, generation);
   state.generation = generation;

@@ -6,6 +6,9 @@
  *
  * This requires that every rule which depends on time alone arms a timer. `test/sim/at-rest.test.ts` also runs each
  * such step in full and compares the results.
+ *
+ * A step is the handling of one event, and a full step applies all rules. `linkViewVersion` counts changes in the
+ * peer's liveness, and `generation` numbers the runs of its daemon.
  */
 
 import type { Field, Message } from '../transport/codec/message.ts';
@@ -25,8 +28,8 @@ const stampedNames: ReadonlySet<string> = new Set(['seq', 'ts', 'ld', 'auth']);
 
 /** Handles the event if the fast path applies. Returns false if a full step is needed. */
 export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
-  const { idle: rest } = state;
-  if (rest === undefined || rest.options !== state.options) return false;
+  const { idle: idleKeepalive } = state;
+  if (idleKeepalive === undefined || idleKeepalive.options !== state.options) return false;
   let isMonitorDue = false;
   for (const [name, atUs] of state.timers.armed) {
     if (atUs > state.nowUs) continue;
@@ -36,7 +39,7 @@ export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
   if (isPingNodeSilent(state)) return false;
   switch (event.type) {
     case 'message':
-      if (!isRepeatedKeepalive(rest, event)) return false;
+      if (!isRepeatedKeepalive(idleKeepalive, event)) return false;
       state.peer.lastHeardUs = state.nowUs;
       state.peer.reportUs = state.nowUs;
       break;
@@ -69,6 +72,7 @@ export function updateIdleState(state: NodeState, event: NodeEvent): void {
     peer.product === 'pairbeat' &&
     peer.fresh &&
     peer.notReceivingSinceUs === undefined &&
+    // No comparison of the two nodes' configuration files is in progress.
     exchange.digest === '' &&
     textOf(event.message, 't') === 'status';
   state.idle = isQuiet ? idleKeepaliveOf(state, event) : undefined;
@@ -81,9 +85,14 @@ function idleKeepaliveOf(
   return { options, fields: message.fields, generation, linkViewVersion };
 }
 
-function isRepeatedKeepalive(rest: IdleKeepalive, { message, generation, linkViewVersion }: MessageEvent): boolean {
+function isRepeatedKeepalive(
+  idleKeepalive: IdleKeepalive,
+  { message, generation, linkViewVersion }: MessageEvent,
+): boolean {
   return (
-    generation === rest.generation && linkViewVersion === rest.linkViewVersion && hasSameFields(message, rest.fields)
+    generation === idleKeepalive.generation &&
+    linkViewVersion === idleKeepalive.linkViewVersion &&
+    hasSameFields(message, idleKeepalive.fields)
   );
 }
 

@@ -5,6 +5,9 @@
  * A group whose stop fails keeps the node in the cluster, because the peer would otherwise start it a second time: S9
  * (a failed stop blocks every start). Resources that the configuration leaves unmanaged keep running, and `shutdone`
  * carries a report that lists them: S21 (unmanaged means untouched).
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
+ * mode, haresources or crm. A report holds the group states that a node sends in every keepalive.
  */
 
 import { advance } from '../base/machine.ts';
@@ -70,6 +73,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
 const isLeftRunning = (state: NodeState, group: GroupState): boolean =>
   staysRunning(state, group) && (group.probe === undefined || group.probe.isReported);
 
+/** Repeats `shutdone` when a timer of `lingerMs` expires, and exits after the last one. */
 export function linger(state: NodeState, name: string, manager: Manager): void {
   if (!isHeartbeat3Peer(state)) sendShutdone(state, manager);
   if (name === lastLinger) state.effects.push({ type: 'exit', code: 0, keepHost: false });

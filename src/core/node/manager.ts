@@ -3,6 +3,11 @@
  * crm/manager.ts. A manager decides which groups run where. Adopting, starting, stopping and monitoring a group is
  * shared code (groups/), and the ownership gate judges every start. A manager is a set of plain functions that keep
  * their data in `NodeState`, and managers.ts selects it.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode. The gate is the check that every start passes; it demands
+ * evidence that the peer does not run the group. The planner is the process that stores the CIB and runs the scheduler.
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import type { Problem } from '../base/result.ts';
@@ -23,7 +28,7 @@ export interface Manager extends ManagerTraits {
   readonly reconfigured: (state: NodeState) => void;
   /** Called at the end of a step, to write the manager's own records if they have changed. */
   readonly persist: (state: NodeState) => void;
-  /** Its rules, in every round; they end when nothing follows any more. */
+  /** Applies the manager's rules, once in every round. */
   readonly settle: (state: NodeState) => void;
   /**
    * Applies the manager's rule for one group, such as starting it. This runs for each group in every round, before
@@ -56,7 +61,7 @@ export interface Manager extends ManagerTraits {
   readonly move: (state: NodeState, command: MoveCommand, requestId: number) => void;
   /** Clears the failures of one group, or of all, for a cleanup. */
   readonly clearFailures: (state: NodeState, key: string | undefined) => void;
-  /** Returns the crm part of the report, if there is one. */
+  /** Returns the crm part of the state that keepalives carry to the peer, if there is one. */
   readonly crmReport: (state: NodeState) => CrmReport | undefined;
 }
 

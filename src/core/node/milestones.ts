@@ -1,6 +1,8 @@
 /**
  * The milestones of a failover or handover, such as "peer silent", "fenced" and "started". The node machine and the
- * flight recorder write them to the journal, and journal/waterfall.ts computes the duration of each phase from them.
+ * daemon's recorder write them to the journal, and journal/waterfall.ts computes the duration of each phase from them.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects.
  */
 import type { Microseconds, NodeName } from '../base/types.ts';
 import type { OperationResult } from './agents.ts';
@@ -53,7 +55,7 @@ export type FailoverRecord =
     }
   /** The giving node has stopped all groups of the handover. */
   | { readonly kind: 'handoverReleased'; readonly us: Microseconds; readonly from: NodeName }
-  /** The ownership gate has permitted a start. */
+  /** A start was permitted. `evidence` is the reason why the peer cannot be running the resource. */
   | {
       readonly kind: 'start';
       readonly us: Microseconds;

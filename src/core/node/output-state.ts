@@ -1,6 +1,8 @@
 /**
  * Two parts of `NodeState` that remember the node's last output: what it has published to the peer and to hooks, and what it has
  * written to disk. The end of each step compares the present state with them, and sends or writes only what has changed.
+ *
+ * A report holds the group states that a node sends in every keepalive. A step is the handling of one event.
  */
 import type { Report } from './ownership/report-state.ts';
 
@@ -20,9 +22,12 @@ export interface LastPublished {
   heldClasses: string;
   /** This node's status, as Heartbeat names it: `up`, `active` or `dead`. */
   status: string;
-  /** The `pbaddr` field. It is absent until this node has advertised an address. */
+  /**
+   * The keepalive field `pbaddr`: this node's addresses for use when the heartbeat links fail. It is absent until this
+   * node has advertised an address.
+   */
   addresses?: string;
-  /** The `pbattr` field. */
+  /** The keepalive field `pbattr`: this node's transient attributes. */
   attributes: string;
   /** The peer's status, as last reported to the hooks. */
   peerStatus: string;

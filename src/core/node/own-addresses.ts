@@ -10,6 +10,9 @@ import type { NodeEvent } from './events.ts';
 import type { GroupState } from './groups/group-state.ts';
 import type { NodeState } from './state.ts';
 
+/**
+ * Stores the machine's addresses. `served` keeps every address that a resource has mentioned since the daemon started.
+ */
 export function noteOwnAddresses(state: NodeState, event: Extract<NodeEvent, { type: 'ownAddresses' }>): void {
   const { port, addresses } = event;
   state.ownAddresses = { port, addresses, served: state.ownAddresses?.served ?? [] };
@@ -51,18 +54,18 @@ function addressesIn(text: string): string[] {
 
 type Lists = readonly (readonly ResourceConfiguration[])[];
 
-const listsOf = ({ configuration, wanted, beingRemoved: going }: GroupState): Lists => [
+const listsOf = ({ configuration, wanted, beingRemoved }: GroupState): Lists => [
   configuration.resources,
   wanted?.resources ?? none,
-  going,
+  beingRemoved,
 ];
 
 /** Compares by identity and allocates nothing, because the lists are nearly always the same. */
 function isMadeFrom(lists: Lists, groups: readonly GroupState[]): boolean {
   let at = 0;
-  for (const { configuration, wanted, beingRemoved: going } of groups) {
+  for (const { configuration, wanted, beingRemoved } of groups) {
     if (lists[at++] !== configuration.resources) return false;
-    if (lists[at++] !== (wanted?.resources ?? none) || lists[at++] !== going) return false;
+    if (lists[at++] !== (wanted?.resources ?? none) || lists[at++] !== beingRemoved) return false;
   }
   return at === lists.length;
 }

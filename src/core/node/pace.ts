@@ -5,6 +5,9 @@
  * stopped.
  *
  * This file also batches successful agent results, because each full step examines all groups and publishes a report.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A step is the handling
+ * of one event. A full step also settles: it applies all rules until nothing changes.
  */
 import { arm, disarm } from '../base/timers.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
@@ -34,6 +37,7 @@ export function settleDelayUs(state: NodeState, event: NodeEvent): Microseconds 
   const { outcome } = event.result;
   if (outcome !== 'done' && outcome !== 'running' && outcome !== 'not-running') return undefined;
   if (pendingResults(state) > manyResults) return gatherUs;
+  // `isFollowed`: another result arrived together with this one, and is the next event.
   return event.isFollowed === true ? 0 : undefined;
 }
 

@@ -1,7 +1,11 @@
 /**
  * Dispatches a verified message of the peer by its type, in the first phase of a step (step.ts). A message of a fenced or unknown
  * incarnation is dropped. Any other message updates the membership, is passed to the hooks unless it is private, and goes to the
- * handler of its type, or else to the resource manager. Handlers return nothing, and leave decisions to the settle phase.
+ * handler of its type, or else to the resource manager. Handlers return nothing, and leave decisions to the rules that
+ * run afterwards.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A manager holds the
+ * rules of one mode, haresources or crm.
  */
 import { type Message, textOf } from '../transport/codec/message.ts';
 import {
@@ -30,6 +34,7 @@ import { isHeartbeat3Peer, type NodeState } from './state.ts';
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 type MessageHandler = (state: NodeState, message: Message, event: MessageEvent) => void;
 
+/** Types that begin with `pb` are Pairbeat's own, and the rest are Heartbeat's. `status` is the keepalive. */
 const handlers = new Map<string, MessageHandler>([
   ['status', receiveStatus],
   ['shutdone', receiveShutdone],
@@ -67,6 +72,7 @@ const privateTypes: ReadonlySet<string> = new Set([
 
 export function handlePeerMessage(state: NodeState, event: MessageEvent, manager: Manager): void {
   const { message } = event;
+  // The peer believes that it has fenced this node, so this node releases everything and rejoins.
   if (namesUsAsFenced(state, message) && fencedAlive(state)) return;
   if (isOfFencedIncarnation(state, event.generation)) return heardFencedPeer(state);
   if (!peerMessage(state, event)) return;

@@ -2,6 +2,11 @@
  * The node machine's knowledge of its peer, as part of `NodeState`: presence, incarnation, last ownership report, and
  * its guardian's last report. membership/membership.ts updates it from the transport's events, and the ownership gate
  * reads it. The transport keeps its own record of the peer (`TransportPeer`).
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A report holds the group
+ * states that a node sends in every keepalive. An incarnation is one run of a daemon, and its generation is the
+ * increasing number of that run. A node's guardian is a separate process that stops its resources if its daemon dies or
+ * hangs. The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  */
 import type { Microseconds } from '../base/types.ts';
 import type { GuardianHold } from '../transport/liveness/guardian-state.ts';
@@ -13,6 +18,7 @@ export interface GuardianStatement {
   readonly incarnation: string;
   /** The report cannot be a replay, so the groups that the guardian has stopped may be started. */
   readonly certain: boolean;
+  /** The groups that the guardian has not stopped yet. The report is valid until `untilUs`. */
   readonly holds: readonly GuardianHold[];
   readonly heardUs: Microseconds;
   readonly untilUs: Microseconds;
@@ -21,18 +27,21 @@ export interface GuardianStatement {
 export type GuardianVerdict = 'stopped' | 'stopping' | 'stopFailed' | 'unknown';
 
 export interface PeerState {
+  /** `never`: not heard by this incarnation. `silent`: its deadtime has expired. `left`: it has shut down cleanly. */
   presence: 'never' | 'up' | 'silent' | 'left';
   generation: number;
   uuid: string;
   product: 'pairbeat' | 'heartbeat' | 'unknown';
   /** The claims of a Heartbeat 3 peer. Unused if the peer runs Pairbeat. */
   heartbeat3: Heartbeat3Peer;
+  /** The transport's count of changes in the peer's liveness, by which an outdated event is recognized. */
   linkViewVersion: number;
   lastHeardUs: Microseconds;
   /** When the peer returned after a silence. The resolution of a split brain uses it. */
   returnedUs: Microseconds | undefined;
   silentSinceUs: Microseconds;
   deadtimeMs: number;
+  /** The peer's status as Heartbeat names it, such as `up` or `active`. */
   status: string;
   report: Report | undefined;
   reportUs: Microseconds;
@@ -41,6 +50,7 @@ export interface PeerState {
    * start one.
    */
   latestReport: Report | undefined;
+  /** Whether `report` is current: written for our incarnation, and received since the last silence. */
   fresh: boolean;
   configurationDigest: string | undefined;
   /** Since when the peer has reported that it does not receive our packets. */

@@ -2,6 +2,11 @@
  * The last phase of a step (step.ts): builds this node's ownership report and, if it has changed, emits an `advertise`
  * effect. The transport sends the new report at once and repeats it in every keepalive. Heartbeat's `resource` message
  * is also sent whenever the held classes change.
+ *
+ * A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the
+ * current run of this daemon. An offer is a reported state that lets the peer start the group. A step is the handling
+ * of one event. The held classes say whether this node runs its own groups, the peer's, both or none. A field
+ * `...AtVersion` is `unpublished` until `takeNewVersion` gives it the version that first shows the change.
  */
 
 import type { Unfinished } from '../base/types.ts';
@@ -168,6 +173,7 @@ function advertise(
     deadtimeMs: state.options.deadtimeMs,
     fields: [
       ...fields,
+      // `pbdig` is the configuration digest, and `pbaddr` lists the addresses to use if the heartbeat links fail.
       { name: 'pbdig', value: state.options.configurationDigest.slice(0, digestDigits) },
       ...attributeFields(state),
       ...fencingFields(state),

@@ -33,6 +33,7 @@ export function quorumOf(state: NodeState): QuorumView {
 /** A node that already holds resources keeps its quorum, even after a restart of the daemon. */
 function isStillWaiting({ peer, fencing, groups }: NodeState): boolean {
   if (peer.presence !== 'never' || fencing.peerSeen || fencing.proof !== undefined) return false;
+  // The previous daemon of this boot had seen the peer.
   if (fencing.inherited !== undefined) return false;
   return !groups.some(({ ownership }) => isHeld(ownership));
 }

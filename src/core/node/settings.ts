@@ -2,6 +2,9 @@
  * The configuration of the node machine. The daemon derives it from the configuration files (and from the CIB in crm
  * mode), passes it to `createNode`, and sends it again in a `reconfigure` event after a reload. It is part of every
  * journal checkpoint.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. The planner is the
+ * process that stores the CIB and runs the scheduler.
  */
 
 import type { NodeName } from '../base/types.ts';
@@ -39,6 +42,7 @@ export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly stopRetryMax: number;
   readonly announceIntervalMs: number;
   readonly monitoring: MonitoringOptions;
+  /** The ping nodes, ipfail and pingd. */
   readonly reach: ReachOptions;
   /** `undefined` if fencing is not configured. The peer's silence alone then permits a takeover. */
   readonly fencing?: FencingSettings | undefined;

@@ -4,6 +4,10 @@
  *
  * The state is plain data, because the journal stores it in checkpoints. A renamed field needs a line in
  * journal/recording/former-names.ts.
+ *
+ * A report holds the group states that a node sends in every keepalive. The agent host is the separate process that
+ * runs resource agents and outlives the daemon. A stall means that the daemon did not run for longer than the deadtime.
+ * The node machine takes events and returns effects. An incarnation is one run of a daemon, until it exits or stalls.
  */
 
 import { begin, type StoredSnapshot } from '../base/machine.ts';
@@ -39,10 +43,14 @@ export interface OwnAddresses {
   readonly addresses: readonly string[];
   /** The addresses that any resource has mentioned since the daemon started. */
   readonly served: readonly string[];
-  /** The cached value of `pbaddr`, and the resource lists from which it was computed. */
+  /**
+   * The cached value of the keepalive field `pbaddr` (the addresses to use if the heartbeat links fail), and the
+   * resource lists from which it was computed.
+   */
   readonly cached?: { readonly resources: readonly (readonly ResourceConfiguration[])[]; readonly text: string };
 }
 
+/** A past split brain, which the status shows until an administrator acknowledges it. */
 export interface SplitRecord {
   readonly sinceUs: Microseconds;
   readonly healedUs: Microseconds;
@@ -54,12 +62,14 @@ export interface NodeState {
   /** The comparison of the peer's configuration files with ours. */
   readonly exchange: ConfigurationExchange;
   nowUs: Microseconds;
+  /** The increasing number of this incarnation, which is stored on disk. */
   generation: number;
   bootUs: Microseconds;
   /** The start of the wait for the peer (`initdead`): the boot, or the rejoin after a stall. */
   waitingSinceUs: Microseconds;
   waitMs: number;
   membership: StoredSnapshot<undefined>;
+  /** Whether an agent host is connected, so that agents can run. */
   hostReady: boolean;
   /** This node has no state from an earlier run, so any running resource was started before the cluster existed. */
   firstStart: boolean;
@@ -70,7 +80,9 @@ export interface NodeState {
   pendingTakeover: PendingTakeover | undefined;
   /** A handover request that waits for a Heartbeat 3 peer (haresources/heartbeat3/deferred-standby.ts). */
   deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
+  /** The `cl_status clientstatus` queries that await the peer's reply. */
   readonly questions: ClientQueries;
+  /** The version of this node's report, which grows with every change. */
   reportVersion: number;
   readonly published: LastPublished;
   readonly persisted: LastPersisted;
@@ -88,11 +100,13 @@ export interface NodeState {
   /** The cached digest of the resource lists, which every step needs. */
   listsMemo: { readonly present: readonly (readonly ResourceConfiguration[])[]; readonly digest: string } | undefined;
   nextOperationId: number;
+  /** Numbers the writes to disk. */
   nextRecordId: number;
   /** The group keys of pending probes, by operation ID. */
   readonly probes: Map<number, string>;
   /** This incarnation has ended, usually by a stall, and the node must rejoin. */
   rejoinDue: boolean;
+  /** The next generation has been requested, and is being written to disk. */
   rejoinAsked: boolean;
   /** The new generation was requested because the peer rejects the current one. No resource is released for that. */
   renewing?: boolean;
@@ -102,7 +116,9 @@ export interface NodeState {
    */
   deferredFailedStops?: readonly string[];
   split: SplitRecord | undefined;
+  /** The ping nodes, and how many of them each node reaches. */
   readonly reach: ReachState;
+  /** The link signal of the network devices. */
   readonly carrier: CarrierState;
   readonly attributes: AttributeStore;
   readonly dopd: DopdState;
@@ -183,16 +199,20 @@ export interface IdleKeepalive {
   readonly options: NodeOptions;
   readonly fields: readonly Field[];
   readonly generation: number;
+  /** The transport's count of changes in the peer's liveness. */
   readonly linkViewVersion: number;
 }
 
 /**
  * Returns whether a takeover needs a confirmation that the peer is off: S8 (with fencing, silence alone permits no
- * start).
+ * start). `pairNeedsProof` covers fence devices that only the peer has, or that were removed while it was silent.
  */
 export function needsProof({ options, fencing }: NodeState): boolean {
   return options.fencing !== undefined || fencing.pairNeedsProof;
 }
 
-/** Returns whether the peer runs Heartbeat 3, which is recognized by a `status` message without `pbver`. */
+/**
+ * Returns whether the peer runs Heartbeat 3, which is recognized by a `status` message without Pairbeat's version
+ * field, `pbver`.
+ */
 export const isHeartbeat3Peer = (state: NodeState): boolean => state.peer.product === 'heartbeat';

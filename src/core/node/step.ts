@@ -5,6 +5,10 @@
  * A step has three phases. The event updates the state, `settle` applies the rules until nothing changes, and the
  * result is published to the peer and written to disk. The rules depend only on the state, never on the event, so a
  * lost message or a restart cannot leave a decision unmade.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
+ * mode, haresources or crm. The agent host is the separate process that runs resource agents and outlives the daemon. A
+ * node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
 
 import { assert, unreachable } from '../base/assert.ts';
@@ -85,7 +89,7 @@ export function stepNode(state: NodeState, event: NodeEvent): NodeEffect[] {
   return state.effects;
 }
 
-/** Runs all three phases, without the shortcuts of idle.ts and pace.ts. */
+/** Runs all three phases, without the shortcuts for repeated keepalives (idle.ts) and batched results (pace.ts). */
 export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   const manager = managerOf(state);
   cancelNextStep(state);
@@ -281,6 +285,10 @@ function recordPersisted(state: NodeState, ok: boolean): void {
   arm(state.timers, 'write again', state.nowUs + writeAgainUs);
 }
 
+/**
+ * A paused node ignores these events. It has stalled for longer than the deadtime, and is releasing everything before
+ * it rejoins.
+ */
 function isFromPeer(event: NodeEvent): boolean {
   return (
     event.type === 'message' ||

@@ -2,6 +2,8 @@
  * The state, events and effects of the programs that `respawn` and `failfast` lines of ha.cf name. supervisor.ts has
  * the rules, and the agent host starts and signals the processes. These programs are not cluster resources: they run on
  * each node for as long as the daemon does.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 
 import type { LogLevel } from '../base/log-level.ts';
@@ -15,7 +17,10 @@ export type RespawnPhase =
   | 'pausing'
   /** The program has received SIGTERM, or is queued for it. */
   | 'stopping'
-  /** The program exited with code 100, which asks not to be restarted. */
+  /**
+   * The program exited with code 100, which asks not to be restarted, or is a failfast program whose failure reboots
+   * the machine.
+   */
   | 'finished'
   /** The program exited too often in a short time. */
   | 'given-up'
@@ -33,7 +38,10 @@ export interface RespawnProgram {
   shortRuns: number;
   /** While pausing, the time of the restart. While stopping, the timeout of the last signal. */
   dueUs: Microseconds;
-  /** The progress of a stop. `waits`: programs that were started later are stopped first. */
+  /**
+   * The progress of a stop. `waits`: programs that were started later are stopped first. `asked`: SIGTERM was sent.
+   * `killed`: SIGKILL was.
+   */
   stop: 'waits' | 'asked' | 'killed' | undefined;
   /** The program is no longer configured, and leaves the list once it has stopped. */
   removed: boolean;

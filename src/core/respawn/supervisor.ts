@@ -5,9 +5,12 @@
  *  - Programs start in the order of their lines, and stop one by one in reverse order.
  *  - A program that exits is restarted: at once if it ran for 30 s or longer, otherwise after a pause.
  *  - A program that exits with code 100 is not restarted, even a failfast one.
- *  - After more than ten consecutive runs shorter than 30 s, the program is given up, with an alarm.
+ *  - After more than ten consecutive runs shorter than 30 s, the program is given up until a cleanup.
  *  - If a failfast program dies from a signal or exits with an error, the machine reboots. If it cannot be started
  *    at all, it does not, because a reboot would not help.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. The event field `services`
+ * and the log codes call a program a service.
  */
 
 import type { LogLevel } from '../base/log-level.ts';
@@ -31,8 +34,9 @@ export const shortRunUs = 30 * usPerSecond;
 export const shortRunsMax = 10;
 /** The pause before the restart that follows a short run. */
 export const pauseUs = usPerSecond;
-/** The time from SIGTERM to SIGKILL, and from SIGKILL until the next program is stopped regardless. */
+/** The time from SIGTERM to SIGKILL. */
 export const stopTimeoutUs = 5 * usPerSecond;
+/** The time from SIGKILL until the next program is stopped regardless. */
 const killTimeoutUs = 500 * usPerMs;
 
 /** The exit code by which a program asks not to be restarted. */
@@ -50,8 +54,8 @@ export function stepRespawn(state: RespawnState, event: RespawnEvent, nowUs: Mic
       ended(state, event.id, event.end, nowUs, effects);
       break;
     case 'timer':
-      for (const service of state.list)
-        if (service.phase === 'pausing' && service.dueUs <= nowUs) spawn(service, nowUs, effects);
+      for (const program of state.list)
+        if (program.phase === 'pausing' && program.dueUs <= nowUs) spawn(program, nowUs, effects);
       break;
     case 'retry':
       retry(state, nowUs, effects);
@@ -66,8 +70,8 @@ export function stepRespawn(state: RespawnState, event: RespawnEvent, nowUs: Mic
 /** Returns when the next `timer` event is due, if at all. */
 export function respawnDeadline(state: RespawnState): Microseconds | undefined {
   const due = state.list
-    .filter((service) => service.phase === 'pausing' || (service.phase === 'stopping' && service.stop !== 'waits'))
-    .map((service) => service.dueUs);
+    .filter((program) => program.phase === 'pausing' || (program.phase === 'stopping' && program.stop !== 'waits'))
+    .map((program) => program.dueUs);
   return due.length === 0 ? undefined : Math.min(...due);
 }
 
@@ -91,9 +95,9 @@ function configure(
   effects: RespawnEffect[],
 ): void {
   const wanted = identify(services);
-  const known = new Map(state.list.map((service) => [service.id, service]));
-  const leaving = state.list.filter((service) => !wanted.some(({ id }) => id === service.id));
-  for (const service of leaving) beginStop(service);
+  const known = new Map(state.list.map((program) => [program.id, program]));
+  const leaving = state.list.filter((program) => !wanted.some(({ id }) => id === program.id));
+  for (const program of leaving) beginStop(program);
   const staying = wanted.map(({ id, configuration }) => {
     const present = known.get(id);
     if (present !== undefined && present.phase !== 'stopping') return present;
@@ -104,7 +108,7 @@ function configure(
       if (present.stop === 'waits') present.phase = 'running';
       return present;
     }
-    const service: RespawnProgram = {
+    const program: RespawnProgram = {
       id,
       configuration,
       phase: 'pausing',
@@ -114,100 +118,100 @@ function configure(
       stop: undefined,
       removed: false,
     };
-    spawn(service, nowUs, effects);
-    return service;
+    spawn(program, nowUs, effects);
+    return program;
   });
-  state.list = [...staying, ...leaving.filter((service) => service.phase === 'stopping')];
+  state.list = [...staying, ...leaving.filter((program) => program.phase === 'stopping')];
 }
 
-function spawn(service: RespawnProgram, nowUs: Microseconds, effects: RespawnEffect[]): void {
-  service.phase = 'running';
-  service.startedUs = nowUs;
-  effects.push({ type: 'spawn', id: service.id, configuration: service.configuration });
+function spawn(program: RespawnProgram, nowUs: Microseconds, effects: RespawnEffect[]): void {
+  program.phase = 'running';
+  program.startedUs = nowUs;
+  effects.push({ type: 'spawn', id: program.id, configuration: program.configuration });
 }
 
 /** A program that is not running needs no stop, and is simply dropped from the list. */
-function beginStop(service: RespawnProgram): void {
-  service.removed = true;
-  if (service.phase !== 'running') return;
-  service.phase = 'stopping';
-  service.stop = 'waits';
+function beginStop(program: RespawnProgram): void {
+  program.removed = true;
+  if (program.phase !== 'running') return;
+  program.phase = 'stopping';
+  program.stop = 'waits';
 }
 
 /** Stops programs one at a time, in reverse start order. */
 function advanceStops(state: RespawnState, nowUs: Microseconds, effects: RespawnEffect[]): void {
   for (;;) {
-    const service = state.list.findLast((candidate) => candidate.phase === 'stopping');
-    if (service === undefined) return;
-    if (service.stop === 'waits') {
-      service.stop = 'asked';
-      service.dueUs = nowUs + stopTimeoutUs;
-      effects.push({ type: 'signal', id: service.id, signal: 'SIGTERM' });
+    const program = state.list.findLast((candidate) => candidate.phase === 'stopping');
+    if (program === undefined) return;
+    if (program.stop === 'waits') {
+      program.stop = 'asked';
+      program.dueUs = nowUs + stopTimeoutUs;
+      effects.push({ type: 'signal', id: program.id, signal: 'SIGTERM' });
     }
-    if (service.dueUs > nowUs) return;
-    if (service.stop === 'asked') {
-      service.stop = 'killed';
-      service.dueUs = nowUs + killTimeoutUs;
-      effects.push({ type: 'signal', id: service.id, signal: 'SIGKILL' });
-      log(service, effects, 'warning', 'service-killed');
+    if (program.dueUs > nowUs) return;
+    if (program.stop === 'asked') {
+      program.stop = 'killed';
+      program.dueUs = nowUs + killTimeoutUs;
+      effects.push({ type: 'signal', id: program.id, signal: 'SIGKILL' });
+      log(program, effects, 'warning', 'service-killed');
       return;
     }
     // Even SIGKILL did not end it (a hung disk, for example). The other programs must not wait for it.
-    log(service, effects, 'error', 'service-stays');
-    state.list = state.list.filter((other) => other !== service);
+    log(program, effects, 'error', 'service-stays');
+    state.list = state.list.filter((other) => other !== program);
   }
 }
 
 function ended(state: RespawnState, id: string, end: RespawnExit, nowUs: Microseconds, effects: RespawnEffect[]): void {
-  const service = state.list.find((candidate) => candidate.id === id);
-  if (service === undefined) return;
-  if (service.phase === 'stopping') {
-    log(service, effects, 'info', 'service-stopped');
-    if (service.removed) state.list = state.list.filter((other) => other !== service);
-    else spawn(service, nowUs, effects);
-    service.stop = undefined;
+  const program = state.list.find((candidate) => candidate.id === id);
+  if (program === undefined) return;
+  if (program.phase === 'stopping') {
+    log(program, effects, 'info', 'service-stopped');
+    if (program.removed) state.list = state.list.filter((other) => other !== program);
+    else spawn(program, nowUs, effects);
+    program.stop = undefined;
     return;
   }
-  if (service.phase === 'running') died(service, end, nowUs, effects);
+  if (program.phase === 'running') died(program, end, nowUs, effects);
 }
 
-function died(service: RespawnProgram, end: RespawnExit, nowUs: Microseconds, effects: RespawnEffect[]): void {
-  const ranUs = nowUs - service.startedUs;
+function died(program: RespawnProgram, end: RespawnExit, nowUs: Microseconds, effects: RespawnEffect[]): void {
+  const ranUs = nowUs - program.startedUs;
   const fields = { how: describeExit(end), seconds: Math.floor(ranUs / usPerSecond) };
   if (end.kind === 'exited' && end.exitCode === noRestartExitCode) {
-    service.phase = 'finished';
-    return log(service, effects, 'notice', 'service-finished');
+    program.phase = 'finished';
+    return log(program, effects, 'notice', 'service-finished');
   }
   const hasFailed = end.kind === 'signalled' || (end.kind === 'exited' && end.exitCode !== 0);
-  if (service.configuration.kind === 'failfast' && hasFailed) {
-    service.phase = 'finished';
-    log(service, effects, 'critical', 'service-failfast', fields);
-    effects.push({ type: 'reboot', id: service.id });
+  if (program.configuration.kind === 'failfast' && hasFailed) {
+    program.phase = 'finished';
+    log(program, effects, 'critical', 'service-failfast', fields);
+    effects.push({ type: 'reboot', id: program.id });
     return;
   }
-  service.shortRuns = ranUs < shortRunUs ? service.shortRuns + 1 : 0;
-  if (service.shortRuns > shortRunsMax) {
-    service.phase = 'given-up';
-    return log(service, effects, 'error', 'service-too-fast', { ...fields, count: service.shortRuns });
+  program.shortRuns = ranUs < shortRunUs ? program.shortRuns + 1 : 0;
+  if (program.shortRuns > shortRunsMax) {
+    program.phase = 'given-up';
+    return log(program, effects, 'error', 'service-too-fast', { ...fields, count: program.shortRuns });
   }
-  if (end.kind === 'not-started') log(service, effects, 'error', 'service-not-started', { reason: end.reason });
-  else log(service, effects, 'warning', 'service-ended', fields);
-  if (service.shortRuns === 0) return spawn(service, nowUs, effects);
-  service.phase = 'pausing';
-  service.dueUs = nowUs + pauseUs;
+  if (end.kind === 'not-started') log(program, effects, 'error', 'service-not-started', { reason: end.reason });
+  else log(program, effects, 'warning', 'service-ended', fields);
+  if (program.shortRuns === 0) return spawn(program, nowUs, effects);
+  program.phase = 'pausing';
+  program.dueUs = nowUs + pauseUs;
 }
 
 function retry(state: RespawnState, nowUs: Microseconds, effects: RespawnEffect[]): void {
-  for (const service of state.list) {
-    if (service.phase !== 'given-up' && service.phase !== 'reboot-failed') continue;
-    service.shortRuns = 0;
-    spawn(service, nowUs, effects);
+  for (const program of state.list) {
+    if (program.phase !== 'given-up' && program.phase !== 'reboot-failed') continue;
+    program.shortRuns = 0;
+    spawn(program, nowUs, effects);
   }
 }
 
 function setPhase(state: RespawnState, id: string, phase: RespawnProgram['phase']): void {
-  const service = state.list.find((candidate) => candidate.id === id);
-  if (service !== undefined) service.phase = phase;
+  const program = state.list.find((candidate) => candidate.id === id);
+  if (program !== undefined) program.phase = phase;
 }
 
 function describeExit(end: RespawnExit): string {
@@ -216,12 +220,15 @@ function describeExit(end: RespawnExit): string {
 }
 
 function log(
-  service: RespawnProgram,
+  program: RespawnProgram,
   effects: RespawnEffect[],
   level: LogLevel,
   code: string,
   fields: Readonly<Record<string, string | number>> = {},
 ): void {
-  const program = programText(service.configuration);
-  effects.push({ type: 'log', level, message: { code, fields: { program, ...fields } } });
+  effects.push({
+    type: 'log',
+    level,
+    message: { code, fields: { program: programText(program.configuration), ...fields } },
+  });
 }

@@ -2,6 +2,9 @@
  * The only part of the transport's state that an unauthenticated packet may change: counters, log rate limits and the
  * flood limiter. It also holds what verified but unaccepted packets leave behind, such as incomplete messages and signs
  * of a stale incarnation. Keeping it apart lets tests check S15 (authenticate first) for the rest.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A node's guardian is
+ * a separate process that stops its resources if its daemon dies or hangs. A status is a keepalive message.
  */
 import type { Problem } from '../base/result.ts';
 import type { Microseconds } from '../base/types.ts';
@@ -19,10 +22,13 @@ export const counterNames = [
   'detours', 'send-delayed',
   // Rejected before authentication:
   'rate-limited', 'oversized', 'truncated', 'malformed', 'too-many-fields', 'unknown-key', 'bad-mac',
-  // Authenticated, but without effect:
+  // Authenticated, but without effect. `reflection`: our own packet. `stale-generation`: from an earlier run of the
+  // peer. `stale-incarnation`: meant for an earlier run of ours. `generation-waiting`: the peer's generation is not on
+  // disk yet. `unconfirmed`: may be a replay. `unheard`: came before the first status. `superseded`: a newer status has
+  // arrived.
   'reflection', 'cloned-machine', 'unknown-node', 'stale-generation', 'generation-waiting', 'stale-incarnation',
   'unconfirmed', 'unheard', 'duplicate', 'replay', 'superseded', 'while-paused',
-  // Lost or late:
+  // Lost or late. `lost-track`: too many sequence numbers were skipped. `given-up`: a retransmission never came.
   'lost-track', 'given-up', 'not-sent', 'late',
 ] as const;
 

@@ -40,8 +40,8 @@ export function logLimited(
 }
 
 /**
- * Rejections that are normal at first contact: each node has sent packets before it knew the other, and each link
- * delivers a copy.
+ * Rejections that are normal at first contact: each node has sent packets before it knew the other's current run
+ * (`stale-incarnation`, `unconfirmed`), and each link delivers a copy (`replay`).
  */
 const expectedAtFirstContact: ReadonlySet<CounterName> = new Set(['stale-incarnation', 'unconfirmed', 'replay']);
 const firstContactUs = 2 * usPerSecond;

@@ -1,6 +1,8 @@
 /**
  * The transport's state for the detour. While no configured heartbeat link works, packets are also sent by unicast to
  * the peer's other addresses, so that a cut cable is not mistaken for a dead peer. liveness/detour.ts has the rules.
+ *
+ * A generation is the increasing number of one run of a daemon.
  */
 import type { LinkId } from '../base/types.ts';
 import { linkId } from '../base/types.ts';
@@ -11,7 +13,7 @@ export const detourLink: LinkId = linkId('detour');
 export interface Detour {
   /** No configured link works, so everything is also sent to the peer's addresses. */
   active: boolean;
-  /** The node machine was last told that the peer is heard only on the detour. */
+  /** The rest of the daemon was last told that the peer is heard only on the detour. */
   isReported: boolean;
   /** The last request that was answered, so that none is answered twice. */
   answered: { readonly uuid: string; readonly generation: number; readonly sequence: number };

@@ -2,6 +2,10 @@
  * The entry point of the transport machine, which sends this node's keepalives, turns datagrams into verified messages,
  * and detects the peer's silence. engine.ts calls `step` with one event; it changes the state in place and returns
  * effects. The transport also detects stalls, in which this node has sent no keepalive for longer than its deadtime.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The detour is a route
+ * to the peer's other addresses, used when the heartbeat links fail. The node machine, which receives the `toNode`
+ * effects, decides on membership and resources.
  */
 import { unreachable } from '../base/assert.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';

@@ -13,12 +13,15 @@ import type { StepContext, TransportPeer } from './state.ts';
 
 export function receiveControl(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   const { message, type } = packet;
+  // `NS_rexmit` requests a retransmission, and `NS_ackmsg` acknowledges. The two `pb` types belong to `pairbeat
+  // link-test`.
   if (type === 'NS_rexmit') resend(context, peer, packet);
   if (type === 'NS_pbprobe') answerProbe(context, peer, packet);
   if (type === 'NS_pbecho') noteEcho(context, packet);
   if (type === 'NS_ackmsg') {
     const sequence = parseHexNumber(textOf(message, 'ackseq')) ?? 0;
     if (sequence <= context.state.sequence) peer.acknowledged = Math.max(peer.acknowledged, sequence);
+    // A longer deadtime applies only once the peer has acknowledged a keepalive that announced it.
     applyAcknowledgedDeadtime(context, peer);
   }
   // The peer no longer has the requested message, so this node stops asking for it.

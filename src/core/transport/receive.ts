@@ -2,6 +2,11 @@
  * The receive path of the transport, which machine.ts calls for each datagram. The checks run in this order: flood
  * limit, MAC, header, sender, our incarnation, the sender's incarnation, and sequence number. A packet that passes all
  * of them goes to the node machine as a `message` event. One that fails is counted and is not delivered.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The detour is a route
+ * to the peer's other addresses, used when the heartbeat links fail. The node machine decides on membership and
+ * resources. A status is a keepalive, and a short status is one without the report of the resource states. A part is
+ * one datagram of a message that was split.
  */
 import { type LinkId, usPerMs, usPerSecond } from '../base/types.ts';
 import { count, logLimited, refuse } from './accounts.ts';
@@ -89,6 +94,7 @@ function receiveOpened(
     const whole: OpenedPacket = { message: outcome.message, keyIndex: opened.keyIndex, format: opened.format };
     return receiveOpened(context, link, whole, { source, bytes: outcome.bytes, isReassembled: true });
   }
+  // The peer's guardian, which stops its resources after its daemon has died, reports under its own rules.
   if (packet.type === guardianReportType) return receiveGuardianReport(context, peer, packet);
   const isForUs = isForThisIncarnation(context, peer, packet);
   if (!isForUs) noteIfStale(context, peer, packet);
@@ -223,6 +229,7 @@ function announcePeer(context: StepContext, peer: TransportPeer, returning: bool
   });
 }
 
+/** Returns the rejected message if it is at most two seconds old, and so worth requesting again. */
 function recent<Refused extends { readonly atUs: number }>(
   context: StepContext,
   refused: Refused | undefined,
@@ -253,6 +260,7 @@ function applyStatus(context: StepContext, peer: TransportPeer, packet: Verified
     const { method } = keyOf(context.state.authentication, context.state.authentication.sendIndex)!;
     logLimited(context, 'peer-cannot-read-us', 'error', 'peer-cannot-read-us', { node: peer.name, method });
   }
+  // `pbsees` is how the peer sees this node.
   peer.capabilities = textOf(packet.message, 'pbcaps') ?? '';
   peer.hearsUs = textOf(packet.message, 'pbsees') === 'up';
   noteIncarnation(peer, packet);

@@ -19,6 +19,7 @@ export function reconfigure(context: StepContext, settings: TransportSettings): 
   // Before the first keepalive, the peer knows no deadtime, so the new one applies at once.
   else advertiseDeadtime(context, deadtimeMs);
   if (!state.started) state.advertised = { ...state.advertised, deadtimeMs };
+  // `paths` holds the datagram size that was detected for each link.
   for (const link of state.paths.keys()) if (!settings.links.includes(link)) state.paths.delete(link);
   const { peer } = state;
   if (peer === undefined) return;

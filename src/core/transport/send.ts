@@ -3,6 +3,10 @@
  * sequence number, generation and time, signs or encrypts the message, keeps it for retransmission, and emits
  * `transmit` effects for every link. Large messages are split into parts. docs/internals/wire-protocol.md has the order
  * of the fields.
+ *
+ * A generation is the increasing number of one run of a daemon. The detour is a route to the peer's other addresses,
+ * used when the heartbeat links fail. The node machine decides on membership and resources. A status is a keepalive; it
+ * carries the report of the resource states, unless it is a short status.
  */
 
 import { success } from '../base/result.ts';
@@ -55,6 +59,8 @@ function sendStatus(context: StepContext, isKeepalive: boolean): void {
   const { state } = context;
   const head = keepaliveHead(state);
   const bytes = head.bytes + stampBytes(context) + envelopeBytes(state.authentication, formatFor(state));
+  // Until the peer is heard, it is unknown whether it reads parts. A large status then waits, and only the short one is
+  // sent.
   const isWithheld = bytes > wireLimits.datagramBytes && largeMessages(state) === 'withheld';
   const isShortSent =
     (isKeepalive || isWithheld) && needsShortStatus(state, bytes) && sendNumbered(context, shortened(head.fields));
@@ -124,14 +130,14 @@ export function sendMessage(context: StepContext, message: Message, dest: NodeNa
     return;
   }
   const addressed: Field[] = dest === undefined ? [] : [{ name: 'dest', value: dest }];
-  const own = [
+  const fieldsToSend = [
     first!,
     ...addressed,
     ...withoutStamped(rest),
     ...pairbeatFields(context.state),
     ...destUuid(context, dest),
   ];
-  sendNumbered(context, [...own, ...senderFields(context.state)]);
+  sendNumbered(context, [...fieldsToSend, ...senderFields(context.state)]);
 }
 
 /** Sends a control message, which is neither numbered nor kept for retransmission. */
@@ -172,7 +178,7 @@ export function sendPadded(
 }
 
 function controlMessage(context: StepContext, type: string, dest: NodeName, fields: readonly Field[]): Message {
-  const own = [
+  const fieldsToSend = [
     { name: 't', value: type },
     { name: 'dest', value: dest },
     ...fields,
@@ -180,7 +186,7 @@ function controlMessage(context: StepContext, type: string, dest: NodeName, fiel
     ...destUuid(context, dest),
     ...senderFields(context.state),
   ];
-  return { fields: [...own, ...stamp(context, undefined)] };
+  return { fields: [...fieldsToSend, ...stamp(context, undefined)] };
 }
 
 /** Signs the message and sends it on the links. A retransmission is signed again, because the key may have changed. */
@@ -261,6 +267,7 @@ function datagramsOf(
       parts: splitIntoParts({ plain, message, wholeBytes: packet.length, limitBytes, hashes, encode: encodePart }),
     };
   }
+  // `both`: it is still unknown whether the peer reads parts.
   return large === 'both' ? [...outgoing.cut.parts, packet] : outgoing.cut.parts;
 }
 
@@ -296,9 +303,9 @@ export function answerKeepalive(context: StepContext, to: string, maxBytes: numb
   const { fields } = state.advertised;
   const large = readsParts && largeMessages(state) !== 'whole' ? 'parts' : 'whole';
   const short = [shortField, ...fields.filter(({ name }) => name === 'pbaddr')];
-  for (const own of [keepaliveFields(state, fields), [...keepaliveFields(state, []), ...short]]) {
+  for (const fieldsToSend of [keepaliveFields(state, fields), [...keepaliveFields(state, []), ...short]]) {
     const sequence = state.sequence + 1;
-    const message = { fields: [...own, ...stamp(context, sequence)] };
+    const message = { fields: [...fieldsToSend, ...stamp(context, sequence)] };
     const plain = { fields: [...message.fields, answerField] };
     const packet = tryEncode(context, plain);
     if (packet === undefined || packet.length > maxBytes) continue;
@@ -357,10 +364,10 @@ function notSent(context: StepContext, messageType: string, reason: string): voi
   logLimited(context, 'message-not-sent', 'error', 'message-not-sent', { messageType, reason });
 }
 
-function sendNumbered(context: StepContext, own: readonly Field[], head?: EncodedHead): boolean {
+function sendNumbered(context: StepContext, fieldsToSend: readonly Field[], head?: EncodedHead): boolean {
   const { state } = context;
   const sequence = state.sequence + 1;
-  const message = { fields: [...own, ...stamp(context, sequence)] };
+  const message = { fields: [...fieldsToSend, ...stamp(context, sequence)] };
   if (!transmit(context, message, head)) return false;
   noteSent(state, message);
   return true;
@@ -372,6 +379,7 @@ function noteSent(state: TransportState, message: Message): void {
   state.history[sequence % historyLength] = { sequence, message, resentUs: undefined };
 }
 
+/** Returns Heartbeat's closing fields: sequence number, generation (`hg`), time, load average and hop limit. */
 function stamp(context: StepContext, sequence: number | undefined): Field[] {
   const { options, environment, generation } = context.state;
   const nodes = (options.peer === undefined ? 1 : 2) + (options.pingNodes ?? 0);

@@ -2,6 +2,9 @@
  * The configuration of the transport machine, which the daemon passes to `createTransport`. `TransportOptions` adds
  * this node's identity, its keys, the stored peer generations and the cryptographic functions to the settings that a
  * reload may change.
+ *
+ * The transport is the daemon's pure state machine for packets, which takes events and returns effects. An incarnation
+ * is one run of a daemon, and its generation is the increasing number of that run.
  */
 import type { LinkId, NodeName } from '../base/types.ts';
 import type { Authentication, CompressionConfiguration, Timing } from '../config/configuration.ts';
@@ -17,6 +20,7 @@ export interface TransportOptions extends TransportSettings {
   /** The peer's name. It is absent if the configuration names only this node. */
   readonly peer?: NodeName;
   readonly authentication: Authentication;
+  /** Seeds the random delays, so that a run can be replayed. */
   readonly seed: number;
   /**
    * The highest stored generation of each UUID, oldest record first. The last record with the peer's name has its
@@ -32,7 +36,7 @@ export interface TransportOptions extends TransportSettings {
   readonly compression?: CompressionConfiguration;
   /** The features of this release beyond Heartbeat's, for the `pbcaps` field. */
   readonly capabilities: readonly string[];
-  /** The values of `ts` and `ld` until the first `environment` event. */
+  /** The time and the load average that packets carry, until the first `environment` event. */
   readonly wallSeconds: number;
   readonly loadAverage: string;
 }

@@ -3,6 +3,11 @@
  * send history, and its knowledge of the peer and the links. An incarnation is one run of the daemon, or the time since
  * its last stall, and is numbered by its generation. An unauthenticated packet may change only `accounts`: S15
  * (authenticate first).
+ *
+ * A stall means that the daemon did not run for longer than the deadtime. A node's guardian is a separate process that
+ * stops its resources if its daemon dies or hangs. The detour is a route to the peer's other addresses, used when the
+ * heartbeat links fail. A status is a keepalive. Names that begin with `pb` are Pairbeat's fields in it
+ * (docs/internals/wire-protocol.md). The node machine decides on membership and resources.
  */
 
 import { createRandom, nextUint32, type RandomState } from '../base/random.ts';
@@ -64,16 +69,19 @@ export interface TransportState {
   history: (SentMessage | undefined)[];
   sendBudget: SendBudget;
   outbox: Outbox;
+  /** The datagram size that each link has been found to carry. */
   readonly paths: Map<LinkId, Path>;
   readonly peer: TransportPeer | undefined;
   readonly detour: Detour;
   /** The current or last link test that was requested on this node. */
   linkTest: LinkTest | undefined;
+  /** The highest generation on disk for each peer UUID. Older packets are rejected. */
   readonly persistedGenerations: Map<string, number>;
   /** The inputs of the identity that the guardian was last given. */
   guardianCredentials: IdentityInputs | undefined;
   /** Set while the driver drains the sockets before silence is declared. */
   drain: { readonly token: number; readonly askedUs: Microseconds } | undefined;
+  /** The last IDs given to a `drainSockets` effect and to a write of the peer's generation. */
   lastToken: number;
   lastRequestId: number;
   /** Increases whenever the peer or a link goes up or down, so that the node machine can ignore outdated events. */
@@ -131,21 +139,21 @@ export interface TransportPeer {
   incarnationId: string | undefined;
   /** When contact was last established. */
   contactSinceUs: Microseconds;
-  /** This process has accepted a status of this generation, so `pbto` names it. */
+  /** This process has accepted a status of this generation, so our packets are addressed to it (`pbto`). */
   accepted: boolean;
   /** A status may be a replay unless it names our current generation. */
   confirmationRequired: boolean;
-  /** The peer sent `pbver` in this generation. */
+  /** The peer runs Pairbeat: it sent `pbver` in this generation. */
   pairbeat: boolean;
   /** The key index of its last status. */
   signsWith: number | undefined;
   /** Its statement of the keys that it accepts. */
   keys: PeerKeyStatement | undefined;
-  /** Its `pbcaps`, as sent. */
+  /** Its capabilities (`pbcaps`), as sent. */
   capabilities: string;
   /** Whether `pbcaps` had `parts` when contact was established. It is `undefined` before that. */
   readsParts: boolean | undefined;
-  /** Its last status had `pbsees=up`. */
+  /** Its last status said that it receives our packets. */
   hearsUs: boolean;
   status: string;
   deadtimeMs: number;
@@ -316,6 +324,7 @@ export interface KeepaliveHead {
   encoded: EncodedHead | undefined;
   /** Size of the fields in netstring form. */
   readonly bytes: number;
+  /** The inputs from which the fields were built, to detect a change. */
   readonly from: {
     readonly advertised: Advertised;
     readonly options: TransportOptions;

@@ -1,6 +1,9 @@
 /**
  * A read-only summary of the transport's state: the peer, the links and the packet counters. The daemon builds
  * `pairbeat status` and `cl_status` replies from it. It changes nothing and is cheap enough for every request.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A stall means that
+ * the daemon did not run for longer than the deadtime. A status is a keepalive message.
  */
 import type { Problem } from '../base/result.ts';
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
@@ -11,7 +14,9 @@ import type { TransportState } from './state.ts';
 export interface TransportView {
   readonly generation: number;
   readonly sequence: number;
+  /** The daemon has stalled, and has not rejoined yet. */
   readonly paused: boolean;
+  /** Grows whenever the peer or a link goes up or down. */
   readonly linkViewVersion: number;
   readonly peer: PeerView | undefined;
   readonly links: readonly LinkView[];
@@ -36,7 +41,7 @@ export interface PeerView {
   readonly uuid: string;
   readonly generation: number;
   readonly heard: 'never' | 'up' | 'silent';
-  /** The last `st` of the peer. */
+  /** The state that the peer last announced, such as `up` or `active`. */
   readonly status: string;
   readonly product: 'pairbeat' | 'heartbeat' | 'unknown';
   readonly deadtimeMs: number;

@@ -3,8 +3,11 @@
  * number and size do not burden keepalives.
  *
  * Changes are numbered. A `pbattrs` message carries the current value of every attribute changed since the last
- * acknowledged number, so it may be delayed, duplicated or lost. The reply, `pbattrsheard`, carries the highest number
- * received.
+ * acknowledged number, so it may be delayed, duplicated or lost. Its fields `after` and `upto` give the range of
+ * numbers. The reply, `pbattrsheard`, carries the highest number received.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A step is the
+ * handling of one event by the daemon.
  */
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
@@ -34,6 +37,7 @@ interface AttributeUpdate {
   readonly hidden?: true;
 }
 
+/** The limit for the updates in one message. The rest follows after the acknowledgement. */
 const charactersMax = 16_384;
 const resendBackOff: BackOff = { firstUs: usPerSecond, longestUs: 8 * usPerSecond, doublesEvery: 2 };
 /** A release that does not know these messages never replies, so resending is limited. */
@@ -59,17 +63,17 @@ export function publishAttributes(state: NodeState): void {
   if (outgoing.isQuorate !== isQuorate)
     emitAttribute(state, state.options.self, quorumAttribute, isQuorate ? '1' : undefined);
   outgoing.isQuorate = isQuorate;
-  const isThere = isMember && !isHeartbeat3Peer(state);
-  if (!isThere || outgoing.generation !== peer.generation) {
+  const isPairbeatPeerUp = isMember && !isHeartbeat3Peer(state);
+  if (!isPairbeatPeerUp || outgoing.generation !== peer.generation) {
     outgoing.generation = peer.generation;
     outgoing.confirmed = 0;
     outgoing.sent = 0;
     outgoing.attempts = 0;
   }
-  if (!isThere || incoming.generation !== peer.generation) forgetPeer(state, peer.generation);
+  if (!isPairbeatPeerUp || incoming.generation !== peer.generation) forgetPeer(state, peer.generation);
   // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
-  if (isThere && hasReturned) acknowledge(state);
-  if (!isThere || outgoing.confirmed >= outgoing.lastChange) return disarm(timers, timerName);
+  if (isPairbeatPeerUp && hasReturned) acknowledge(state);
+  if (!isPairbeatPeerUp || outgoing.confirmed >= outgoing.lastChange) return disarm(timers, timerName);
   const isWaiting = timers.armed.has(timerName) || outgoing.attempts >= attemptsMax;
   if (outgoing.sent <= outgoing.confirmed || !isWaiting) sendUpdates(state);
 }
@@ -79,7 +83,10 @@ export function receiveAttributeAcknowledgement(state: NodeState, message: Messa
   receiveAcknowledgement(state, numberOf(message, 'upto'));
 }
 
-/** Asks the peer to change one of its attributes. Only a node itself writes its attributes. */
+/**
+ * Asks the peer to change one of its attributes. Only a node itself writes its attributes. The field `wish` holds the
+ * change.
+ */
 export function askPeerToChange(state: NodeState, change: AttributeChange): void {
   const message = messageOf('pbattrset', { wish: JSON.stringify(change) });
   state.effects.push({ type: 'send', message, dest: state.options.peer });
@@ -105,8 +112,8 @@ function sendUpdates(state: NodeState): void {
   const updates: AttributeUpdate[] = [];
   let characters = 0;
   let upTo = outgoing.confirmed;
-  const open = [...outgoing.changes].filter(([, number]) => number > outgoing.confirmed);
-  for (const [name, number] of open.sort(([, one], [, other]) => one - other)) {
+  const unacknowledged = [...outgoing.changes].filter(([, number]) => number > outgoing.confirmed);
+  for (const [name, number] of unacknowledged.sort(([, one], [, other]) => one - other)) {
     const one = updateOf(attributes, name);
     characters += JSON.stringify(one).length;
     if (updates.length > 0 && characters > charactersMax) break;
@@ -115,7 +122,7 @@ function sendUpdates(state: NodeState): void {
   }
   // Confirmed deletions are no longer listed. If the last change was one, the peer must still confirm its number: otherwise
   // every acknowledgement would cause another update.
-  if (updates.length === open.length) upTo = outgoing.lastChange;
+  if (updates.length === unacknowledged.length) upTo = outgoing.lastChange;
   const numbers = { after: String(outgoing.confirmed), upto: String(upTo) };
   const message = messageOf('pbattrs', { ...numbers, told: JSON.stringify(updates) });
   state.effects.push({ type: 'send', message, dest: options.peer });

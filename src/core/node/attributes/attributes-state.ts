@@ -1,6 +1,8 @@
 /**
  * The transient attributes of both nodes, as part of `NodeState`. attributes.ts changes them, and attribute-exchange.ts
  * replicates them. A dampened change is pending until it has lasted for its delay; only then does the scheduler see it.
+ *
+ * A generation is the increasing number of one run of a daemon.
  */
 import type { Microseconds } from '../../base/types.ts';
 
@@ -51,6 +53,7 @@ export interface PendingValue {
 export interface OutgoingChanges {
   /** Whether the peer is a member, as last published in `#member`. */
   isPeerMember: boolean;
+  /** Whether this node has quorum, as last published in the pseudo-attribute `#quorum`. */
   isQuorate: boolean;
   lastChange: number;
   /**
@@ -59,9 +62,11 @@ export interface OutgoingChanges {
   readonly changes: Map<string, number>;
   /** The peer generation that `confirmed` refers to. */
   generation: number;
+  /** The highest change number that the peer has acknowledged. */
   confirmed: number;
   /** The highest change number that has been sent. */
   sent: number;
+  /** How often the changes up to `sent` have been sent without an acknowledgement. */
   attempts: number;
 }
 

@@ -46,6 +46,7 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
       arm(state.timers, timerOf(name), dueUs);
     } else if (waiting.value === value) return success(undefined);
     else waiting.value = value;
+    /** Numbers the change for replication, and publishes the latest value for local commands to read. */
     noteChange(state, name);
   }
   return success(undefined);
@@ -64,7 +65,7 @@ export function latestOwn({ attributes: { own, pending, hidden } }: NodeState, n
   return waiting === undefined ? (own.get(name) ?? hidden.get(name)) : waiting.value;
 }
 
-/** Applies the pending changes whose delay has passed. Called in every full step. */
+/** Applies the pending changes whose delay has passed. Called after the daemon has handled an event. */
 export function settleAttributes(state: NodeState): void {
   for (const [name, { value, dueUs }] of state.attributes.pending)
     if (dueUs <= state.nowUs) applyValue(state, name, value);
@@ -82,8 +83,8 @@ const keepaliveMax = 64;
 const keepaliveValueMax = 256;
 
 /**
- * Returns the `pbattr` field for keepalives. It is omitted if there are no attributes, or once the peer has
- * acknowledged a `pbattrs` message.
+ * Returns the `pbattr` field for keepalives, which lists the attributes as `NAME=VALUE`. It is omitted if there are no
+ * attributes, or once the peer has acknowledged a `pbattrs` message.
  */
 export function attributeFields({ attributes: { own, outgoing } }: NodeState): Field[] {
   if (own.size === 0 || outgoing.confirmed > 0) return [];

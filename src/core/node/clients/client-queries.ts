@@ -18,8 +18,8 @@ export function hasClient(state: NodeState, client: string): boolean {
 }
 
 /**
- * Queries the peer. The request succeeds if the client is online, fails with `client-offline` if not, and gets no reply
- * if the peer sends none.
+ * Queries the peer; `cn` is the client's name, and `cs` in the reply its status. The request succeeds if the client is
+ * online, fails with `client-offline` if not, and gets no reply if the peer sends none.
  */
 export function queryPeerClient(state: NodeState, client: string, requestId: number): void {
   const { questions, peer, options } = state;

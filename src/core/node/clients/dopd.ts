@@ -7,6 +7,8 @@
  * As observed with Heartbeat's dopd (test/data/heartbeat-3.0.6), drbdadm's exit codes 0, 5 and 17 become 4, 3 and 6,
  * and all others 20. If a live peer does not reply, Heartbeat's dopd returns 5 (unreachable, which DRBD takes as dead).
  * Pairbeat returns 20, so that DRBD waits.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 
 import { failure } from '../../base/result.ts';
@@ -24,6 +26,7 @@ const questionsMax = 64;
 const runningMax = 16;
 /** The name becomes an argument of drbdadm, so it must not look like an option. */
 const resourceName = /^[A-Za-z0-9_][A-Za-z0-9_.+-]{0,127}$/;
+/** The fields that address a message to Heartbeat's dopd client. */
 const client = { from_id: 'dopd', to_id: 'dopd', client_gen: '0' } as const;
 
 /** Handles a local request to outdate the peer's copy of a resource. */
@@ -74,6 +77,7 @@ export function settleDopd(state: NodeState): void {
     return;
   }
   for (const question of takeQuestions(state, (question) => nowUs >= question.dueUs)) {
+    // A peer that was still heard two keepalives after the request is alive, and only fails to reply.
     const isPeerSending = peer.lastHeardUs > question.askedUs + 2 * state.options.keepaliveMs * usPerMs;
     const code = isPeerSending ? fencePeerCode.failed : fencePeerCode.unreachable;
     answer(state, question.requestId, question.resource, code);

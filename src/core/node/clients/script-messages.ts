@@ -18,7 +18,7 @@ export type ScriptRequest =
   | { readonly kind: 'node'; readonly node: string; readonly weight?: string; readonly site?: string }
   | { readonly kind: 'permanent'; readonly wish: PermanentChange };
 
-/** Sets a permanent node attribute or, without `node`, a cluster option. */
+/** Sets a permanent node attribute or, without `node`, a cluster option. It is the `wish` of a `permanent` request. */
 export interface PermanentChange {
   readonly node?: string;
   /** The ID of the attribute set in the CIB, if it matters. */
@@ -31,11 +31,16 @@ export interface PermanentChange {
 const fieldsMax = 32;
 const bytesMax = 8192;
 
+/**
+ * Returns the request that a message stands for. Types and fields that begin with `pb` are Pairbeat's own:
+ * `pbattribute` sets a transient attribute, and `pbpermanent` a permanent one. The verb `say` sends a message
+ * unchanged.
+ */
 export function readScriptMessage(message: Message): Result<ScriptRequest> {
   const type = textOf(message, 't') ?? '';
   switch (type) {
     case 'ask_resources':
-      // Only the node itself may send the later phases of the handover handshake.
+      // Only the node itself may send the phases of the handover handshake that follow the request (`me`).
       return textOf(message, 'info') === 'me' ? handover(message, 'standby') : refused(type, 'protocol');
     case 'hb_takeover':
       return handover(message, 'takeover');
@@ -69,7 +74,7 @@ export function checkScriptMessage(message: Message): Problem | undefined {
   if (!/^[A-Za-z][A-Za-z0-9_-]{0,63}$/.test(type)) return refused(type, 'type').problem;
   if (reservedTypes.has(type) || reservedPrefixes.some((prefix) => type.startsWith(prefix)))
     return refused(type, 'protocol').problem;
-  // The peer would read report fields in a message of any type.
+  // The peer would read `pb` fields as this node's resource states, in a message of any type.
   const forged = message.fields.find(({ name }) => name.startsWith('pb'));
   if (forged !== undefined) return refused(type, 'field').problem;
   if (message.fields.some(({ value, opaqueType }) => typeof value !== 'string' || opaqueType !== undefined))

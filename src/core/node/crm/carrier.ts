@@ -5,6 +5,9 @@
  *
  * An address avoids at most one node, so a lost carrier never stops it. It keeps avoiding that node until the carrier
  * has been back for a while, so a loose plug moves it only once.
+ *
+ * The carrier is the link signal of a network device. The planner is the process that stores the CIB and runs the
+ * scheduler. The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 import { arm, disarm } from '../../base/timers.ts';
 import type { Microseconds, NodeName } from '../../base/types.ts';
@@ -71,6 +74,7 @@ function updateAddressCarrier(
   hasLasted: HasLasted,
 ): AddressCarrier | undefined {
   const { self, peer } = state.options;
+  // `statement` is what the peer reports about the address. `served` means that its device has a carrier there.
   const statement = state.peer.presence === 'up' ? peerStatementOf(state, group) : undefined;
   const servedAtSelf = servedHere(state, group);
   if (before === undefined && servedAtSelf !== false && statement?.served !== false) return undefined;

@@ -2,6 +2,8 @@
  * Forwards a cleanup to the peer in crm mode. Each node counts its own failures, but the administrator may clean up on
  * either node, so the command is sent on as the message `pbcleanup`. Its field `looks` marks a refresh, which also
  * probes the resource and ends its shutdown lock.
+ *
+ * In crm mode, a group is one resource or Promoted role.
  */
 
 import { crmResource } from '../../config/crm-configuration.ts';

@@ -5,6 +5,10 @@
  * coordinators, the lower node name wins.
  *
  * The coordinator is the owner of every group, so the other node starts a group only when it is offered.
+ *
+ * The planner is the process that stores the CIB and runs the scheduler. A report holds the group states that a node
+ * sends in every keepalive. An offer is a reported state that lets the peer start the group. In crm mode, a group is
+ * one resource or Promoted role.
  */
 
 import { compareText, type NodeName } from '../../base/types.ts';
@@ -25,7 +29,7 @@ export function canCoordinate(state: NodeState): boolean {
   return state.options.crm !== undefined && hasPlanner && stageOf(state) === 'member';
 }
 
-/** Returns the peer's crm report, if the peer is up and the report is addressed to this incarnation. */
+/** Returns the peer's crm report, if the peer is up and the report was written for the current run of this daemon. */
 export function peerCrmReport({ peer }: NodeState): CrmReport | undefined {
   return peer.presence === 'up' && peer.fresh ? peer.report?.crm : undefined;
 }
@@ -37,6 +41,7 @@ export function settleCoordinator(state: NodeState, crm: CrmState): void {
   // This is repeated in every round, because a new configuration resets the owners.
   for (const group of state.groups) changeOwner(group, coordinator);
   if (coordinator === crm.coordinator) return;
+  // The plans of the former coordinator are void. An empty `settledBasis` makes the new one ask for a plan.
   crm.coordinator = coordinator;
   crm.plan = undefined;
   crm.pendingQuestion = undefined;

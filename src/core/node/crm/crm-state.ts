@@ -3,6 +3,10 @@
  * failures. Each resource of the CIB is a group of its own with one resource, so ownership, split-brain resolution, the
  * guardian and probes work as in haresources mode. Only placement is decided elsewhere, by the scheduler in the planner
  * process.
+ *
+ * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A node's guardian is a separate process
+ * that stops its resources if its daemon dies or hangs. A generation is the increasing number of one run of a daemon. A
+ * question is the cluster state that the daemon sends to the planner, which answers with a plan.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';
@@ -74,6 +78,7 @@ export interface CrmState extends UnmanagedAtPeerStore {
    * The time at which the planner is asked again even if nothing has changed, because time alone may change the answer.
    */
   recheckAtUs: Microseconds | undefined;
+  /** The resources that the last plan could not start, with the scheduler's reasons. */
   idle: CrmPlan['idle'];
   /** The nodes that the last plan wants fenced. */
   fence: readonly string[];

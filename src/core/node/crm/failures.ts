@@ -1,8 +1,12 @@
 /**
  * Counts the failures of resources in crm mode (Pacemaker's fail counts). Each node counts its own, saves them for a
  * restarted daemon, and includes them in its report, so that the coordinator can pass those of both nodes to the
- * scheduler. A failure ends with a cleanup or its `failure-timeout`. `isPresent` marks a failed monitor from which the
- * resource has not recovered yet.
+ * scheduler. A failure ends with a cleanup or its `failure-timeout`. A failure with a `call` applies only to that
+ * definition of the resource. `isPresent` marks a failed monitor from which the resource has not recovered yet.
+ *
+ * A report holds the group states that a node sends in every keepalive. The coordinator is the node that runs the
+ * scheduler's plan (Pacemaker's DC). The agent host is the separate process that runs resource agents and outlives the
+ * daemon.
  */
 
 import { arm, disarm } from '../../base/timers.ts';

@@ -5,6 +5,10 @@
  *
  * By S6 (no needless fencing), the target itself must report the failure or the attribute. By S5 (one survivor), the
  * coordinator survives if a plan names both nodes.
+ *
+ * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A report holds the group states that a
+ * node sends in every keepalive. An incarnation is one run of a daemon, and its generation is the increasing number of
+ * that run.
  */
 import { fencingAttribute } from '../attributes/attributes-state.ts';
 import { isDegradedResult } from '../crm-plan.ts';
@@ -33,7 +37,7 @@ function resetForNewIncarnation({ options, peer }: NodeState, crm: CrmState): vo
 function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
   if (stageOf(state) !== 'member') return false;
   const { fencing, peer: peerState } = state;
-  // The peer is off already, but counts as up for another deadtime.
+  // A fence device has confirmed this incarnation as off (`proof`), but it counts as up for another deadtime.
   const isFenced = (fencing.proof ?? fencing.unrecorded)?.peerGeneration === peerState.generation;
   if (fencing.mustFencePeer && isFenced && peerState.presence === 'up') return true;
   const peerReport = peerCrmReport(state);

@@ -1,6 +1,9 @@
 /**
- * Stops the resources of a node that leaves the cluster in crm mode. Normally the peer coordinates, and its plan moves
- * them away. If it cannot, the leaving node stops them itself, one at a time, dependents first.
+ * Stops the resources of a node that leaves the cluster in crm mode. Normally the peer coordinates (it is Pacemaker's
+ * DC), and its plan moves them away. If it cannot, the leaving node stops them itself, one at a time, dependents first.
+ *
+ * A report holds the group states that a node sends in every keepalive. In crm mode, a group is one resource or
+ * Promoted role. A node holds a group that runs or may run there.
  */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
@@ -33,6 +36,7 @@ export function stopInOrderOnLeave(state: NodeState): void {
 export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   const { report, presence } = state.peer;
   if (presence !== 'up' || report?.stage !== 'leaving' || crm.plan !== undefined) return [];
+  // The scheduler goes first: wait until it has answered for the current state of the cluster.
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
   const table = state.options.crm?.lettingGo;
   const held = new Set(

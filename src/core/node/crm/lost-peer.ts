@@ -3,6 +3,9 @@
  * plan that has to fence a lost peer puts its tasks after the fencing. If only the peer's daemon has died, its guardian
  * stops the resources there instead, and no fence device is used. A task then waits only for the stops that the plan
  * orders before it.
+ *
+ * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. The gate is the check
+ * that every start passes; it demands evidence that the peer does not run the group.
  */
 
 import type { CrmTask } from '../crm-plan.ts';
@@ -26,7 +29,8 @@ export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStop
 
 /**
  * Returns whether the plan knows every resource that the guardian is stopping, from the peer's last report and the
- * configuration. The plan has ordered nothing after any other stop, so every task then waits.
+ * configuration. The plan has ordered nothing after any other stop, so every task then waits. `holds` lists what the
+ * guardian has not stopped yet, and `certain` means that this list cannot be a replay.
  */
 function isPlanAwareOfAllStops(state: NodeState): boolean {
   const { guardian, presence } = state.peer;

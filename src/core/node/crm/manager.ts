@@ -3,6 +3,13 @@
  * determines the coordinator. The coordinator asks its planner for a plan whenever the situation has changed and
  * nothing is in progress, and executes it (plan-runner.ts). The other node follows the orders in the coordinator's
  * report. Every start on either node still passes that node's ownership gate.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. The coordinator is the
+ * node that runs the scheduler's plan (Pacemaker's DC). The planner is the process that stores the CIB and runs the
+ * scheduler. A report holds the group states that a node sends in every keepalive. In crm mode, a group is one resource
+ * or Promoted role. The gate is the check that every start passes; it demands evidence that the peer does not run the
+ * group. A question describes the cluster to the planner. Its basis is its text form, by which two questions are
+ * compared; its situation is the basis without the resource states, which a running plan changes itself.
  */
 
 import { setOf } from '../../base/derived.ts';
@@ -72,6 +79,7 @@ export const crm: Manager = {
     const request = readCleanupRequest(state, message);
     if (request === undefined) return;
     if (request.looks === true) clearShutdownLocks(state, request.group);
+    // No client waits for a forwarded cleanup, so its request ID is 0.
     if (request.node === undefined) cleanup(state, request, 0, state.options.peer, crm);
   },
   plannerEvent: (state, event) => (event.type === 'planned' ? handlePlan(state, event.plan) : handlePlannerLost(state)),
@@ -107,7 +115,10 @@ export const crm: Manager = {
   crmReport: buildCrmReport,
 };
 
-/** Old scripts print that they are not running, but exit with 0. */
+/**
+ * Returns the exit code to record; `said` is the monitor's outcome. Old scripts print that they are not running, but
+ * exit with 0.
+ */
 function exitCodeOf(fields: Readonly<Record<string, string | number>>): number {
   return fields['said'] === 'not-running' ? notRunning : Number(fields['exitCode']) || genericError;
 }
@@ -268,7 +279,10 @@ function hasSameConfiguration(state: NodeState): boolean {
   return peerCrmReport(state)?.configuration === state.options.crm?.digest.slice(0, digestDigits);
 }
 
-/** Carries out the orders in the coordinator's report. An offer is an order to start the group. */
+/**
+ * Carries out the orders in the coordinator's report. The state `offered` there is an order to start the group. A clone
+ * instance (`isShared`) is listed in `starts` instead.
+ */
 function followCoordinator(state: NodeState, crm: CrmState): void {
   const orders = peerCrmReport(state);
   suspendMonitors(state, orders?.suspendedMonitors ?? []);

@@ -3,6 +3,10 @@
  * it needs its own exchange: the coordinator lists the call in every report until the peer reports it as finished, and
  * a repeated call runs only once. The variables that describe the other instances (`OCF_RESKEY_CRM_meta_notify_*`) go
  * with each notification, and with every other action on the clone except monitors.
+ *
+ * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A report holds the group states that a
+ * node sends in every keepalive. An incarnation is one run of a daemon, and its generation is the increasing number of
+ * that run. In crm mode, a group is one resource or Promoted role.
  */
 
 import { compareText } from '../../base/types.ts';
@@ -16,6 +20,7 @@ import type { CrmReport, NotifyCall } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
 
+/** Returns the notification of the plan's task at index `at`, or `undefined` if that task is something else. */
 const callOf = (plan: RunningPlan, at: number): NotifyCall | undefined => {
   const { resource, notify } = plan.tasks[at]!;
   return notify === undefined ? undefined : { id: `${plan.id}.${at}`, resource, ...notify };
@@ -76,6 +81,10 @@ export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmRepor
   for (const call of calls) carryOutCall(state, crm, call);
 }
 
+/**
+ * Runs a notification once. `crm.calls` maps its ID to the operation in flight, whose `words` identify equal calls, and
+ * to `undefined` once it has finished. A call for an instance that cannot be notified counts as finished.
+ */
 function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, operation }: NotifyCall): void {
   if (crm.calls.has(id)) return;
   const group = findGroup(state, resource);

@@ -2,6 +2,9 @@
  * Detects that a plan in progress no longer matches reality, so that the coordinator aborts it (manager.ts). A plan is
  * valid for the resources that ran when it was made, and for the changes that it has made itself. If anything else
  * started or stopped, for example after a split brain or a stall, the preconditions of its tasks may no longer hold.
+ *
+ * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A stall means that the daemon did not
+ * run for longer than the deadtime. A place is a resource on a node, as the text `RESOURCE NODE`.
  */
 import { peerStatementOf } from '../ownership/facts.ts';
 import type { NodeState } from '../state.ts';

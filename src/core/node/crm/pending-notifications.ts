@@ -2,6 +2,8 @@
  * Delivers the `post` notifications of a plan that was aborted, on the coordinator. Agents change attributes and
  * options while they are promoted, and each such change aborts the plan. The instances must still learn of the actions
  * that were completed: a database that is never notified of its new primary replicates from none.
+ *
+ * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
  */
 import type { CrmNotification } from '../crm-plan.ts';
 import type { NotifyCall } from '../ownership/report-state.ts';
@@ -46,7 +48,10 @@ export function settlePendingNotifications(state: NodeState, crm: CrmState): voi
   crm.plansToNotify = plansToNotify.length === 0 ? undefined : plansToNotify;
 }
 
-/** Returns the calls and notification data for the report, from the current plan and from aborted ones. */
+/**
+ * Returns the calls and notification data that keepalives carry to the peer, from the current plan and from aborted
+ * ones.
+ */
 export function notificationOrders(
   state: NodeState,
   { plan, plansToNotify = [] }: CrmState,

@@ -2,6 +2,10 @@
  * Builds the question for the planner (`CrmQuestion` in crm-plan.ts) from the node's state: for each node its
  * membership, resource states, failures and attributes. The coordinator sends it when it needs a plan, and compares its
  * text forms to see whether a plan is still current. Status tools get the same data.
+ *
+ * The planner is the process that stores the CIB and runs the scheduler. The coordinator is the node that runs the
+ * scheduler's plan (Pacemaker's DC). In crm mode, a group is one resource or Promoted role. A node's guardian is a
+ * separate process that stops its resources if its daemon dies or hangs.
  */
 
 import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
@@ -67,6 +71,7 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   };
 }
 
+/** The action that is shown for each state. `look` is a probe. */
 const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'look'>>> = {
   starting: 'start',
   stopping: 'stop',
@@ -132,6 +137,10 @@ function withoutAges({ failures, awaited, ...node }: CrmNode): object {
   };
 }
 
+/**
+ * An unmanaged resource that a probe found running counts as running, even before the peer has confirmed that it may
+ * stay.
+ */
 const ownState = (state: NodeState, group: GroupState): OwnershipState =>
   runsUnconfirmed(state, group) ? 'running' : group.ownership;
 
@@ -162,6 +171,7 @@ const resourcesHere = (state: NodeState): CrmNode['resources'] =>
     ]),
   );
 
+/** `called` maps each resource that was renamed while running to the name that its agent still receives. */
 const formerNamesField = (formerNames: CrmNode['called']): Pick<CrmNode, 'called'> =>
   formerNames === undefined ? {} : { called: formerNames };
 
@@ -200,6 +210,7 @@ function unmanagedFieldOfPeer(state: NodeState): Pick<CrmNode, 'unmanaged'> {
   return unmanagedField(undefined, leftRunning);
 }
 
+/** Returns the resources that wait for that node under `shutdown-lock`, with the age of each lock in milliseconds. */
 function awaitedAt({ nowUs }: NodeState, { shutdownLocks = [] }: CrmState, name: string): Pick<CrmNode, 'awaited'> {
   const locks = shutdownLocks.filter(({ node }) => node === name);
   if (locks.length === 0) return {};
@@ -242,6 +253,7 @@ function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): C
   if (ownership === undefined) return undefined;
   if (ownership === 'running' && peerCrmReport(state)?.outdated?.includes(group.key) === true) return 'outdated';
   const presence = presences[ownership];
+  // An action on a silent peer never reports its end, and the resource may run.
   return presence === 'changing' && state.peer.presence === 'silent' ? 'running' : presence;
 }
 

@@ -2,6 +2,8 @@
  * Implements the cluster option `shutdown-lock`: a resource that ran on a node which was shut down cleanly waits for
  * that node instead of moving, until it has been started there again. Both nodes track the locks, and the coordinator
  * passes them to the scheduler (question.ts). A node that was lost has no locks.
+ *
+ * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
  */
 import type { NodeName } from '../../base/types.ts';
 import type { GroupState } from '../groups/group-state.ts';
@@ -32,6 +34,10 @@ export function settleShutdownLocks(state: NodeState, crm: CrmState): void {
   if (locks.length !== before.length || locks.some((lock, at) => lock !== before[at])) crm.shutdownLocks = locks;
 }
 
+/**
+ * A lock ends when the resource is removed or runs on the other node, when its node is lost, or when its node has
+ * rejoined and has tried to start it.
+ */
 function isStillLocked(state: NodeState, { resource, node }: ShutdownLock): boolean {
   const { self, peer } = state.options;
   const group = state.groups.find(({ key }) => key === resource);

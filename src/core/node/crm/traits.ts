@@ -3,6 +3,10 @@
  *
  * `state.crm` exists for the whole life of a node in this mode. `state.options.crm` is the configuration derived from the CIB, and is
  * absent until the node has received one.
+ *
+ * In crm mode, a group is one resource or Promoted role. The agent host is the separate process that runs resource
+ * agents and outlives the daemon. The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A trait
+ * is a named difference between the two modes.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';
@@ -39,7 +43,9 @@ export const crmTraits: ManagerTraits = {
   invalidatePersisted,
 };
 
-/** Until the configuration is known, the table that the previous daemon gave to the agent host applies. */
+/**
+ * Until the configuration is known, the previous daemon's stop order applies, which also flags the unmanaged resources.
+ */
 function isUnmanaged({ options, formerOrder }: NodeState, key: string): boolean {
   if (options.crm !== undefined) return isUnmanagedIn(options.crm, key);
   return options.awaitsCib === true && formerOrder?.[key]?.isUnmanaged === true;
@@ -86,6 +92,7 @@ function groupRenamed({ crm }: NodeState, from: string, to: string): void {
   crm.failures = crm.failures.map((failure) => (failure.resource === from ? { ...failure, resource: to } : failure));
 }
 
+/** Forgets what was last written to disk, so that it is written again after a failed write. */
 function invalidatePersisted({ crm }: NodeState): void {
   if (crm === undefined) return;
   crm.failuresRecorded = '';

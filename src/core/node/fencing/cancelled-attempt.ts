@@ -21,6 +21,10 @@ export function cancelAttempt(state: NodeState): void {
   state.fencing.cancelled = { device: attempt.device, untilUs, isReported: false };
 }
 
+/**
+ * Raises the alarm once the peer is heard, and ends it later. Logs `fencing-struck-late` if the peer falls silent
+ * first.
+ */
 export function settleCancelledAttempt(state: NodeState): void {
   const { cancelled } = state.fencing;
   if (cancelled === undefined) return;

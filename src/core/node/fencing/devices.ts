@@ -2,6 +2,8 @@
  * Monitors the health of the fence devices, so that a broken one is noticed before it is needed. Each device is probed
  * at boot and then periodically (hourly by default), and a failing one more often. The results appear in the status and
  * as alarms. A device that has falsely confirmed a fencing is not used again until a cleanup.
+ *
+ * The health of such a device is `lied`.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -14,7 +16,7 @@ import { powerAnswered } from './power.ts';
 import type { FencingSettings } from './settings.ts';
 
 /** A failing device is probed again after this time, or after the configured interval if that is shorter. */
-const againMs = 60_000;
+const failingProbeIntervalMs = 60_000;
 const timer = 'fence devices';
 
 type Probed = Extract<NodeEvent, { type: 'fenceDeviceProbed' }>;
@@ -22,9 +24,10 @@ type Probed = Extract<NodeEvent, { type: 'fenceDeviceProbed' }>;
 /** Probes all devices. Called at boot and by the timer. */
 export function probeFenceDevices(state: NodeState): void {
   const settings = state.options.fencing;
+  /** Drops the health and the alarms of all devices but the named ones. */
   forgetOthers(state, new Set(settings?.devices.map(({ name }) => name)));
   if (settings === undefined || stageOf(state) === 'left') return;
-  ask(state, settings, settings.devices);
+  requestProbes(state, settings, settings.devices);
   if (settings.devices.length > 0 && settings.probeIntervalMs > 0)
     arm(state.timers, timer, state.nowUs + settings.probeIntervalMs * usPerMs);
 }
@@ -34,14 +37,14 @@ export function fenceDevicesChanged(state: NodeState): void {
   const settings = state.options.fencing;
   forgetOthers(state, new Set(settings?.devices.filter(({ isNew }) => isNew !== true).map(({ name }) => name)));
   if (settings === undefined || stageOf(state) === 'left') return;
-  ask(
+  requestProbes(
     state,
     settings,
     settings.devices.filter(({ name }) => healthOf(state.fencing, name).state === 'unknown'),
   );
 }
 
-function ask(state: NodeState, settings: FencingSettings, devices: FencingSettings['devices']): void {
+function requestProbes(state: NodeState, settings: FencingSettings, devices: FencingSettings['devices']): void {
   for (const { name } of devices) {
     state.effects.push({
       type: 'probeFenceDevice',
@@ -73,7 +76,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
   if (!known) log(state, 'error', problem.code, problem.fields);
   raiseAlarm(state, problem, device);
   if (settings.probeIntervalMs === 0) return;
-  const intervalMs = Math.min(againMs, settings.probeIntervalMs);
+  const intervalMs = Math.min(failingProbeIntervalMs, settings.probeIntervalMs);
   arm(state.timers, timer, state.nowUs + intervalMs * usPerMs);
 }
 

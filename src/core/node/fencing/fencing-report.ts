@@ -15,7 +15,7 @@ export type FencingAbility = (typeof abilities)[number];
 
 /** A node's report on its own fencing. */
 export interface FencingReport {
-  /** The node takes nothing over without a confirmation that its peer is off. */
+  /** If true, the node takes nothing over without a confirmation that its peer is off. */
   readonly needsProof: boolean;
   readonly ability: FencingAbility;
   /** The device that `ability` refers to, or empty. */

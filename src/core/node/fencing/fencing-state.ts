@@ -2,6 +2,8 @@
  * The fencing part of `NodeState`: the current request, the confirmation that the peer is off (the proof), and the
  * health of the devices. workflow.ts drives it. A request is the decision to fence the peer, and consists of attempts,
  * each with one device, until one succeeds.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 
 import { begin, type StoredSnapshot } from '../../base/machine.ts';
@@ -42,10 +44,11 @@ export interface PastAttempt {
 }
 
 export interface FencingState {
+  /** The state of the current request (request-machine.ts). */
   phase: StoredSnapshot<undefined>;
   requestId: number;
   requestedUs: Microseconds;
-  /** The time of this request's first attempt, at which the fence phase of the waterfall begins. */
+  /** The time of this request's first attempt, from which the journal measures the duration of fencing. */
   firstAttemptUs: Microseconds | undefined;
   /** When the current phase must be checked again. */
   dueUs: Microseconds;
@@ -60,7 +63,9 @@ export interface FencingState {
   lastFailure: string | undefined;
   /** A confirmation that is not on disk yet. */
   unrecorded: FenceProof | undefined;
+  /** The ID of the write to disk that `unrecorded` waits for. */
   recordId: number | undefined;
+  /** The confirmation that permits starting the peer's resources. */
   proof: FenceProof | undefined;
   /** The resource manager wants the peer fenced although it is alive, for example after a failed stop. */
   mustFencePeer: boolean;
@@ -91,7 +96,7 @@ export interface FencingState {
   waitsOn: boolean;
   /** The last content written to fencing-rule.json. */
   ruleRecorded: string;
-  /** The peer's last fencing report (`pbprot`), as text and decoded. */
+  /** The peer's last statement on its own fencing (the keepalive field `pbprot`), as text and decoded. */
   peerReportText: string | undefined;
   peerReport: PeerFencingReport | undefined;
   /** Identifies the fencing report that this node last published. */
@@ -168,6 +173,10 @@ export const noProof = '{}';
 
 export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase.value as FencePhase;
 
+/**
+ * A `pairbeat confirm-off` in progress. If a device reports ON and the administrator insists by repeating it, the peer
+ * is fenced.
+ */
 export interface ManualConfirmation {
   readonly requestId: number;
   readonly who: string;

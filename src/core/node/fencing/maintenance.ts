@@ -2,6 +2,8 @@
  * Decides when maintenance mode or unmanaged resources keep this node from fencing a lost peer automatically.
  * workflow.ts checks this before it fences, since fencing would stop resources that the cluster must not touch. An
  * administrator's order is always carried out.
+ *
+ * A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import { guardianHasStoppedAll } from '../ownership/peer-guardian.ts';
@@ -25,6 +27,7 @@ export function hasLeftResourcesRunning(state: NodeState): boolean {
  */
 export function isFencingSuspended(state: NodeState): boolean {
   const { fencing, options, peer } = state;
+  // An administrator has ordered the fencing, directly or by repeating a `confirm-off` that a device contradicted.
   if (fencing.ordered !== undefined || fencing.confirmation?.attemptsBeforeInsisting !== undefined) return false;
   if (options.crm?.maintenance?.isClusterWide === true) return true;
   if (!hasLeftResourcesRunning(state)) return false;

@@ -7,6 +7,9 @@
  *  - If no device knows (a BMC may lose power with its machine), the confirmation is accepted.
  *  - If a device reports ON, the confirmation is refused. If the administrator repeats it, the peer is fenced.
  *  - `--force` overrides a faulty device, with a reason that is kept in the journal.
+ *
+ * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. A proof is the
+ * confirmation, by a fence device or an administrator, that the peer is off.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -56,6 +59,9 @@ export function confirmOff(
   fencing.confirmation = { requestId, who, answers: undefined, limitUs: 0, attemptsBeforeInsisting: undefined };
 }
 
+/**
+ * Returns why the confirmation cannot be accepted or is not needed. `unrecorded` is a proof that is not on disk yet.
+ */
 function checkConfirmation(state: NodeState, node: string, isGone: ConfirmationActions['isGone']): Problem | undefined {
   const { peer, options, fencing } = state;
   const fields = { peer: options.peer, node };

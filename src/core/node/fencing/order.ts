@@ -2,6 +2,8 @@
  * Implements an explicit order to fence a node, alive or not (`stonith_admin --reboot NODE` or `--off NODE`). The order
  * becomes an ordinary request of workflow.ts, and is its reason in the sense of S6 (no fencing without a reason). A
  * node cannot fence itself, so it forwards such an order to the peer in a `pbfence` message.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 import type { Problem } from '../../base/result.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -12,6 +14,7 @@ import { trustedDevices } from './power.ts';
 import type { FenceAction } from './settings.ts';
 
 const messageType = 'pbfence';
+/** The limit of the field `why`, which tells the peer why its request to be fenced has failed. */
 const whyLength = 300;
 
 export function orderFencing(
@@ -29,6 +32,7 @@ export function orderFencing(
   if (options.fencing === undefined || trustedDevices(state).length === 0)
     return refuse({ code: 'fence-order-no-device', fields: { node } });
   if (fencing.ordered !== undefined) return refuse({ code: 'fence-order-under-way', fields: { node } });
+  // The order has failed once every device has had an attempt after these.
   const before = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
   fencing.ordered = { who, action, requestId, before };
   log(state, 'fence-ordered', { node, action, who });
@@ -89,8 +93,8 @@ export function receiveFenceRequest(state: NodeState, message: Message): void {
 function askPeer(state: NodeState, action: FenceAction, requestId: number | undefined, who: string): void {
   const { options, peer, fencing } = state;
   const fields = { node: options.self, peer: options.peer };
-  const can = fencing.peerReport?.ability;
-  if (peer.presence !== 'up' || (can !== 'works' && can !== 'unasked'))
+  const peerAbility = fencing.peerReport?.ability;
+  if (peer.presence !== 'up' || (peerAbility !== 'works' && peerAbility !== 'unasked'))
     return reportOutcome(state, requestId, { code: 'fence-order-peer-cannot', fields });
   const message = messageOf(messageType, { action, who: `${who}@${options.self}` });
   state.effects.push({ type: 'send', message, dest: options.peer });

@@ -5,6 +5,9 @@
  *
  * The rule that applied when the peer fell silent stays in effect, even if a reload or a restart removes the devices.
  * Only the peer's return, an administrator or a device ends the wait. That is why the rule is stored on disk.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A proof is the
+ * confirmation, by a fence device or an administrator, that the peer is off.
  */
 
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
@@ -16,6 +19,10 @@ import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-re
 import { abilities } from './fencing-report.ts';
 import { healthOf } from './fencing-state.ts';
 
+/**
+ * Describes the best device. `unasked`: not probed yet. `lied`: it confirmed a fencing that did not happen. `none`:
+ * fencing is configured, but no device can fence the peer.
+ */
 export function ownFencingReport(state: NodeState): FencingReport {
   const settings = state.options.fencing;
   const report = { needsProof: needsProof(state), device: '', saidUs: 0 };
@@ -39,6 +46,10 @@ export function fencingFields(state: NodeState): Field[] {
   return [{ name: 'pbprot', value: ruleText(state) }, ...survived];
 }
 
+/**
+ * Returns the value of `pbprot`: `silence` if silence permits a takeover, or `proof ABILITY AGE DEVICE`, with the age
+ * of the device's last reply in seconds.
+ */
 function ruleText(state: NodeState): string {
   const { needsProof: proof, ability, device, saidUs } = ownFencingReport(state);
   if (!proof) return 'silence';
@@ -62,6 +73,7 @@ export function readFencingReport(state: NodeState, status: Message): void {
     fencing.peerReportText = text;
     fencing.peerReport = decode(text, state.nowUs);
   }
+  // A peer that sends no `pbprot` (`untold`) may still have fence devices in the ha.cf lines that were fetched from it.
   const theirs = isConfigured(fencing.peerReport) || (text === undefined && state.exchange.theirs?.some(isFenceLine));
   // The requirement applies at once, but is dropped only when the peer knows our current incarnation.
   if (theirs === true || state.options.fencing !== undefined) fencing.pairNeedsProof = true;
@@ -101,6 +113,7 @@ function decode(text: string | undefined, nowUs: Microseconds): PeerFencingRepor
 export function keepRule({ peer, fencing, options }: NodeState): void {
   if (peer.presence === 'left') fencing.pairNeedsProof = false;
   else if (options.fencing !== undefined) fencing.pairNeedsProof = true;
+  // The node goes on waiting for the unheard peer, even if the reload turns `wait_for_all` off.
   if (peer.presence === 'never' && options.fencing?.waitForAll === true) fencing.waitsOn = true;
 }
 

@@ -2,6 +2,8 @@
  * Queries the peer's power state through the fence devices, for workflow.ts and for manual confirmations. A node that
  * boots without hearing its peer does not fence it: S7 (a booting node waits for its peer). But if a device reports the
  * peer as OFF, that permits a start. So one node can serve alone after both were powered off.
+ *
+ * A proof is the confirmation, by a fence device or an administrator, that the peer is off.
  */
 
 import { arm } from '../../base/timers.ts';

@@ -3,6 +3,9 @@
  * node survives). So the node that held fewer groups delays its first attempt; on a tie, the node whose name sorts last
  * does. Both nodes know the same two reports and reach the same result, unless a report changed just before the
  * silence. workflow.ts applies the delay.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
+ * a node sends in every keepalive.
  */
 
 import { compareText } from '../../base/types.ts';
@@ -27,8 +30,8 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
  * change.
  */
 function countHeldThere(state: NodeState): number {
-  const { heartbeat3: classic, report } = state.peer;
+  const { heartbeat3: heartbeat3Peer, report } = state.peer;
   if (isHeartbeat3Peer(state))
-    return state.groups.filter((group) => classic.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
+    return state.groups.filter((group) => heartbeat3Peer.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
   return (report?.groups ?? []).filter(({ ownership }) => isHeld(ownership)).length;
 }

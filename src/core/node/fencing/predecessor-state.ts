@@ -1,11 +1,13 @@
 /**
  * The types of peer-contact.json, a record about the peer that a daemon leaves for the next daemon of the same boot.
  * predecessor.ts uses it to decide whether a restarted daemon may fence a peer that it has not heard itself.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 import type { Microseconds } from '../../base/types.ts';
 
 interface PeerIncarnation {
-  /** The boot time of the daemon that wrote the record. It distinguishes the record from one of an earlier daemon. */
+  /** The start time of the daemon that wrote the record. It distinguishes the record from one of an earlier daemon. */
   readonly writerUs: Microseconds;
   readonly generation: number;
   readonly deadtimeMs: number;
@@ -21,6 +23,7 @@ export type PeerContact =
 /** How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl restart`. */
 export type DaemonEnd = { readonly kind: 'crash' } | { readonly kind: 'stop' | 'restart'; readonly atUs: Microseconds };
 
+/** When the previous daemon began, and how it ended. */
 export interface Predecessor {
   readonly beganUs: Microseconds;
   readonly end: DaemonEnd;

@@ -4,8 +4,12 @@
  *
  * Normally S7 (a booting node waits for its peer) applies, because the peer may have become the rightful owner in the
  * meantime: after this node's shutdown, its guardian's report, or a manual confirmation. So the right to fence passes
- * to the next daemon only if that starts soon enough. The record is never evidence for a start. If it is missing or
- * unreadable, the daemon waits as after a boot.
+ * to the next daemon only if that starts soon enough. The record never permits a start. If it is missing or unreadable,
+ * the daemon waits as after a boot.
+ *
+ * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. An incarnation is one
+ * run of a daemon, and its generation is the increasing number of that run. A proof is the confirmation, by a fence
+ * device or an administrator, that the peer is off.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -38,6 +42,10 @@ export function inheritPeer(state: NodeState, event: Extract<NodeEvent, { type: 
   return waitMs;
 }
 
+/**
+ * Returns whether this daemon began (`followedUs`) soon enough after the previous one to inherit its right to fence.
+ * `lastBeatUs` is the time of that daemon's last keepalive, and `promisedDeadtimeMs` the deadtime that it advertised.
+ */
 function followsClosely(
   { options }: NodeState,
   contact: PeerContact,
@@ -70,6 +78,10 @@ export function recordContact(state: NodeState): void {
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: peerContactFile, content });
 }
 
+/**
+ * Returns the record to store: `known` for a peer that is up or confirmed off, `lost` for one that is yet to be fenced,
+ * and `undefined` if the next daemon must not fence it.
+ */
 function contactOf(state: NodeState): PeerContact | undefined {
   const { peer, fencing } = state;
   if (!needsProof(state) || peer.presence === 'left') return undefined;
@@ -87,7 +99,7 @@ function contactOf(state: NodeState): PeerContact | undefined {
   return { kind: 'lost', ...incarnation, atUs };
 }
 
-/** The peer's `shutdone` may arrive while no daemon runs here. */
+/** A leaving peer is not recorded, because its last message (`shutdone`) may arrive while no daemon runs here. */
 const isLeaving = ({ peer }: NodeState): boolean => peer.report?.stage === 'leaving' || peer.report?.stage === 'left';
 
 const recordOf = (contact: PeerContact | undefined): string =>

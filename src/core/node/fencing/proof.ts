@@ -1,11 +1,14 @@
 /**
- * Manages the proof: the confirmation, by a device or an administrator, that the peer is off. The ownership gate
- * accepts it as evidence until a newer incarnation of the peer is heard, or until this node stalls and may have missed
- * one.
+ * Manages the proof: the confirmation, by a device or an administrator, that the peer is off. It permits starting the
+ * peer's resources until a newer incarnation of the peer is heard, or until this node stalls and may have missed one.
  *
  * Late packets of the fenced incarnation are ignored. But a device may be wrong, so this node's reports name the fenced
  * generation (`pbfen`). A node that reads its own generation there releases everything and rejoins as a new
  * incarnation.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A stall means that
+ * the daemon did not run for longer than the deadtime. A report holds the group states that a node sends in every
+ * keepalive.
  */
 
 import { advance } from '../../base/machine.ts';
@@ -51,6 +54,8 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   fencing.recorded = recordOf(proof);
   if (!withoutGap) return;
   fencing.peerSeen = true;
+  // Moves the fence request to its phase `confirmed`. The event `operatorConfirmed` skips the attempts, whoever gave
+  // the proof.
   for (const event of [{ type: 'operatorConfirmed' }, { type: 'recorded' }] as const)
     fencing.phase = advance<undefined, typeof fenceRequestMachine>(fenceRequestMachine, fencing.phase, event).snapshot;
   fencing.proof = proof;

@@ -2,6 +2,9 @@
  * The fencing settings of the node machine: the devices that this node may use against its peer, and the timeouts. The
  * daemon derives them from ha.cf or the CIB. The core knows a device only by name; its address and password stay in the
  * agent host.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. The agent host is the
+ * separate process that runs resource agents and outlives the daemon.
  */
 import type { TuningFor } from '../../config/tuning.ts';
 

@@ -12,6 +12,8 @@ import type { SeenPower } from './fencing-state.ts';
 
 /** Whether the peer is fenced when the wait for it is over. Otherwise this node waits without a limit. */
 export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
+  // `inherited`: the previous daemon of this boot knew the peer. `waitsOn`: the wait began before a reload turned it
+  // off.
   if (fencing.peerSeen || fencing.inherited !== undefined) return true;
   return options.fencing?.waitForAll === false && !fencing.waitsOn;
 }

@@ -3,7 +3,14 @@
  * `settleFencing` in every settle round, and passes in the results of the attempts.
  *
  * A silent peer is fenced even if it held no resources, because it is about to fence this node. Nothing here starts a
- * resource. The result is a proof (proof.ts), which the ownership gate accepts as evidence.
+ * resource. The result is a proof (proof.ts): the confirmation that the peer is off, which permits starting its
+ * resources. A request goes through the phases idle, waiting, attempting, recording (the proof is written to disk) and
+ * confirmed.
+ *
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes. A node's guardian is a
+ * separate process that stops its resources if its daemon dies or hangs. An incarnation is one run of a daemon, and its
+ * generation is the increasing number of that run. The agent host is the separate process that runs resource agents and
+ * outlives the daemon.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -89,7 +96,7 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
   attemptEnded(state, attempt, event.outcome, event.verified, event.detail);
 }
 
-/** Accepts a manual confirmation. `device` is set if a device has verified it. */
+/** Accepts a manual confirmation, whose action is recorded as `word`. `device` is set if a device has verified it. */
 function acceptConfirmation(
   state: NodeState,
   who: string,
@@ -139,6 +146,8 @@ export function fenceRecordWritten(state: NodeState, recordId: number): void {
  * whose guardian is releasing its resources is not fenced: S6 (no fencing without a reason).
  */
 function isPeerGone(state: NodeState): boolean {
+  // A peer that left unmanaged resources running can still be fenced. A stale peer is alive, but one node rejects the
+  // other's generation.
   if (hasLeftResourcesRunning(state) && !isStalePeerAlive(state)) return true;
   if (isGuardianStoppingAll(state) || isStalePeerAlive(state)) return false;
   return stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never');
@@ -192,6 +201,7 @@ function foundOff(state: NodeState, { device, saidUs }: SeenPower): void {
     requestedUs: saidUs,
     confirmedUs: saidUs,
   });
+  // Despite its name, this event stands for any confirmation that needs no attempt.
   step(state, { type: 'operatorConfirmed' });
 }
 
@@ -360,6 +370,7 @@ function logLate(state: NodeState, outcome: FenceOutcome, detail: string): void 
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'fence-late-result', fields } });
 }
 
+/** Postpones the next attempt until the device is free, and remembers in `heldUpUs` when it was due. */
 function holdUp(state: NodeState, untilUs: Microseconds): void {
   const heldUpUs = state.fencing.dueUs;
   wakeAt(state, untilUs);

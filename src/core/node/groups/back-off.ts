@@ -5,6 +5,9 @@
  *
  * Starts and stops are counted separately: the stop that cleans up after a failed start neither waits nor resets the
  * count.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode.
  */
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { arm, disarm } from '../../base/timers.ts';

@@ -5,6 +5,8 @@
  *
  * If an added resource fails to start, it is "left out" and the group keeps running without it. Everything that was to
  * start after it is left out too, because a database that starts without its file system writes to the wrong disk.
+ *
+ * `written` is a resource as the configuration spells it, and identifies it in the list `leftOut`.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';

@@ -13,6 +13,7 @@ export interface UnmanagedGroup extends Unmanaged {
   readonly group: string;
 }
 
+/** The argument of `hb_standby`: all groups, those that haresources assigns to this node, or the peer's. */
 export type StandbyScope = 'all' | 'local' | 'foreign';
 
 /**
@@ -22,5 +23,6 @@ export type StandbyScope = 'all' | 'local' | 'foreign';
 export interface StandbyRequest {
   readonly scope: StandbyScope;
   readonly requestId: number | undefined;
+  /** The names of the groups, if the request is narrowed to some of the scope. */
   readonly only: readonly string[] | undefined;
 }

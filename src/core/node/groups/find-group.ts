@@ -1,6 +1,9 @@
 /**
  * Looks up a group by its key. The rules of the node machine do that for each of possibly hundreds of groups in every
  * step, so the lookup uses a cached index.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode.
  */
 import { byKey } from '../../base/derived.ts';
 import type { NodeState } from '../state.ts';

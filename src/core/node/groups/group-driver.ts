@@ -3,6 +3,11 @@
  * agent host, and their results into events. Both resource managers start and stop groups through this file. Every
  * start operation is built by the ownership gate (`authorizeStart`), which demands evidence that the peer does not run
  * the group.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. The agent host is the separate
+ * process that runs resource agents; its inventory lists what it has started. A manager holds the rules of one mode,
+ * haresources or crm. An offer is a reported state that lets the peer start the group. The event `suspect` marks a
+ * group as possibly running, so that it gets stopped.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -49,6 +54,7 @@ export function startGroup(
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
   group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);
+  // The next keepalive publishes the start. The peer's acknowledgement of that version shows that it knows.
   group.heldAtVersion = unpublished;
   group.confirmedStoppedBy = undefined;
   group.releasedProbeResult = undefined;
@@ -106,7 +112,7 @@ export function sendToGroup(state: NodeState, group: GroupState, event: GroupEve
 
 /**
  * Applies the result of a group's operation in flight, and returns that operation. The result of a superseded operation
- * is ignored.
+ * is ignored. The event `lost` stands for an unknown outcome.
  */
 export function handleGroupResult(state: NodeState, result: OperationResult): Operation | undefined {
   const group = state.groups.find((candidate) => candidate.inFlight?.id === result.id);
@@ -161,6 +167,7 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
     sendToGroup(state, group, { type: 'adopt' });
     for (const { resource, statusSeenRunning } of entries) {
       const watch = group.monitor.watches.find(({ written }) => written === resource.written);
+      // Its status has reported "running" before, so a later "stopped" can be trusted.
       if (watch !== undefined && statusSeenRunning === true) watch.proven = true;
     }
   } else sendToGroup(state, group, { type: 'suspect' });
@@ -191,6 +198,7 @@ function performAction(state: NodeState, group: GroupState, type: string, params
   const key = group.configuration.key;
   switch (type) {
     case 'runStart': {
+      // `filling`: part of a running group is being started, after a reload or a failed monitor.
       if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group)) {
         group.lastFailure = `the group may run on ${state.options.peer}`;
         return sendToGroup(state, group, { type: 'failed' });

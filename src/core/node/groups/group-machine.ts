@@ -1,11 +1,15 @@
 /**
  * The state machine of one resource group on this node. Resources start from left to right and stop from right to left,
- * one at a time. The machine only chooses the next resource: group-driver.ts turns `runStart` into a start through the
- * ownership gate, and `runStop` into a stop. A diagram in docs/diagrams is generated from it, and journals record its
- * state names.
+ * one at a time. The machine only chooses the next resource: group-driver.ts turns `runStart` into a start (which needs
+ * evidence that the peer does not run the group), and `runStop` into a stop. A diagram in docs/diagrams is generated
+ * from it, and journals record its state names.
  *
  * The event `change` stops and starts part of a running group, after a reload or a failed monitor: first all stops from
  * the right, then all starts from the left. Throughout, the group reports itself as `starting`, so it stays held.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. The agent host is the separate
+ * process that runs resource agents and outlives the daemon. A node holds a group that runs or may run there. The
+ * actions are only names here; group-driver.ts performs them.
  */
 import { assign, setup } from 'xstate';
 import type { OwnershipState } from '../ownership/ownership-state.ts';

@@ -2,6 +2,10 @@
  * The state of a resource group on this node, and of a handover of groups, as plain data within `NodeState`. A group is
  * the unit that is started, stopped and owned: a line of haresources, or in crm mode a single primitive, clone instance
  * or Promoted role. The other files of this folder hold the rules that change this state.
+ *
+ * The agent host is the separate process that runs resource agents; its inventory lists what it has started. A report
+ * holds the group states that a node sends in every keepalive. An offer is a reported state that lets the peer start
+ * the group. `OwnershipRecord` adds the fields that decide which node may run the group.
  */
 
 import type { StoredSnapshot } from '../../base/machine.ts';
@@ -45,6 +49,7 @@ export interface Probe {
    * meanwhile.
    */
   readonly wasUnmanaged?: true;
+  /** When the running resources are probed again, while the decision waits. */
   nextProbeUs: Microseconds;
 }
 
@@ -84,6 +89,7 @@ export interface GroupState extends OwnershipRecord {
   stoppedDependents?: readonly string[] | undefined;
   /** The resources that the current change stops and does not start again. */
   beingRemoved: readonly ResourceConfiguration[];
+  /** The state of the group's state machine (group-machine.ts). */
   snapshot: StoredSnapshot<GroupContext>;
   /** The only start, stop or migration of this group whose result counts. */
   inFlight: Operation | undefined;
@@ -92,6 +98,7 @@ export interface GroupState extends OwnershipRecord {
   /** The time at which the current start was decided. `startedUs` is the time at which the last one completed. */
   decidedUs: Microseconds;
   startedUs: Microseconds;
+  /** The last failed operation as text, for the status and the log. */
   lastFailure: string | undefined;
   /** The delays of retries (back-off.ts). */
   backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
@@ -124,6 +131,7 @@ export interface GroupState extends OwnershipRecord {
  * (haresources/handover-machine.ts).
  */
 export interface Handover {
+  /** The cause on the giving node, where `carrier` is a lost link signal. On the taking node it is `peer`. */
   readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'peer';
   readonly scope: StandbyScope;
   readonly keys: readonly string[];
@@ -201,8 +209,8 @@ export const isListSettled = ({ isPending, configuration, wanted }: GroupState):
   !isPending && configuration.resources === wanted?.resources;
 
 /**
- * Sets whether the group may run on both nodes. If that ends, the peer may be starting it just now, so it must
- * acknowledge the change like a withdrawn offer.
+ * Sets whether the group may run on both nodes. `unpublished` stands for the version of the next report. If that ends,
+ * the peer may be starting it just now, so it must acknowledge the change like a withdrawn offer.
  */
 export function changeSharing(group: GroupState, isShared: boolean): void {
   if (group.isShared && !isShared) group.withdrawnAtVersion = unpublished;

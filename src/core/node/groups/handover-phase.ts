@@ -12,6 +12,7 @@ export const isHandingOver = (state: NodeState): boolean => state.handoverPhase.
 /** Returns whether this node has agreed to give the group to the peer, which is waiting for it. */
 export function isGivingAway(state: NodeState, group: GroupState): boolean {
   const phase = state.handoverPhase.value;
+  // `releasing`: the groups are being stopped here. `handing`: the peer is starting them.
   const giving = phase === 'releasing' || phase === 'handing';
   return giving && isInHandover(state, group.key);
 }

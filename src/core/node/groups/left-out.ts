@@ -3,6 +3,9 @@
  * start, and resources after it that were running are now down (change.ts). The peer may have what is missing here,
  * such as a file system or a script, so the group is offered once. If it fails there too, it returns here as it was:
  * the working part runs, and an alarm names the rest.
+ *
+ * An offer is a reported state that lets the peer start the group. A report holds the group states that a node sends in
+ * every keepalive; the peer's is `fresh` if it was written for the current run of this daemon.
  */
 
 import { peerStatementOf } from '../ownership/facts.ts';

@@ -2,6 +2,11 @@
  * At boot, reconciles the configured groups with the agent host's inventory, which lists what an earlier daemon left
  * running. The configuration may have changed in between. The rules for reloads (reconfigure.ts) then bring each group
  * to its configured form.
+ *
+ * The agent host is the separate process that runs resource agents; its inventory lists what it has started. A group is
+ * a line of haresources, or one resource or Promoted role in crm mode. A group's `wanted` is its latest configuration,
+ * and is `undefined` once it has been removed. `written` is a resource as the configuration spells it. A resource of
+ * the kind `call` is a crm resource.
  */
 
 import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
@@ -53,8 +58,8 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
 }
 
 /**
- * Makes a group pending if one of its resources still runs in another group that is to lose it. As after a reload, it
- * is neither probed nor started before that group has released the resource.
+ * Makes a group pending (none of its resources may be used yet) if one of its resources still runs in another group
+ * that is to lose it. As after a reload, it is neither probed nor started before that group has released the resource.
  */
 function waitForFormerGroup(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   if (group.wanted === undefined || inventory.some((entry) => entry.group === group.key)) return;
@@ -68,6 +73,7 @@ function waitForFormerGroup(state: NodeState, group: GroupState, inventory: read
 
 function narrowToRunningPart(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
+  // `found` marks a resource that a probe found running, and whose fate was not decided.
   const isInDoubt = entries.some((entry) => entry.state !== 'running' || entry.found);
   // An unmanaged resource keeps the parameters that it was started with, whatever the configuration says now.
   if (entries.length === 0 || (isInDoubt && !wasLeftRunning(state, group, entries))) return;

@@ -3,6 +3,10 @@
  * `maintenance=true` or `is-managed=false`. By S21 (unmanaged means untouched), such a resource keeps running when its
  * daemon stops, crashes or stalls. So the peer must not conclude from any of these that it has stopped
  * (ownership/unmanaged-at-peer.ts).
+ *
+ * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. A stall means that the
+ * daemon did not run for longer than the deadtime. The gate is the check that every start passes; it demands evidence
+ * that the peer does not run the group.
  */
 
 import type { InventoryEntry } from '../agents.ts';

@@ -1,6 +1,11 @@
 /**
  * Schedules the recurring status checks (monitor operations) of running resources: each one when it is due, and only a
  * few at a time. monitor.ts calls this in every round of the rules, and acts on the results.
+ *
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes. The node machine is the
+ * daemon's pure state machine, which takes events and returns effects. The agent host is the separate process that runs
+ * resource agents and outlives the daemon. A `Watch` holds the schedule and the last result of one resource. It is
+ * `proven` once its "stopped" can be trusted.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
@@ -24,7 +29,7 @@ export function runDueChecks(state: NodeState): void {
 
 /**
  * Returns whether the result only repeats that a resource runs well, and no rule waits for it. The node machine then
- * need not run its rules (at-rest.ts).
+ * need not run its rules (../idle.ts).
  */
 export function isRepeatedSuccess(state: NodeState, result: OperationResult): boolean {
   if (result.outcome !== 'running' || isDegraded(result)) return false;

@@ -2,6 +2,8 @@
  * The monitoring state of a group, as plain data within `NodeState`. A `Monitor` belongs to a group, and has one
  * `Watch` for each resource with the schedule and last result of its status checks. monitor-schedule.ts issues the
  * checks, and monitor.ts acts on the results.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
@@ -21,6 +23,7 @@ export interface Watch {
   check: Operation | undefined;
   /** The time of the next check, or `undefined` if none is scheduled. */
   dueUs: Microseconds | undefined;
+  /** When the last check began. */
   checkedUs: Microseconds;
   lastResult: WatchState | undefined;
   lastResultUs: Microseconds;

@@ -7,13 +7,18 @@
  *
  * - Only a clear result counts. A lost or meaningless result is not a failure, and in haresources mode neither is a
  *   timeout.
- * - The first result after a start is never acted on, because a service may need time. A script whose status has never
+ * - A "stopped" or failed first result after a start is only rechecked, as a service may need time. A script whose
+ * status has never
  *   reported "running" is unreliable: that is shown and logged once, and its "stopped" is ignored.
  * - An address that was removed from its device is restored, and nothing else is touched.
  * - Before a restart, the resources to the left are checked again, and the restart begins with the leftmost one that is
  *   down. The same check precedes a start that a reload adds.
  * - A restart in place keeps the group held, so the peer cannot start it (`evidenceForPart` in ownership/gate.ts).
  * - A group under `pairbeat unmanage` is neither checked nor restarted.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
+ * mode, haresources or crm. The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * A `Watch` holds the schedule and the last result of one resource. It is `proven` once its "stopped" can be trusted.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -156,6 +161,7 @@ function updateMonitoring(state: NodeState, group: GroupState): void {
 function beginWatching(state: NodeState, group: GroupState): void {
   const { monitor } = group;
   syncWatches(monitor, group.configuration.resources);
+  // A group without a reason for its start (`evidence`) was taken over from the previous daemon, and not just started.
   const adopted = group.evidence === undefined;
   const from = monitor.restartedFrom ?? 0;
   if (monitor.restartedFrom === undefined) clearMonitorFailures(state, group);
@@ -218,6 +224,8 @@ function applyCheckResult(
   const pauseUs = isFirstResult ? staggeredDelayUs(group, index, intervalMs) : intervalMs * usPerMs;
   watch.dueUs = intervalMs > 0 ? Math.max(state.nowUs, watch.checkedUs + pauseUs) : undefined;
   const fields = fieldsOf(group, index, result);
+  // In crm mode the Promoted role is a group of its own. If the instance runs but is no longer promoted, the role has
+  // failed. That is read from the exit code, so even a first result counts.
   const role = checkRoleFromExitCode(state, group, result.exitCode);
   if (role !== undefined)
     manager.handleMonitorFailure(state, role, 0, { ...fields, group: role.key, said: 'not-running' });
@@ -226,6 +234,7 @@ function applyCheckResult(
     noteDegraded(state, watch, check?.intervalMs ?? 0, result, fields);
     return noteRunning(state, watch, previousResult, fields);
   }
+  // `isMissing`: the kernel reports the address as gone, which confirms a "stopped" even from an unproven script.
   if (lastResult === 'unknown') {
     if (previousResult !== 'unknown') log(state, 'warning', 'status-unknown', fields);
   } else if (!watch.proven && !isMissing(state, group, index)) {
@@ -326,10 +335,11 @@ function restartFrom(state: NodeState, group: GroupState, index: number): void {
   const starts = isMissing(state, group, index)
     ? [index]
     : group.configuration.resources.map((_, at) => at).slice(index);
+  // No start is `optional`: if one fails, the whole group has failed.
   changeGroup(state, group, { stops: starts.toReversed(), starts, optional: [] });
 }
 
-/** Stops the group and leaves it to the peer. It ends in the state `startFailed`, which counts as an offer. */
+/** Stops the group and leaves it to the peer. It ends in the state `startFailed`, which lets the peer start it. */
 function giveUp(state: NodeState, group: GroupState): void {
   group.lastFailure = group.monitor.lastFailed;
   endAlarm(state, 'monitor-nobody-else', group.configuration.key);
@@ -361,6 +371,7 @@ function updateRunsNowhereAlarm(state: NodeState, group: GroupState): void {
 
 type Fields = Readonly<Record<string, string | number>>;
 
+/** Returns the fields of a log message about a check. `said` is the outcome. */
 function fieldsOf(group: GroupState, index: number, result: OperationResult): Fields {
   const resource = group.configuration.resources[index]!.written;
   return {

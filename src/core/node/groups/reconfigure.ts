@@ -13,6 +13,11 @@
  *
  * So nothing runs twice while only one node has reloaded, and everything that both configurations agree on runs once
  * both have. The managers decide where whole groups start.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
+ * mode, haresources or crm. A report holds the group states that a node sends in every keepalive. An offer is a
+ * reported state that lets the peer start the group. A node holds a group that runs or may run there. The daemon
+ * settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';
@@ -81,6 +86,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
   }
   changePingNodes(state, settings.reach);
   ownConfigurationChanged(state);
+  // A node that is still in its initial wait for the peer takes the new initdead.
   if (stageOf(state) === 'joining' && state.waitMs === before.initdeadMs) {
     state.waitMs = settings.initdeadMs;
     arm(state.timers, 'wait', waitsUntilUs(state));
@@ -322,6 +328,7 @@ function listsDifferFromPeer({ peer, published }: NodeState): boolean {
   return peer.presence === 'up' && peer.report?.lists !== undefined && peer.report.lists !== published.listsDigest;
 }
 
+/** Raises an alarm while a configured resource cannot become active because the peer has it in another group. */
 function updateElsewhereAlarm(state: NodeState, group: GroupState, resource: ResourceConfiguration): void {
   const subject = `${group.configuration.key} ${resource.written}`;
   const otherGroup = isActiveAndHeld(group, resource) ? undefined : otherGroupAtPeer(state, group, resource);

@@ -1,6 +1,9 @@
 /**
  * Applies changed parameters to a running resource in crm mode. The agent is first asked to reload them
  * (`reload-agent`). If it cannot, the resource is reported as outdated, and the scheduler decides when to restart it.
+ *
+ * In crm mode, a group is one resource or Promoted role. A resource of the kind `call` is a crm resource. A group's
+ * `wanted` is its latest configuration, and is `undefined` once it has been removed.
  */
 import type { GroupConfiguration } from '../../config/configuration.ts';
 import type { OperationResult } from '../agents.ts';

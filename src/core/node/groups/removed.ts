@@ -2,6 +2,11 @@
  * Stops the groups that are no longer configured, which needs no permission from the peer. reconfigure.ts calls this in
  * every round of the rules. A group that only changes its name is not stopped (renaming/). In crm mode, removed
  * resources stop in the order of the last configuration that named them, across both nodes.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A group's `wanted` is its latest
+ * configuration, and is `undefined` once it has been removed. The daemon settles after each event: it applies its rules
+ * in rounds until nothing changes. The agent host is the separate process that runs resource agents and outlives the
+ * daemon.
  */
 
 import type { StopOrderTable } from '../../config/resources/stop-order.ts';
@@ -16,6 +21,7 @@ import { waitingAmong } from './stop-order.ts';
 export function settleRemoved(state: NodeState): void {
   if (state.groups.every(({ wanted }) => wanted !== undefined)) return;
   applyRenames(state);
+  // Maintenance mode and the cluster option `stop-orphan-resources=false` leave removed resources running.
   if (state.options.crm?.keepsRemoved === true) return;
   const removed = state.groups.filter((group) => {
     if (group.wanted !== undefined) return false;

@@ -2,6 +2,9 @@
  * Probes unmanaged resources again in crm mode, because the administrator may have stopped, started or moved them
  * manually. While a probe is open the resource is `unknown`, which counts as held. probe.ts decides what follows, and
  * calls no agent action except the probe.
+ *
+ * In crm mode, a group is one resource or Promoted role. A node holds a group that runs or may run there. The gate is
+ * the check that every start passes; it demands evidence that the peer does not run the group.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
@@ -11,6 +14,7 @@ import { isUnmanaged } from './maintenance.ts';
 import { checkAllNow } from './monitor.ts';
 import { startProbe } from './probe.ts';
 
+/** Probes a running or stopped group. `proven` tells the probe whether the agent's "stopped" can be trusted. */
 export function reprobe(state: NodeState, group: GroupState): void {
   const { ownership, configuration, monitor } = group;
   if (group.probe !== undefined || (ownership !== 'running' && ownership !== 'stopped')) return;
@@ -38,7 +42,10 @@ export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration |
   }
 }
 
-/** Probes a running unmanaged resource that the peer has found too, since it may have been moved there manually. */
+/**
+ * Probes a running unmanaged resource that the peer's probe has found running too (its result is `address` or
+ * `service`), since it may have been moved there manually.
+ */
 export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
   const theirs = peerStatementOf(state, group);

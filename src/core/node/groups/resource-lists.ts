@@ -4,6 +4,9 @@
  * resource is not active yet, it carries the lists too, with each resource as a short ID.
  *
  * A list distinguishes active resources from reserved ones, which are configured but not active yet (reservations.ts).
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
+ * a node sends in every keepalive.
  */
 
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
@@ -40,8 +43,8 @@ const textOfCall = (resource: ResourceConfiguration): string =>
   JSON.stringify(resource.kind === 'call' ? argumentsWithoutName(resource) : resource.args);
 
 /**
- * Returns the arguments of a crm resource without the part that depends on its name, so that a renamed resource keeps
- * its ID.
+ * Returns the arguments of a crm resource (kind `call`) without the part that depends on its name, which follows the
+ * dot in the first argument. So a renamed resource keeps its ID.
  */
 const argumentsWithoutName = ({ args: [call = '', ...others] }: ResourceConfiguration): string[] => [
   call.replace(/\..*$/, ''),
@@ -95,6 +98,7 @@ export const firstPlaceAtPeer = (state: NodeState, key: string, id: string): Pla
 
 const nowhere: readonly Place[] = [];
 
+/** A group of the peer that contains a given resource. */
 interface Place {
   readonly key: string;
   readonly reserved: boolean;

@@ -1,8 +1,11 @@
 /**
  * Links an instance of a promotable clone to its Promoted role. The role is a group of its own, whose `roleOf` names
- * the instance: starting it promotes, and stopping it demotes. So the role has its own ownership state, offers and
- * evidence, and the ownership gate ensures that only one node has it. The rules here ensure that a role starts only
- * while its instance runs, and stops before the instance does.
+ * the instance: starting it promotes, and stopping it demotes. So the role has its own ownership state, and the
+ * ownership gate ensures that only one node has it. The rules here ensure that a role starts only while its instance
+ * runs, and stops before the instance does.
+ *
+ * The gate is the check that every start passes; it demands evidence that the peer does not run the group. A node holds
+ * a group that runs or may run there. The event `suspect` marks a group as possibly running, so that it gets stopped.
  */
 
 import { isHeld } from '../ownership/ownership-state.ts';

@@ -10,6 +10,12 @@
  *
  * If we receive the peer but it does not receive us (a one-way link), we yield after a grace period whoever was first,
  * because only we can end the split brain.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
+ * a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this daemon. A node
+ * holds a group that runs or may run there. The event `suspect` marks a group as possibly running, so that it gets
+ * stopped. A dispute is a split brain over one group, and a statement is what a report says about one group.
+ * `freezeReach` fixes this node's count of ping nodes during a dispute, so that both nodes compare the same numbers.
  */
 
 import { compareText, usPerMs } from '../../base/types.ts';
@@ -166,6 +172,7 @@ function beginDispute(state: NodeState, group: GroupState): void {
     message: { code: 'split-found', fields: { group: key, peer: state.options.peer } },
   });
   if (!group.takenUnfenced) announceAddresses(state, [group]);
+  // Duplicate addresses corrupt no data, so only other groups are recorded for the administrator to acknowledge.
   if (group.configuration.resources.every(isAddress)) return;
   const before = state.split;
   const groups = before === undefined ? [key] : [...new Set([...before.groups, key])];

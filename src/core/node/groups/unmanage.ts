@@ -6,6 +6,10 @@
  * The flag ends when the group no longer runs here, for example because this node died, stopped, stalled or yielded.
  * The peer may then start the group as usual, so no start has to check the flag. docs/configure/resource-monitoring.md
  * has the details.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A stall means that the daemon did not
+ * run for longer than the deadtime. The daemon settles after each event: it applies its rules in rounds until nothing
+ * changes.
  */
 
 import type { Problem } from '../../base/result.ts';

@@ -2,6 +2,11 @@
  * Haresources mode: moves a group whose address clients cannot reach. If its device has had no carrier for two seconds,
  * and the peer has reported for as long that it could serve the group, this node hands it over. The peer never takes it
  * on its own, so a mistake on one side moves nothing. failback.ts decides when it returns.
+ *
+ * The carrier is the link signal of a network device. The daemon settles after each event: it applies its rules in
+ * rounds until nothing changes. A report holds the group states that a node sends in every keepalive; the peer's is
+ * `fresh` if it was written for the current run of this daemon. In a report, `served` says whether clients could reach
+ * a group's address on the sender.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
@@ -39,13 +44,18 @@ function noteTimes(state: NodeState): void {
   const { lostSinceUs, servedThereSinceUs } = state.carrier;
   const isHeard = isReady(state);
   for (const group of state.groups) {
-    note(lostSinceUs, keyOf(group), servedHere(state, group) === false, state.nowUs);
-    note(servedThereSinceUs, keyOf(group), isHeard && peerStatementOf(state, group)?.served === true, state.nowUs);
+    trackSince(lostSinceUs, keyOf(group), servedHere(state, group) === false, state.nowUs);
+    trackSince(
+      servedThereSinceUs,
+      keyOf(group),
+      isHeard && peerStatementOf(state, group)?.served === true,
+      state.nowUs,
+    );
   }
 }
 
-function note(since: Map<string, Microseconds>, key: string, isSo: boolean, nowUs: Microseconds): void {
-  if (!isSo) since.delete(key);
+function trackSince(since: Map<string, Microseconds>, key: string, isTrue: boolean, nowUs: Microseconds): void {
+  if (!isTrue) since.delete(key);
   else if (!since.has(key)) since.set(key, nowUs);
 }
 

@@ -2,6 +2,9 @@
  * Decides whether auto_failback may return groups to the peer now. handover.ts asks before it starts a failback. Groups
  * that moved here because the peer lost its ping nodes or its carrier return only after the peer's connectivity has
  * been good for a while, so that they do not move back and forth.
+ *
+ * The carrier is the link signal of a network device. `served` says whether clients could reach a group's address on
+ * the peer. `fetched` is set while groups are here because of the peer's connectivity.
  */
 
 import { setOf } from '../../base/derived.ts';

@@ -3,8 +3,8 @@
  * it, and docs/diagrams/handover.md is generated from it.
  *
  * The giver sends `me`, the taker replies `other`, the giver stops the groups and sends `done`, and the taker starts
- * them and sends `done`. Between Pairbeat nodes, the offer in the report permits the start; the handshake ensures that
- * nothing stops before the taker has agreed.
+ * them and sends `done`. Between Pairbeat nodes, the group state `offered` in the giver's keepalives permits the start;
+ * the handshake ensures that nothing stops before the taker has agreed.
  */
 import { setup } from 'xstate';
 

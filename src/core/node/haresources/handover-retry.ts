@@ -1,7 +1,7 @@
 /**
  * Repeats a handover request that the peer has not answered, for handover.ts. A Heartbeat 3 peer never refuses a
- * request. It ignores one that arrives while it is busy with another handover, or while it waits for a `done` that a
- * previous daemon of this node never sent.
+ * request. It ignores one that arrives while it is busy with another handover, or while it waits for a `done` (the
+ * giver's "I have stopped the groups") that a previous daemon of this node never sent.
  */
 
 import { pauseAfterWaiting } from '../../base/back-off.ts';

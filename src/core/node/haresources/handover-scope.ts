@@ -29,7 +29,7 @@ export function askedGroups(message: Message): readonly string[] | undefined {
 
 /**
  * Returns why the handover cannot be narrowed to these groups: one does not exist, or the peer runs Heartbeat 3, which
- * hands over only whole classes.
+ * hands over only whole scopes.
  */
 export function cannotNarrow(
   state: NodeState,

@@ -5,6 +5,12 @@
  *
  * A Pairbeat peer starts a group when the report shows it as offered, so a lost `done` does no harm. For a Heartbeat 3
  * peer, `done` is the permission (heartbeat3/handover.ts).
+ *
+ * A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the
+ * current run of this daemon. An offer is a reported state that lets the peer start the group. The daemon settles after
+ * each event: it applies its rules in rounds until nothing changes. The giver sends `me`, and the taker replies
+ * `other`, or `no` to refuse. The giver stops the groups (phase `releasing`) and sends `done` (phase `handing`). The
+ * taker starts them (phase `taking`) and sends `done` too.
  */
 
 import { advance } from '../../base/machine.ts';
@@ -133,6 +139,7 @@ export function settleFailback(state: NodeState): void {
   state.reach.fetched = false;
   state.carrier.fetched = false;
   if (!state.options.autoFailback) return;
+  // Heartbeat 3 expects its own set of groups back even if that set is empty.
   const empty = isHeartbeat3Peer(state) && holdsEmptyClass(state, 'theirs');
   if (givableGroups(state, 'foreign').length > 0 || empty) askStandby(state, 'foreign', 'failback', undefined);
 }
@@ -176,6 +183,7 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
 function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[]): void {
   const scope = scopeOf(event);
   const keys = isHeartbeat3Peer(state) ? groupsToTake(state, scope).map((group) => group.configuration.key) : named;
+  // `pbto` names the run of this daemon that the request was sent to. A request to an earlier one is refused.
   const fresh = isHeartbeat3Peer(state)
     ? canTake(state, scope)
     : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
@@ -185,8 +193,8 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
   const postponed = crossing && fresh && keys.length === 0 && isHeartbeat3Peer(state) ? takeRequest(state) : undefined;
   if (crossing) finish(state, { type: 'refused' }, { code: 'peer-asked-first', fields: { peer: state.options.peer } });
   if (state.handoverPhase.value === 'asking' || state.handoverPhase.value === 'releasing') return;
-  const something = keys.length > 0 || isHeartbeat3Peer(state);
-  const willing = fresh && stageOf(state) === 'member' && state.hostReady && something;
+  const hasWork = keys.length > 0 || isHeartbeat3Peer(state);
+  const willing = fresh && stageOf(state) === 'member' && state.hostReady && hasWork;
   if (willing && state.handoverPhase.value === 'idle') {
     state.handover = { reason: 'peer', scope, keys, requestId: undefined, startedUs: state.nowUs, moving: false };
     step(state, { type: 'asked' });

@@ -5,6 +5,10 @@
  * A Pairbeat peer reads the report instead, but a Heartbeat 3 peer has nothing else. For it, a class that is being
  * handed over is no longer claimed. A class whose start failed is still claimed, because it is this node's to hand
  * over.
+ *
+ * A report holds the group states that a node sends in every keepalive. In the code, `ours` is the class `local` and
+ * `theirs` is `foreign`. `handed` are the classes that this node has given to the peer, and that the peer has not
+ * claimed yet.
  */
 
 import type { StandbyScope } from '../groups/command-types.ts';
@@ -24,7 +28,7 @@ export interface HeldClasses {
 
 /**
  * Returns `undefined` if nothing may be claimed: before `starting` has been exchanged with a Heartbeat 3 peer, or with
- * legacy failback.
+ * `auto_failback legacy`, which has no claims.
  */
 export function heldClassesOf(state: NodeState): HeldClasses | undefined {
   const stage = stageOf(state);

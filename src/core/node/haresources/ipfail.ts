@@ -2,6 +2,8 @@
  * The built-in replacement of Heartbeat's ipfail, for haresources mode. A node that reaches fewer ping nodes than its
  * peer hands all its groups to the peer. A ping node counts as dead only after deadping, and the difference must then
  * last for two keepalives, so that a lost reply moves nothing. failback.ts decides when the groups return.
+ *
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
@@ -44,6 +46,8 @@ function compare(state: NodeState): void {
   const ours = livePingNodes(reach.nodes);
   // A node that has just begun to ping does not know its count yet.
   const known = reach.nodes.every((node) => !node.options.listed || node.status !== 'init');
+  // `less`: this node reaches fewer than the peer. `even`: the peer reaches at least as many, which failback.ts waits
+  // for.
   const less = theirs !== undefined && known && ours < theirs;
   const even = theirs !== undefined && theirs >= ours;
   reach.lessSinceUs = less ? (reach.lessSinceUs ?? state.nowUs) : undefined;

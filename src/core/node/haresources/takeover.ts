@@ -64,16 +64,17 @@ export function askTakeover(
     replyToCommand(state, requestId, narrow);
     return;
   }
-  const there = groupsInScope(state, scope, only).filter(
+  const runningAtPeer = groupsInScope(state, scope, only).filter(
     (group) => peerStatementOf(state, group)?.ownership === 'running',
   );
-  const wanted = there.filter((group) => peerStatementOf(state, group)?.unmanaged !== true);
-  const code = refusalOfTakeover(state, there.length, wanted.length);
+  const wanted = runningAtPeer.filter((group) => peerStatementOf(state, group)?.unmanaged !== true);
+  const code = refusalOfTakeover(state, runningAtPeer.length, wanted.length);
   if (code !== undefined) {
     replyToCommand(state, requestId, { code, fields });
     return;
   }
   const keys = wanted.map((group) => group.configuration.key);
+  // `rsc_hold` is Heartbeat's field for the scope. `pbask` narrows it to named groups, for a Pairbeat peer.
   const named = { rsc_hold: scope, ...(only === undefined ? {} : { pbask: keys.join(' ') }) };
   const again = { question: messageOf('hb_takeover', named), atUs: state.nowUs, untilUs: state.nowUs + askedForUs };
   state.pendingTakeover = { requestId, keys, limitUs: state.nowUs + takeoverLimitUs, again };

@@ -1,7 +1,8 @@
 /**
  * Finds the lines in which the two nodes' configuration files differ, for the log and the status. When the digests in
- * the keepalives differ, each node fetches the peer's normalized lines in parts (`pbask`, `pbmeaning`) and compares
- * them with its own. No decision depends on the result: the ownership gate handles groups that only one node has.
+ * the keepalives differ, each node fetches the peer's normalized lines in parts (request `pbask`, reply `pbmeaning`)
+ * and compares them with its own. No decision depends on the result: a group that only one node has is not started
+ * while the other is up.
  *
  * The receiver drives the transfer, and both sides are bounded. So a faulty peer can neither make this node store more
  * than one configuration nor exceed a fixed rate of replies.
@@ -15,7 +16,7 @@ import type { NodeState } from '../state.ts';
 import type { ConfigurationDifference, ConfigurationExchange } from './exchange-state.ts';
 import { createConfigurationExchange } from './exchange-state.ts';
 
-/** The entry in `pbcaps` of a node that answers `pbask`. */
+/** The entry in `pbcaps`, the keepalive's list of capabilities, of a node that answers `pbask`. */
 export const configurationCapability = 'configuration';
 
 export const digestDigits = 16;

@@ -19,6 +19,7 @@ export interface ConfigurationExchange {
   isOpen: boolean;
   /** The parts received so far, in order. */
   received: string[];
+  /** The number of transfers begun so far. After the first few, they are repeated less often. */
   asked: number;
   nextAskUs: Microseconds;
   /** The peer's lines, once all parts have arrived. */

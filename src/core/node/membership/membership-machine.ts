@@ -2,11 +2,14 @@
  * The state machine of this node's membership in the cluster: joining, member, paused (after a stall), leaving and
  * left. Groups may be started only in the `member` state. stage.ts and leave.ts send its events, and
  * docs/diagrams/node.md is generated from it.
+ *
+ * A stall means that the daemon did not run for longer than the deadtime. A generation is the increasing number of one
+ * run of a daemon.
  */
 import { setup } from 'xstate';
 
 export type MembershipEvent =
-  /** A fresh report of the peer has arrived, or the wait for the peer is over. */
+  /** The peer has sent its current resource states, or the wait for the peer is over. */
   | { readonly type: 'joined' }
   /** This node has sent no keepalive for longer than its deadtime. */
   | { readonly type: 'paused' }

@@ -2,6 +2,14 @@
  * Turns the transport's events and the peer's messages into the peer's presence (never seen, up, silent or left),
  * stores the peer's ownership reports, and decides when this node becomes a member. step.ts and peer-messages.ts call
  * it. Silence is never proof that the peer is off: the ownership gate decides what may be started.
+ *
+ * A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the
+ * current run of this daemon. An incarnation is one run of a daemon, and its generation is the increasing number of
+ * that run. A stall means that the daemon did not run for longer than the deadtime. The gate is the check that every
+ * start passes; it demands evidence that the peer does not run the group. A node's guardian is a separate process that
+ * stops its resources if its daemon dies or hangs. The detour is a route to the peer's other addresses, used when the
+ * heartbeat links fail. `linkViewVersion` counts the transport's changes in the peer's liveness, so that an outdated
+ * event can be ignored.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -181,6 +189,7 @@ function readStatus(state: NodeState, event: EventOf<'message'>): void {
   if (status !== undefined) peer.status = status;
   const deadtime = Number.parseInt(textOf(event.message, 'dt') ?? '', 16);
   if (deadtime > 0) peer.deadtimeMs = deadtime;
+  // Only Pairbeat sends `pbver`. `pbdig` is the digest of its configuration, and `pbsees` how it sees this node.
   const isHeartbeat = textOf(event.message, 'pbver') === undefined;
   readProduct(state, isHeartbeat ? 'heartbeat' : 'pairbeat');
   peer.configurationDigest = textOf(event.message, 'pbdig') ?? (isHeartbeat ? undefined : peer.configurationDigest);
@@ -242,6 +251,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const report = decodeReport(event.message);
   if (report === undefined) return;
   if (peer.latestReport === undefined || report.version >= peer.latestReport.version) peer.latestReport = report;
+  // `pbto` is the generation of this node that the peer addresses.
   const knowsUs = Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
   const last = peer.report;
   if (last !== undefined && report.version < last.version) return;
@@ -255,6 +265,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const ranBefore = last?.groups === report.groups ? [] : state.groups.filter((group) => runsAtPeer(state, group));
   if (last?.groups !== report.groups) noteUnmanagedIn(state, report);
   peer.report = report;
+  // A group that has just run has waiting clients, so its next start skips the check for a duplicate address.
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;
   for (const group of state.groups) {
     group.stopFailedAtPeer = peerStatementOf(state, group)?.ownership === 'stopFailed';

@@ -5,12 +5,17 @@
  * Only time in which both daemons were running is evidence of a one-way link. A daemon that resumes after a stall sends
  * a keepalive before it reads its sockets, and the peer receives nothing while this node stalls. Both cases appear here
  * as a gap between two keepalives.
+ *
+ * A stall means that the daemon did not run for longer than the deadtime.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
 
-/** Called with the `pbsees` field of every status of the peer. */
+/**
+ * Called with the `pbsees` field of every status of the peer, which says how the peer sees this node. `dead` and `init`
+ * (never heard) mean that it receives nothing.
+ */
 export function readPeerVisibility(state: NodeState, sees: string | undefined): void {
   const { peer, nowUs } = state;
   if (sees !== 'dead' && sees !== 'init') {

@@ -1,6 +1,8 @@
 /**
  * Advances this node's membership state (membership-machine.ts), and starts the wait for the peer that follows a boot
  * or a rejoin. The handlers of boot, stall and membership events call these functions.
+ *
+ * A stall means that the daemon did not run for longer than the deadtime.
  */
 
 import { advance } from '../../base/machine.ts';

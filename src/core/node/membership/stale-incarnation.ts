@@ -3,6 +3,10 @@
  * rejects its messages but must not treat it as dead, because it may run resources. This file has the node machine's
  * part on both sides: alarms, blocking takeovers, and adopting the newer generation that the peer proposes.
  * transport/liveness/stale-incarnation.ts detects the situation.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The node machine is
+ * the daemon's pure state machine, which takes events and returns effects. A stall means that the daemon did not run
+ * for longer than the deadtime. The proposal is called an invitation.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -91,6 +95,7 @@ export function renewed(state: NodeState, generation: number): void {
   state.peer.presence = 'never';
   // The node has stalled in the meantime. That is handled first, and leads to yet another incarnation.
   if (state.rejoinDue) return;
+  // The membership machine returns to `joining` only by way of `paused`.
   sendToMembership(state, { type: 'paused' });
   sendToMembership(state, { type: 'rejoined' });
   waitForPeer(state, 2 * state.options.deadtimeMs);

@@ -9,6 +9,9 @@
  *   pbcre   a request to be fenced
  *
  * notification-fields.ts adds the fields for clone notifications.
+ *
+ * A report holds the group states that a node sends in every keepalive. The coordinator is the node that runs the
+ * scheduler's plan (Pacemaker's DC).
  */
 
 import { nodeName } from '../../base/types.ts';
@@ -99,6 +102,10 @@ function textOfReport(report: CrmReport): string {
   return text;
 }
 
+/**
+ * Returns a failure as `RESOURCE/TASK/INTERVAL/EXIT/COUNT/FLAG`. The flag is `!` until the resource has recovered, then
+ * `.`.
+ */
 export function failureText({
   resource,
   task,

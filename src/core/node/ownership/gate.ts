@@ -1,7 +1,7 @@
 /**
  * The ownership gate, which keeps a resource from running on both nodes. Every start passes `authorizeStart`, which
  * demands evidence that the peer does not run the resource (S2, evidence). The evidence is derived here from current
- * facts (facts.ts), whatever a manager has planned. docs/internals/safety.md has the full argument.
+ * facts (facts.ts), whatever the scheduler or a handover wants. docs/internals/safety.md has the full argument.
  *
  * While the peer is in contact, the evidence depends on three rules:
  * 1. The owner of a group may start it if the peer's report does not hold it. The other node may start it only if the
@@ -12,6 +12,12 @@
  *
  * A group that may run on both nodes, such as a clone instance, needs none of this while both nodes have the same
  * configuration. If a new configuration ends the sharing, rule 3 covers that like a withdrawn offer.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
+ * a node sends in every keepalive. An offer is a reported state that lets the peer start the group. A node holds a
+ * group that runs or may run there. A node's guardian is a separate process that stops its resources if its daemon dies
+ * or hangs. An incarnation is one run of a daemon, and its generation is the increasing number of that run. A stall
+ * means that the daemon did not run for longer than the deadtime.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -26,10 +32,17 @@ import { encodeOwnership } from './state-letters.ts';
 
 /** The facts from which the gate decides on one group. `factsFor` (facts.ts) collects them. */
 export interface OwnershipFacts {
+  /**
+   * Whether this node may start anything: it is a member, can run agents, and has not promised the group to the peer.
+   */
   readonly mayAct: boolean;
   readonly ownState: OwnershipState;
   /** The version of our report that withdrew the last offer of the group, or 0 if there was none. */
   readonly withdrawnAtVersion: number;
+  /**
+   * The group's owner according to this node: the node that haresources names, or in crm mode the one that runs the
+   * plan.
+   */
   readonly ownerByUs: NodeName;
   readonly self: NodeName;
   /** If the group may run on both nodes, the digest of our configuration that says so. */
@@ -47,6 +60,7 @@ export interface PeerFacts {
   readonly generation: number;
   readonly fresh: boolean;
   readonly reportVersion: number;
+  /** The highest version of our report that the peer has acknowledged. */
   readonly ack: number;
   /** The configuration digest that the peer last reported to this incarnation. */
   readonly configuration?: string | undefined;
@@ -58,15 +72,21 @@ export interface PeerFacts {
   readonly mayRunUnmanaged?: boolean;
   /** What the guardian of the peer's dead daemon has reported about the group, if that is still valid. */
   readonly guardian: GuardianVerdict;
+  /** The random ID by which the guardian names that daemon's incarnation. It is only recorded in the evidence. */
   readonly guardianIncarnation: string;
-  /** Whether the peer is known to be alive although one node rejects the other's generation as outdated. */
+  /**
+   * Whether the peer is known to be alive although one node rejects the other's generation as outdated, for example
+   * after a restore from backup.
+   */
   readonly isStalePeerAlive?: boolean;
   readonly silentSinceUs: Microseconds;
   readonly deadtimeMs: number;
+  /** The transport's count of changes in the peer's liveness. It is only recorded in the evidence. */
   readonly linkViewVersion: number;
   readonly initdeadPassed: boolean;
   /** Whether fencing is configured, so that silence alone permits nothing. */
   readonly fencingRequired: boolean;
+  /** The confirmation, by a fence device or an administrator, that the peer is off. */
   readonly proof: FenceProof | undefined;
 }
 
@@ -146,6 +166,7 @@ function fromProof({ peer }: OwnershipFacts): Result<StartEvidence> | undefined 
   // A confirmation applies to one incarnation. If this process has never seen the peer, that is the last one on record.
   if (peer.presence === 'silent' && proof.peerGeneration !== peer.generation) return undefined;
   if (proof.by === 'operator') return success({ kind: 'operator', who: proof.name });
+  // `word` is the action of an administrator's confirmation, which was handled above.
   assert(proof.action !== 'word', "S8 (only confirmed fencing counts): a device's confirmation names its action");
   const { action, verified, peerGeneration, requestedUs, confirmedUs } = proof;
   return success({

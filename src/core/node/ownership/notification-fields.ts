@@ -5,6 +5,9 @@
  *   pbcrn   the calls that the coordinator orders, as ID/RESOURCE/TYPE/OPERATION
  *   pbcra   the IDs of the calls that the sender has finished
  *   pbcrt   for each clone, its key and the instance lists of `notificationKinds`, separated by |
+ *
+ * A report holds the group states that a node sends in every keepalive. The coordinator is the node that runs the
+ * scheduler's plan (Pacemaker's DC).
  */
 import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf } from '../../transport/codec/message.ts';

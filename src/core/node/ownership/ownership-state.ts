@@ -2,6 +2,8 @@
  * The ownership states of a resource group on one node. Every keepalive reports the state of each group to the peer, and the ownership
  * gate (gate.ts) decides from both nodes' states whether a start is safe. A report carries the current state and not a change, so a lost
  * message loses nothing: the next keepalive repeats it. docs/internals/safety.md has the safety argument.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode.
  */
 
 export const ownershipStates = [

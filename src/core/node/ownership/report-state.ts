@@ -2,6 +2,11 @@
  * The types of a decoded report. A report describes a node and the ownership state of each of its groups, and every
  * keepalive carries it to the peer. report.ts has the wire format. In crm mode the report also carries the
  * coordinator's orders (`CrmReport`).
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. The coordinator is the node that runs
+ * the scheduler's plan (Pacemaker's DC). The planner is the process that stores the CIB and runs the scheduler. An
+ * incarnation is one run of a daemon, and its generation is the increasing number of that run. An offer is a reported
+ * state that lets the peer start the group.
  */
 import type { NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmNotification, CrmNotify } from '../crm-plan.ts';
@@ -51,6 +56,9 @@ export interface GroupStatement {
 }
 
 export interface Report {
+  /**
+   * Grows with every change of the report. `ack` is the version of the receiver's report that the sender has acted on.
+   */
   readonly version: number;
   readonly ack: number;
   /** The generation of the incarnation whose report version `ack` acknowledges, or 0 if the sender has seen none. */
@@ -96,7 +104,7 @@ export interface NotifyCall extends CrmNotify {
  */
 export interface CrmReport {
   readonly coordinator: NodeName;
-  /** Whether the sender can coordinate: it is a member, has a configuration, and its planner works. */
+  /** Whether the sender can be the coordinator: it is a member, has a configuration, and its planner works. */
   readonly canCoordinate: boolean;
   /** The beginning of the digest of the sender's configuration. */
   readonly configuration: string;

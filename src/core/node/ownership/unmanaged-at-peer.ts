@@ -3,6 +3,11 @@
  * here. They outlive the peer's daemon, so neither a clean leave, nor the guardian's last report, nor silence is
  * evidence that they have stopped (S2, evidence). The record is kept on disk, and does not depend on the configuration
  * of this node. Only a newer report of the peer, fencing, or the administrator's confirmation ends it.
+ *
+ * The gate is the check that every start passes; it demands evidence that the peer does not run the group. A node's
+ * guardian is a separate process that stops its resources if its daemon dies or hangs. A report holds the group states
+ * that a node sends in every keepalive. In the record, `groups` are those resources, and `others` all the rest that the
+ * peer listed.
  */
 
 import { derived } from '../../base/derived.ts';
@@ -92,6 +97,10 @@ export function recordUnmanagedAtPeer(state: NodeState): void {
   const { options } = state;
   const store = storeOf(state);
   if (store?.unmanagedAtPeerRecorded === undefined) return;
+  /**
+   * Raises an alarm for resources that are to be managed again, but cannot start because the absent peer may still run
+   * them.
+   */
   settleAlarm(state);
   const content = textOf(store.unmanagedAtPeer ?? { node: options.peer, groups: none, others: none });
   if (content === store.unmanagedAtPeerRecorded) return;

@@ -2,6 +2,8 @@
  * Stores the result of a `network` event, and answers the rules' queries about it: whether clients could reach a
  * group's address on this node, whether the address is configured, and whether the node is cut off. A node is cut off
  * if none of its relevant devices has a carrier.
+ *
+ * The carrier is the link signal of a network device.
  */
 
 import { byKey, derived } from '../../base/derived.ts';
@@ -41,9 +43,9 @@ export function reachabilityFor({ carrier: { reachability } }: NodeState, key: s
 const reachabilityByKey = derived(byKey<GroupReachability>);
 
 /**
- * Returns whether the evidence must not be used. A node without a carrier cannot conclude anything from the peer's
- * silence, even if it reaches a fence device. After the carrier returns, the peer gets `initdead` to be heard, as after
- * a boot.
+ * Returns whether the reason for a start (its evidence) must not be used; `unprotected` is the peer's silence alone. A
+ * node without a carrier cannot conclude anything from the peer's silence, even if it reaches a fence device. After the
+ * carrier returns, the peer gets `initdead` to be heard, as after a boot.
  */
 export function isTooCutOffFor(state: NodeState, { kind }: StartEvidence): boolean {
   const { cutOffUs } = state.carrier;

@@ -1,7 +1,9 @@
 /**
  * Maintains the `no-carrier` alarm of a node whose devices have all lost their carrier. Such a node takes nothing over
  * (`isTooCutOffFor` in carrier-view.ts) until `initdead` after the carrier returns, so this rule also arms a timer for
- * that moment. The resource managers call it while settling.
+ * that moment. Both modes call it after each event.
+ *
+ * The carrier is the link signal of a network device.
  */
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';

@@ -1,6 +1,8 @@
 /**
  * Computes how long a change of connectivity must last before resources move because of it. The rules for ipfail, lost
  * carriers and failback use these delays, so that an unstable network does not move resources back and forth.
+ *
+ * The carrier is the link signal of a network device.
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
@@ -14,6 +16,7 @@ export function delayUs({ options }: NodeState): Microseconds {
   return Math.max(2 * options.keepaliveMs, leastDelayMs) * usPerMs;
 }
 
+/** Returns how long restored connectivity must last before a failback: deadping, plus the delay above. */
 export function failbackDelayUs(state: NodeState): Microseconds {
   const deadUs = Math.max(0, ...state.reach.nodes.map((node) => (node.options.listed ? node.options.deadUs : 0)));
   return deadUs + delayUs(state);

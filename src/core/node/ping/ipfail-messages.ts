@@ -1,6 +1,6 @@
 /**
  * Speaks the protocol of Heartbeat's ipfail, if the peer runs Heartbeat 3. Two Pairbeat nodes put their ping counts in
- * the report instead.
+ * their keepalives instead.
  *
  * As observed between two Heartbeat nodes (test/data/heartbeat-3.0.6), a node sends its count of live ping nodes when
  * it changes. The peer replies `abort_giveup` if the counts are equal, or `you_are_dead` if its own is higher. The
@@ -29,6 +29,7 @@ export function ipfailMessage(state: NodeState, message: Message): void {
       return;
     }
     case 'you_are_dead':
+      // The peer does not say its count, only that it is higher.
       reach.heartbeat3Count = ours + 1;
       return;
     case 'abort_giveup':

@@ -16,6 +16,7 @@ export function reportPingChange(state: NodeState, { node, former }: PingChange)
   const fields = { name, live: livePingNodes(state.reach.nodes), count: listedCount, deadMs: deadUs / usPerMs };
   const code = up ? 'ping-node-up' : former === 'init' ? 'ping-node-never-up' : 'ping-node-dead';
   state.effects.push({ type: 'log', level: up ? 'notice' : 'warning', message: { code, fields } });
+  // A host that only pingd watches is not a ping node of ha.cf, and the hooks do not learn of it.
   if (!listed) return;
   // Heartbeat runs the status hook only when a ping node dies, and passes its own status as the former one.
   const own = ownStatus(state);

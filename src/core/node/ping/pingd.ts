@@ -21,6 +21,7 @@ export function settlePingd(state: NodeState): void {
   }
 }
 
+/** Without a host list of its own, pingd counts the ping nodes of ha.cf, which are marked as `listed`. */
 function watchedBy(nodes: readonly PingNode[], { hosts }: PingdConfiguration): readonly PingNode[] {
   if (hosts.length === 0) return nodes.filter((node) => node.options.listed);
   return nodes.filter((node) => !node.options.listed && hosts.includes(node.options.name));

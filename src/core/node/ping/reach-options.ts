@@ -1,6 +1,8 @@
 /**
  * Derives the node machine's ping settings from the parsed configuration: which addresses to ping and how often, and
  * whether ipfail and pingd are enabled. The daemon calls `reachOptions` at startup and on a reload.
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects.
  */
 
 import { usPerMs } from '../../base/types.ts';
@@ -9,19 +11,19 @@ import type { PingNodeOptions } from './ping-nodes.ts';
 import type { ReachOptions } from './reach-state.ts';
 
 const oftenEnoughMs = 100;
-const questionsInDeadping = 4;
+const pingsPerDeadping = 4;
 
 export function reachOptions({
   pingNodes,
-  builtInPrograms: helpers,
+  builtInPrograms: programs,
   timing,
   autoFailback,
 }: Configuration): ReachOptions {
-  const pingd = helpers.filter((helper) => helper.kind === 'pingd');
+  const pingd = programs.filter((helper) => helper.kind === 'pingd');
   const listed = pingNodes.map(
     (node): PingNodeOptions => ({
       ...node,
-      intervalUs: questionIntervalMs(timing) * usPerMs,
+      intervalUs: pingIntervalMs(timing) * usPerMs,
       deadUs: timing.deadpingMs * usPerMs,
       listed: true,
     }),
@@ -29,7 +31,7 @@ export function reachOptions({
   return {
     pingNodes: [...listed, ...pingd.flatMap(hostsOf)],
     // Legacy failback has no standby handover, and Heartbeat's ipfail exits in that mode too.
-    ipfail: autoFailback !== 'legacy' && helpers.some((helper) => helper.kind === 'ipfail'),
+    ipfail: autoFailback !== 'legacy' && programs.some((helper) => helper.kind === 'ipfail'),
     pingd,
   };
 }
@@ -37,8 +39,8 @@ export function reachOptions({
 /**
  * Pings once per keepalive, as Heartbeat does. With very short keepalives, pings only as often as deadping requires.
  */
-function questionIntervalMs({ keepaliveMs, deadpingMs }: Configuration['timing']): number {
-  return Math.max(keepaliveMs, Math.min(oftenEnoughMs, Math.floor(deadpingMs / questionsInDeadping)));
+function pingIntervalMs({ keepaliveMs, deadpingMs }: Configuration['timing']): number {
+  return Math.max(keepaliveMs, Math.min(oftenEnoughMs, Math.floor(deadpingMs / pingsPerDeadping)));
 }
 
 /** A host that only pingd watches is dead after `-n` unanswered pings. */

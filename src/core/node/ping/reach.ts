@@ -2,6 +2,10 @@
  * Connects the ping nodes (ping-nodes.ts) to the node machine: it emits the pings, reports status changes, and compares
  * this node's reach, the number of live ping nodes, with the peer's. A Pairbeat peer includes its count in every
  * report. A Heartbeat 3 peer sends ipfail messages (ipfail-messages.ts).
+ *
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. A report holds the group
+ * states that a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this
+ * daemon.
  */
 import type { NodeEvent } from '../events.ts';
 import { unpublished } from '../ownership/ownership-record.ts';

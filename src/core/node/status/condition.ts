@@ -2,6 +2,11 @@
  * Derives the health of the pair from the node's state, as a list of problems. The daemon uses it for the first line
  * and the exit code of `pairbeat status`, and for monitoring. It reports failures that have happened; protection.ts
  * reports whether the next one would be survived.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
+ * a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this daemon. The
+ * coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A statement is what the peer's report says
+ * about one group; `served` there means that clients could reach its address.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -63,6 +68,7 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
   if (ownership === 'stopFailed') return problemOf('down', 'condition-stop-failed', { node: self, reason });
   if (statement?.ownership === 'stopFailed')
     return problemOf('down', 'condition-stop-failed', { node: peer, reason: '' });
+  // The group is restarting in part or arriving by migration, and not starting from scratch.
   if (ownership === 'starting' && group.snapshot.value !== 'starting')
     return problemOf('degraded', 'condition-changing', { node: self });
   if (ownership === 'stopping' && group.snapshot.context.attempts > 0)
@@ -81,6 +87,7 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
       node: peer,
     });
   if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
+  // A resource that is configured to be stopped is not a problem.
   if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
@@ -133,9 +140,11 @@ function peerProblem(state: NodeState): ConditionProblem | undefined {
   const fields = { node: options.self, peer: options.peer };
   const because = (code: string): ConditionProblem => ({ state: 'degraded', problem: { code, fields } });
   if (peer.presence === 'left') return because('condition-peer-left');
+  // `inherited`: the previous daemon of this boot knew the peer.
   if (peer.presence === 'never')
     return because(state.fencing.inherited === undefined ? 'condition-peer-never' : 'condition-peer-lost');
   if (peer.presence === 'silent') return because('condition-peer-dead');
+  // The peer is heard, but does not receive our packets.
   if (peer.notReceivingSinceUs !== undefined) return because('condition-peer-deaf');
   const joined = stageOf(state) === 'member' && (isHeartbeat3Peer(state) || peer.report?.stage === 'member');
   return joined ? undefined : because('condition-joining');

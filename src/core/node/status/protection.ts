@@ -2,6 +2,10 @@
  * Derives whether the pair would survive a node failure now: PROTECTED (with fencing), UNPROTECTED (without fencing) or
  * CANNOT FAIL OVER. The daemon shows the result in `pairbeat status`. It covers both directions, so an obstacle on the
  * peer counts like one on this node. The texts for the reasons are in src/messages.
+ *
+ * A proof is the confirmation, by a fence device or an administrator, that the peer is off. A node's fencing ability is
+ * `works`, `unasked` (not probed yet), `failing`, `lied` (it confirmed falsely), `none` (no device for its peer),
+ * `unconfigured`, or `untold` (the peer does not report it).
  */
 import { hasAlarm } from '../alarms.ts';
 import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report.ts';
@@ -26,6 +30,7 @@ export function protectionOf(state: NodeState): ProtectionView {
     code,
     fields: { ...fields, ...more },
   });
+  // Crm mode has no configuration yet.
   if (options.awaitsCib) return cannot('protection-crm-mode');
   if (options.crm?.maintenance?.isClusterWide === true) return cannot('protection-maintenance');
   if (peer.presence === 'never' || peer.presence === 'silent') return protectionWithoutPeer(state, cannot);
@@ -77,6 +82,8 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   const ours = ownFencingReport(state);
   const theirs: PeerFencingReport = state.fencing.peerReport ?? { ability: 'untold' };
   if (ours.ability === 'unconfigured' && (theirs.ability === 'unconfigured' || theirs.ability === 'untold')) {
+    // The devices were removed, but the requirement to fence stays until the peer has confirmed that it has none
+    // either.
     const code = ours.needsProof ? 'protection-rule-remains' : 'protection-none';
     return ours.needsProof ? cannot(code) : { state: 'UNPROTECTED', code, fields: { peer, self } };
   }

@@ -14,7 +14,9 @@ import { encryptedStart } from './encryption.ts';
 
 export interface Admission {
   readonly sources: Map<string, SourceAccount>;
+  /** Shared by the sources that have sent nothing useful. */
   readonly untrusted: Bucket;
+  /** For packets whose age cannot be judged. */
   readonly unknown: Bucket;
   /** Its tokens are bytes. */
   readonly largeNew: Bucket;
@@ -138,7 +140,7 @@ function evictSource(admission: Admission): void {
 }
 
 /**
- * The age that a packet claims. `new`: the next on its link, or a missing one. `unknown`: unnumbered, far ahead, or of
- * an unconfirmed incarnation. `old`: it could have no effect, or is not from the peer.
+ * The age that a packet claims. `new`: the next on its link, or a missing one. `unknown`: unnumbered, far ahead, or
+ * from a newer run of the peer's daemon. `old`: it could have no effect, or is not from the peer.
  */
 export type ClaimedAge = 'new' | 'unknown' | 'old';

@@ -9,6 +9,8 @@
  * The netstring framing lets a stream be cut into packets. A nonce must never repeat under one key. So each incarnation
  * has a new salt from which its keys are derived, and every packet takes the next counter, including retransmissions
  * and control messages.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { ByteBuilder, bytesFromHex, hasTextAt } from '../codec/bytes.ts';

@@ -2,6 +2,8 @@
  * Determines whether a verified packet is from the peer, for receive.ts. Broadcast and multicast return this node's own
  * packets, which are ignored. Any other packet with this node's name or UUID is logged as a cloned machine and has no
  * further effect: S17 (no impostor).
+ *
+ * A generation is the increasing number of one run of a daemon.
  */
 import { count, logLimited } from '../accounts.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';

@@ -27,6 +27,7 @@ export function checkKeyChange(state: TransportState, next: Authentication): Res
 
 function checkSendingKey(state: TransportState, peer: TransportPeer, sending: AuthenticationKey): Result<void> {
   const fields = { peer: peer.name, index: sending.index };
+  // The peer does not list its keys in its keepalives, so it is unknown whether it would accept this one.
   if (peer.keys === undefined) {
     const isHeartbeat = peer.accepted && !peer.pairbeat;
     if (isHeartbeat && !heartbeatMethods.includes(sending.method)) {

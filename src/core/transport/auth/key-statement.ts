@@ -2,6 +2,8 @@
  * Encodes and decodes `pbkeys`, the keepalive field that lists a node's keys so that they can be rotated safely. It has
  * the index of the signing key, and the index, method and fingerprint of each accepted key. A fingerprint is bound to
  * both nodes' current generations, so it reveals only whether they have the same secret now.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 import type { Authentication, AuthenticationKey } from '../../config/configuration.ts';
 import { ByteBuilder } from '../codec/bytes.ts';

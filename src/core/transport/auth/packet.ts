@@ -4,6 +4,8 @@
  *
  * Opening follows a fixed order: size, framing, key index, MAC or tag over the raw bytes, and only then the fields.
  * That is S15 (authenticate first).
+ *
+ * A status is a keepalive message.
  */
 import { assert } from '../../base/assert.ts';
 import { failure, type Result, success } from '../../base/result.ts';
@@ -56,6 +58,7 @@ export const packetStarts: readonly string[] = [netstringStart, classicStart, en
 export interface OpenedPacket {
   readonly message: Message;
   readonly keyIndex: number;
+  /** `sealed` is the encrypted format. */
   readonly format: 'netstring' | 'classic' | 'sealed';
   /** The header of the last status, if this one differs from it only in its sequence number. */
   readonly again?: VerifiedPacket | undefined;

@@ -1,7 +1,9 @@
 /**
- * Stores the peer's statement of its keys (`pbkeys`), compares it with this node's authkeys, and builds this node's own
- * statement. The status and the check before a key change (key-change.ts) use the comparison. It plays no part in
- * verifying packets.
+ * Stores the peer's statement of its keys (the keepalive field `pbkeys`, with a fingerprint of each), compares it with
+ * this node's authkeys, and builds this node's own statement. The status and the check before a key change
+ * (key-change.ts) use the comparison. It plays no part in verifying packets.
+ *
+ * A generation is the increasing number of one run of a daemon.
  */
 
 import type { AuthenticationKey } from '../../config/configuration.ts';
@@ -52,6 +54,7 @@ export function peerKeysView({ peer, authentication, options }: TransportState):
 /** The only methods that Heartbeat 3 can verify. */
 export const heartbeatMethods: readonly string[] = ['sha1', 'md5', 'crc'];
 
+/** Returns whether the peer runs Heartbeat 3 and cannot verify the method of our sending key. */
 export function cannotReadUs({ peer, authentication }: TransportState): boolean {
   const isHeartbeat = peer?.accepted === true && !peer.pairbeat;
   return isHeartbeat && !heartbeatMethods.includes(keyOf(authentication, authentication.sendIndex)?.method ?? '');

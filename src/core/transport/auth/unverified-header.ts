@@ -5,6 +5,8 @@
  * Forging these fields gains nothing: a packet that claims to be new is verified as usual, and one that claims to be
  * old is dropped. So replaying the peer's packets from the peer's address costs only one short scan each, whatever
  * their size.
+ *
+ * A generation is the increasing number of one run of a daemon.
  */
 
 import type { LinkId } from '../../base/types.ts';
@@ -26,6 +28,7 @@ const farAhead = 1000;
  */
 const tailBytes = 2_048;
 
+/** The delimiters around `name=value` in one wire format. */
 interface Form {
   readonly before: string;
   readonly after: string;
@@ -68,6 +71,7 @@ function ageFromFields(peer: TransportPeer, link: PeerLink, bytes: Uint8Array, f
   const sender = fieldValue(text, 'src', form);
   if (sender === undefined) return isCompressed(text, form) ? 'unknown' : 'old';
   if (sender.toLowerCase() !== peer.name) return 'old';
+  // `hg` is Heartbeat's field for the generation.
   const generation = parseHexNumber(fieldValue(text, 'hg', form));
   const sequence = parseHexNumber(fieldValue(text, 'seq', form));
   if (generation === undefined || generation < peer.generation) return 'old';

@@ -105,6 +105,7 @@ export function decodeClassic(bytes: Uint8Array): Result<Message> {
 }
 
 function decodeLine(bytes: Uint8Array, start: number, end: number): Field | undefined {
+  // A binary field is written as `(1)name=BASE64`. Other type markers in parentheses are not supported.
   const binary = hasTextAt(bytes, start, '(1)');
   if (!binary && bytes[start] === 0x28) return undefined;
   const nameStart = binary ? start + 3 : start;

@@ -56,6 +56,7 @@ function expandFields(
     const value = decompress(field.value, remainingBytes);
     if (value === undefined) return undefined;
     remainingBytes -= value.length;
+    // Type 2 is a plain structure.
     fields.push({ name: field.name, value, opaqueType: 2 });
   }
   return { fields };

@@ -1,7 +1,7 @@
 /**
- * The decoded form of a Heartbeat message, and functions to read and build one. The transport and the node machine both
- * use it. A message is an ordered list of named fields, of which `t` is its type. The order matters only for the MAC,
- * and unknown fields are ignored. docs/internals/wire-protocol.md lists the types and fields.
+ * The decoded form of a Heartbeat message, and functions to read and build one. All parts of the daemon's core use it.
+ * A message is an ordered list of named fields, of which `t` is its type. The order matters only for the MAC, and
+ * unknown fields are ignored. docs/internals/wire-protocol.md lists the types and fields.
  */
 export type FieldValue = string | Uint8Array;
 

@@ -4,6 +4,8 @@
  *
  * The MAC is located from the end, so no field is parsed before verification: S15 (authenticate first). Consecutive
  * keepalives are nearly identical, so the decoder reuses the unchanged fields of the last one.
+ *
+ * A status is a keepalive message.
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { ByteBuilder, decodeText, hasTextAt, textLength } from './bytes.ts';

@@ -2,6 +2,9 @@
  * Reads the header fields of a message after its MAC has been verified: type, sender, generation, sequence number, and
  * Pairbeat's additions. receive.ts passes the resulting `VerifiedPacket` to all further checks. A packet that lacks a
  * required field is rejected.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The detour is a route
+ * to the peer's other addresses, used when the heartbeat links fail.
  */
 import type { LinkId } from '../../base/types.ts';
 import { detourLink } from '../detour-state.ts';
@@ -31,11 +34,17 @@ export interface VerifiedPacket {
 export interface PairbeatFields {
   /** The generation of this node that the sender has accepted, or 0. */
   readonly acceptedGeneration: number;
-  /** The sender's incarnation ID, and the one of ours that it has accepted (`pblife`). Older releases send neither. */
+  /**
+   * The sender's random incarnation ID, and the one of ours that it has accepted (`pblife`). Older releases send
+   * neither.
+   */
   readonly incarnationId: string | undefined;
   readonly acceptedIncarnationId: string | undefined;
 }
 
+/**
+ * Returns `undefined` if a required field is missing. In Heartbeat's names, `hg` is the generation and `ts` the time.
+ */
 export function readHeader(
   link: LinkId,
   { message, keyIndex }: Pick<VerifiedPacket, 'message' | 'keyIndex'>,
@@ -84,6 +93,7 @@ export function isTransportType(type: string): boolean {
   return type.startsWith('NS_');
 }
 
+/** Returns `undefined` for a Heartbeat 3 sender, which has no `pbver`, and `null` if `pbto` is missing or malformed. */
 function readPairbeatFields(message: Message): PairbeatFields | undefined | null {
   if (textOf(message, 'pbver') === undefined) return undefined;
   const acceptedGeneration = parseHexNumber(textOf(message, 'pbto'));

@@ -1,13 +1,16 @@
 /**
- * Builds and recognizes a short status: a keepalive without the ownership report, small enough for one datagram.
- * send.ts sends one before a status that needs several. It shows only that the sender is alive, so a lost part can
- * delay a report but never makes a node count as dead.
+ * Builds and recognizes a short status: a keepalive without the report of the node's resource states, small enough for
+ * one datagram. send.ts sends one before a status that needs several. It shows only that the sender is alive, so a lost
+ * part can delay a report but never makes a node count as dead.
  */
 import { type Field, type Message, textOf } from './message.ts';
 
 export const shortField: Field = { name: 'pbshort', value: '1' };
 
-/** The transport's own fields, and the small ones that an earlier release expects in every status. */
+/**
+ * The transport's own fields, and the small ones that an earlier release expects in every status.
+ * docs/internals/wire-protocol.md describes each; the names with `pb` are Pairbeat's additions to Heartbeat's.
+ */
 // biome-ignore format: one name a line would say no more
 const keptNames: ReadonlySet<string> = new Set([
   't', 'st', 'dt', 'protocol', 'pbdig', 'pbprot', 'pbalive', 'pbver', 'pbcaps', 'pbto', 'pblife', 'pbsees', 'pbkeys', 'pbinc',

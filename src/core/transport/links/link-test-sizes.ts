@@ -1,6 +1,7 @@
 /**
- * The part of a link test that finds the largest packet that reaches the peer. It sends ordinary probes, padded to typical limits,
- * under a link name of their own so that they do not count as losses. Every release that answers probes answers these.
+ * The part of `pairbeat link-test` that finds the largest packet that reaches the peer. It sends ordinary probes,
+ * padded to typical limits, under a link name of their own so that they do not count as losses. Every release that
+ * answers probes answers these.
  */
 import type { SizeProbes } from './link-test-state.ts';
 

@@ -12,6 +12,7 @@ export interface LinkTest {
   readonly untilUs: Microseconds;
   /** The peer's last sequence number when the test began. Every later message should arrive on every link. */
   readonly sequenceAtStart: number;
+  /** The number of the peer daemon's run when the test began. If it restarts, `sequenceAtStart` no longer applies. */
   readonly peerGeneration: number;
   readonly links: ReadonlyMap<LinkId, ProbedLink>;
 }
@@ -25,13 +26,16 @@ export interface ProbedLink {
   readonly answered: Set<number>;
   /** The number of probes that the peer reports as received. */
   reached: number | undefined;
+  /** The number of the peer's ordinary messages, such as keepalives, that arrived on this link during the test. */
   heard: number;
   readonly sizes: SizeProbes;
 }
 
+/** Probes that are padded to various sizes, to find the largest packet that the link carries. */
 export interface SizeProbes {
   /** The size of each padded probe, indexed by its number. */
   readonly sent: number[];
+  /** The largest size that got a reply, in bytes. */
   largestAnswered: number;
 }
 

@@ -1,7 +1,7 @@
 /**
  * Implements `pairbeat link-test`, which measures the loss and round-trip time of each link of a running pair. It sends
  * small probes on one link at a time, and the peer echoes them on the same link. Probes are signed but have no sequence
- * number, and affect no decision. They are sent only if the peer has `probe` in `pbcaps`; keepalives per link are
+ * number, and affect no decision. They are sent only if the peer lists the capability `probe`; keepalives per link are
  * counted for any peer.
  *
  *  NS_pbprobe  probe: the test's ID, link: the sender's name of the link, number
@@ -37,7 +37,7 @@ export function beginLinkTest(context: StepContext, durationMs: number): void {
   const { peer, options } = state;
   if (peer === undefined) return;
   const untilUs = nowUs + Math.min(durationMs * usPerMs, longestTestUs);
-  const fresh = (): ProbedLink => ({
+  const newProbedLink = (): ProbedLink => ({
     nextProbeUs: nowUs,
     sentUs: [],
     roundTripsUs: [],
@@ -52,7 +52,7 @@ export function beginLinkTest(context: StepContext, durationMs: number): void {
     untilUs,
     sequenceAtStart: peer.window.last,
     peerGeneration: peer.generation,
-    links: new Map(options.links.map((link) => [link, fresh()])),
+    links: new Map(options.links.map((link) => [link, newProbedLink()])),
   };
 }
 

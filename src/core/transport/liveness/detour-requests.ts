@@ -2,6 +2,8 @@
  * Sends the transport's own packets on the detour, which is unicast to the peer's other addresses while no heartbeat
  * link works (detour.ts). It sends the first request when the links have been quiet for too long, and replies to each
  * request of the peer.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 import { count } from '../accounts.ts';
 import { textOf } from '../codec/message.ts';
@@ -35,11 +37,13 @@ export function answerDetourRequest(
   receivedBytes: number,
 ): void {
   const { detour, options } = context.state;
+  // A request is a keepalive (`status`) that is marked with `ask`.
   if (packet.detour !== 'ask' || packet.type !== 'status' || options.detour !== true) return;
   const { uuid, generation, sequence } = packet;
   const { answered } = detour;
   if (answered.uuid === uuid && answered.generation === generation && sequence <= answered.sequence) return;
   detour.answered = { uuid, generation, sequence };
+  // The sender's capabilities (`pbcaps`) show whether the reply may be split into several datagrams.
   const readsParts = supportsParts(textOf(packet.message, 'pbcaps'));
   if (maySend(context, 'answers')) answerKeepalive(context, source, receivedBytes, readsParts);
 }

@@ -8,6 +8,9 @@
  *
  *  pbdetour  marks every packet on the detour: `ask` requests a reply, `answer` and `also` do not
  *  pbpad     pads an `ask`, so that the reply is never larger than the request
+ *
+ * A status is a keepalive message. A short status is one without the resource states. A reply is never larger than its
+ * request, so that a forged source address cannot amplify traffic.
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import { wireLimits } from '../codec/limits.ts';
@@ -71,7 +74,7 @@ export function endDetour({ state }: StepContext): void {
   state.detour.active = false;
 }
 
-/** Notifies the node machine when the detour becomes, or ceases to be, the only path to the peer. */
+/** Notifies the rest of the daemon when the detour becomes, or ceases to be, the only path to the peer. */
 export function reportDetour(context: StepContext, peer: TransportPeer): void {
   const { state, nowUs } = context;
   const { detour } = state;

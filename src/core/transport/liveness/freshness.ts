@@ -3,6 +3,9 @@
  * in every message the generation of ours that it has accepted (`pbto`). A message for an earlier incarnation is a
  * replay, or comes from a peer that does not receive our packets, and must have no effect: S16 (no replay). Heartbeat 3
  * sends no such field, so its messages pass.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A status is a
+ * keepalive message.
  */
 import { logLimited, refuse } from '../accounts.ts';
 import { textOf } from '../codec/message.ts';
@@ -21,6 +24,7 @@ export function isForThisIncarnation(context: StepContext, peer: TransportPeer, 
   const isNewer = packet.uuid === peer.uuid && packet.generation > peer.generation;
   // A peer that rejects us as outdated proposes a new generation itself (stale-incarnation.ts).
   const isRefusing = textOf(packet.message, 'pbold') !== undefined;
+  // Our packets then name no generation of the peer, so it can accept them.
   if (isNewer && !isRefusing && packet.type === 'status' && peer.heard === 'silent') peer.accepted = false;
   return false;
 }

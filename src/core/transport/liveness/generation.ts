@@ -2,6 +2,9 @@
  * Decides which incarnation of the peer is accepted, for receive.ts. An incarnation is one run of the peer's daemon,
  * and its generation is a number that grows with each. A higher generation is accepted only from a status, and only
  * after it has been written to disk, so that this node rejects older packets even after a restart: S16 (no replay).
+ *
+ * A status is a keepalive message. The incarnation ID is a random name that tells apart two runs with the same
+ * generation, for example on cloned machines.
  */
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { count, logLimited, refuse } from '../accounts.ts';
@@ -98,6 +101,10 @@ export function persistWhenDue(context: StepContext, peer: TransportPeer): void 
   const { pending } = peer;
   if (pending === undefined || pending.askedUs !== undefined || context.nowUs < incarnationEndUs(context.state, peer))
     return;
+  /**
+   * Asks for the write. `life` is the stored name of the incarnation ID. With `unwritten`, the request is only
+   * answered.
+   */
   requestPersist(context, peer, pending);
 }
 
@@ -176,6 +183,7 @@ function isFarAhead({ generation: own }: TransportState, generation: number): bo
   return generation > own + 2 ** 32;
 }
 
+/** Returns the rejected message with the lower sequence number, from which retransmission is requested later. */
 export function lowerRefused(
   known: RefusedMessage | undefined,
   packet: VerifiedPacket,

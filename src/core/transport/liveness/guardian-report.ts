@@ -11,6 +11,10 @@
  * A report ends its incarnation, whose later packets are rejected, and is void once a newer incarnation is heard. Only
  * a node that was in contact with that daemon can trust it. For a node that has restarted since, it may be a replay,
  * which can only make it wait: S16 (no replay).
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A group is a line of
+ * haresources, or one resource or Promoted role in crm mode. The agent host is the separate process that runs resource
+ * agents and outlives the daemon. `pbto` is the generation of the receiver that a report is meant for.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -24,7 +28,7 @@ import type { GuardianHold, GuardianIdentity } from './guardian-state.ts';
 import { declareSilent } from './silence.ts';
 
 export const guardianReportType = 'NS_pbguard';
-/** The entry in `pbcaps` of a node that reads guardian reports. */
+/** The entry in the capability list (`pbcaps`) of a node that reads guardian reports. */
 export const guardianCapability = 'guardian';
 /** A regular expression, because this is tested in every step. */
 const readsGuardian = /(?:^|,)guardian(?:,|$)/;
@@ -40,6 +44,7 @@ export function updateGuardianIdentity(context: StepContext): void {
   if (!state.started) return;
   const { options, authentication, generation, peer } = state;
   const peerReadsReports = peer?.accepted === true && readsGuardian.test(peer.capabilities);
+  // The generation of the peer that the reports are addressed to, or 0.
   const listening = peerReadsReports ? peer.generation : 0;
   const addresses = options.detour === true && peerReadsReports ? peer.addresses : noAddresses;
   const datagramBytes = peerReadsReports && largeMessages(state) === 'parts' ? smallestLimit(state) : undefined;
@@ -140,7 +145,7 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
   }
   peer.incarnation = { ...incarnation, lastReportNumber: report.number };
   deliverReport(context, peer, packet, report, true);
-  // The silence is declared after the report, so that the node machine knows the report when it decides on starts.
+  // The silence is declared after the report, so that the resource logic knows the report when it decides on starts.
   if (peer.heard === 'up') declareSilent(context, peer);
   return true;
 }
@@ -182,7 +187,7 @@ function deliverReport(
   const { generation } = packet;
   const { incarnation, number, holds, unmanaged } = report;
   const { nowUs } = context;
-  const previous = {
+  const event = {
     type: 'guardianSaid',
     nowUs,
     node: peer.name,
@@ -193,7 +198,7 @@ function deliverReport(
     holds,
     ...(unmanaged.length === 0 ? {} : { unmanaged }),
   } as const;
-  context.effects.push({ type: 'toNode', event: previous });
+  context.effects.push({ type: 'toNode', event });
 }
 
 function decodeGuardianReport(message: Message): GuardianReport | undefined {
@@ -202,10 +207,10 @@ function decodeGuardianReport(message: Message): GuardianReport | undefined {
   const text = textOf(message, 'pbhold');
   if (!incarnation || number === undefined || text === undefined) return undefined;
   const entries = text === '' ? [] : text.split(' ');
-  const holds = entries.map((report) => ({
-    letter: report.slice(0, 1),
-    key: report.slice(2),
-    colon: report.slice(1, 2),
+  const holds = entries.map((entry) => ({
+    letter: entry.slice(0, 1),
+    key: entry.slice(2),
+    colon: entry.slice(1, 2),
   }));
   const isWellFormed = holds.every(
     ({ letter, key, colon }) => (letter === 'p' || letter === 'f') && colon === ':' && key !== '',

@@ -2,6 +2,9 @@
  * The types behind the guardian's reports (guardian-report.ts), for both the sending and the receiving side. The
  * guardian is the part of the agent host that stops the resources when the daemon is gone. It then reports its progress
  * to the peer under the daemon's identity.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The agent host is the
+ * separate process that runs resource agents and outlives the daemon.
  */
 import type { NodeName } from '../../base/types.ts';
 import type { Authentication } from '../../config/configuration.ts';
@@ -50,6 +53,7 @@ export interface IdentityInputs {
   readonly options: TransportOptions;
   readonly authentication: Authentication;
   readonly generation: number;
+  /** The generation of the peer that the reports are addressed to, or 0. */
   readonly listening: number;
   readonly datagramBytes: number | undefined;
   readonly addresses: readonly string[];
@@ -78,6 +82,7 @@ export function incarnationOf({
   return options.hashes.hmac('sha256', options.entropy, text).slice(0, nameDigits);
 }
 
+/** The last report that may have been a replay. Only a later one is considered again. */
 export interface UnconfirmedGuardianReport {
   readonly generation: number;
   readonly number: number;

@@ -2,6 +2,10 @@
  * Builds the head of a keepalive: all its fields in order, except the sequence number, generation and time, which
  * send.ts appends. The head rarely changes, so it is cached as fields and as bytes, and rebuilt only when one of its
  * inputs differs.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The fields with `pb`
+ * are Pairbeat's additions: `pbver` its protocol version, `pbcaps` its capabilities, `pbto` the peer generation that it
+ * has accepted, `pbsees` how it sees the peer, and `pbkeys` its key fingerprints.
  */
 
 import { encodeHead } from '../auth/packet.ts';
@@ -35,7 +39,9 @@ export function keepaliveHead(state: TransportState): KeepaliveHead {
   return state.keepaliveHead;
 }
 
-/** Returns the fields of a keepalive. `extra` holds the node machine's fields, such as its report. */
+/**
+ * Returns the fields of a keepalive. `extra` holds the fields of the resource logic, such as the states of the groups.
+ */
 export function keepaliveFields(state: TransportState, extra: readonly Field[]): Field[] {
   const { status, deadtimeMs } = state.advertised;
   return [
@@ -72,7 +78,7 @@ export function pairbeatFields(state: TransportState): Field[] {
   return fields;
 }
 
-/** The fields that only the transport may write. They are removed from the node machine's messages. */
+/** The fields that only the transport may write. They are removed from all other input. */
 // biome-ignore format: one name a line would say no more
 const stampedNames: ReadonlySet<string> = new Set([
   't', 'dest', 'destuuid', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl', 'auth', 'pbver', 'pbcaps', 'pbto', 'pbsees', 'pbkeys',

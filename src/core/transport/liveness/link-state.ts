@@ -1,7 +1,10 @@
 /**
- * Tracks which heartbeat links are up, and reports changes to the node machine. A link is up while it delivers the
- * peer's packets with sequence numbers that are new for that link. A copy that another link delivered first counts, but
- * a replay does not. silence.ts marks links as down.
+ * Tracks which heartbeat links are up, and reports changes to the rest of the daemon. A link is up while it delivers
+ * the peer's packets with sequence numbers that are new for that link. A copy that another link delivered first counts,
+ * but a replay does not. silence.ts marks links as down.
+ *
+ * A generation is the increasing number of one run of a daemon. The detour is a route to the peer's other addresses,
+ * used when the heartbeat links fail.
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
@@ -56,6 +59,7 @@ export function forgetLinkSequences(peer: TransportPeer): void {
 
 function changeLink(context: StepContext, peer: TransportPeer, link: PeerLink, up: boolean): void {
   link.up = up;
+  // Events carry this counter, so that one from before this change can be recognized as outdated.
   context.state.linkViewVersion++;
   context.effects.push({
     type: 'toNode',

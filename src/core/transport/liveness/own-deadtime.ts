@@ -4,6 +4,9 @@
  *
  * The peer uses the `dt` field of the last keepalive that it received. So after a reload, a shorter deadtime applies
  * here at once. A longer one applies only after the peer has acknowledged a keepalive that carried it.
+ *
+ * A stall means that the daemon did not run for longer than the deadtime. A node's guardian is a separate process that
+ * stops its resources if its daemon dies or hangs.
  */
 import type { StepContext, TransportPeer } from '../state.ts';
 
@@ -31,7 +34,7 @@ export function applyAcknowledgedDeadtime(context: StepContext, peer: TransportP
   applyDeadtime(context, longer.deadtimeMs);
 }
 
-/** Called for a new incarnation, whose sequence numbers restart at 1. */
+/** Called when the node rejoins after a stall, and its sequence numbers restart at 1. */
 export function resetPendingDeadtime({ state }: StepContext): void {
   const { longer } = state.ownDeadtime;
   if (longer === undefined) return;

@@ -1,6 +1,8 @@
 /**
  * The fast path for sending a keepalive, used by send.ts. An unchanged keepalive differs from the previous one only in
  * its sequence number. So the encoded bytes are kept, and only the number is overwritten before they are signed again.
+ *
+ * The head is the unchanging first fields of a keepalive, and the environment holds its time and load average.
  */
 import { isSigningKey, keyOf } from '../auth/mac.ts';
 import { signBody } from '../auth/packet.ts';

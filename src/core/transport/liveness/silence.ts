@@ -42,8 +42,8 @@ export function judgeAfterDrain(context: StepContext, token: number): void {
 }
 
 export function declareSilent(context: StepContext, peer: TransportPeer): void {
-  // The links go down first. Each change raises `linkViewVersion`, which would otherwise outdate the `peerSilent`
-  // event.
+  // The links go down first. Each change raises the counter `linkViewVersion`, and a later one would outdate the
+  // `peerSilent` event.
   markAllLinksDown(context, peer);
   peer.heard = 'silent';
   peer.window.missing.clear();
@@ -62,8 +62,8 @@ export function declareSilent(context: StepContext, peer: TransportPeer): void {
 }
 
 /**
- * Returns when the deadtime that the peer advertised expires. A newer incarnation that waits for our disk is not
- * accepted yet, but its packets do postpone the deadline.
+ * Returns when the deadtime that the peer advertised expires. A restarted peer is not accepted until its new run is
+ * recorded on our disk (`pending`), but its packets do postpone the deadline.
  */
 function peerDeadline(peer: TransportPeer): Microseconds | undefined {
   if (peer.heard !== 'up') return undefined;

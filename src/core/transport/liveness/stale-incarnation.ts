@@ -2,7 +2,7 @@
  * Detects a live peer whose generation is out of date, for example after a restore from backup or the cloning of a VM.
  * A status with an old generation is either a replay or comes from such a peer. To tell them apart, this node announces
  * the rejection and waits for the sender to echo that announcement's sequence number, which a replay cannot do. While
- * such a peer is alive, its reports are ignored, but it is neither fenced nor taken over.
+ * such a peer is alive, its messages are ignored, but it is neither fenced nor taken over.
  *
  *  pbold   `GENERATION INCARNATION-ID` of the rejected peer, followed by `twin` if the accepted incarnation is
  *          sending too, or by a new generation that the peer is invited to adopt
@@ -10,6 +10,9 @@
  *
  * An invitation is sent only after the accepted incarnation has been silent for a deadtime. It names the random
  * incarnation ID, so a replayed invitation has no effect.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A status is a
+ * keepalive message.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
@@ -121,4 +124,4 @@ function invitationSuffix(state: TransportState, peer: TransportPeer, refused: S
 
 const refusalLifetimeUs = ({ options }: TransportState): Microseconds => 2 * options.timing.deadtimeMs * usPerMs;
 
-const numbersIn = (text = ''): (number | undefined)[] => text.split(' ').map((suffix) => parseHexNumber(suffix));
+const numbersIn = (text = ''): (number | undefined)[] => text.split(' ').map((token) => parseHexNumber(token));

@@ -1,7 +1,10 @@
 /**
  * Decides how large a datagram to the peer may be, and how send.ts handles a larger message. Pairbeat splits it into
  * parts (parts.ts) if the peer can read them, so that delivery does not depend on IP fragments. It then also sends a
- * short status, a keepalive without the report that fits into one datagram.
+ * short status, a keepalive without the report of the resource states, which fits into one datagram. A path is `narrow`
+ * if its link has been found to need small datagrams.
+ *
+ * The detour is a route to the peer's other addresses, used when the heartbeat links fail.
  */
 import { type LinkId, usPerMs } from '../../base/types.ts';
 import { wireLimits } from '../codec/limits.ts';

@@ -1,7 +1,7 @@
 /**
- * Queues the node machine's output when it exceeds the send budget (send-rate.ts). Changes of the report merge into one
- * status, and other messages wait in order in a bounded queue. So two nodes that answer each other endlessly use only a
- * bounded share of the processor.
+ * Queues the daemon's messages to the peer when it exceeds the send budget (send-rate.ts). Changes of the resource
+ * states merge into one status (a keepalive), and other messages wait in order in a bounded queue. So two nodes that
+ * answer each other endlessly use only a bounded share of the processor.
  */
 import { type Microseconds, type NodeName, usPerSecond } from '../../base/types.ts';
 import { count, logLimited } from '../accounts.ts';
@@ -52,7 +52,9 @@ export function flushOutbox(context: StepContext): void {
   }
 }
 
-/** A message for an incarnation of the peer that has ended meanwhile is dropped: it would be stamped for the new one. */
+/**
+ * A message for a run of the peer's daemon that has ended meanwhile is dropped: it would be addressed to the new one.
+ */
 function sendOldest(context: StepContext): void {
   const { outbox, peer } = context.state;
   const waiting = outbox.messages.shift();

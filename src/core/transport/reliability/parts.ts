@@ -1,12 +1,15 @@
 /**
  * Splits a message that is too large for one datagram into parts, so that delivery never depends on IP fragments.
- * send.ts and the guardian use it. Each part is a complete packet that is signed or encrypted on its own, so the
- * receiver stores only authenticated data (reassembly.ts).
+ * send.ts uses it, and so does the guardian, which reports to the peer after the daemon has died. Each part is a
+ * complete packet that is signed or encrypted on its own, so the receiver stores only authenticated data
+ * (reassembly.ts).
  *
  *  NS_pbpart  pbpart: `DIGEST INDEX COUNT BYTES`, data: a slice of the message in netstring form, without a MAC
  *
  * A part repeats the sender, generation and sequence number of its message. A retransmission has the same digest, so it
  * completes the parts that arrived earlier.
+ *
+ * A generation is the increasing number of one run of a daemon.
  */
 
 import type { Hashes } from '../auth/mac.ts';
@@ -15,9 +18,10 @@ import type { Field, Message } from '../codec/message.ts';
 import { encodeNetstringBody } from '../codec/netstring.ts';
 
 export const partType = 'NS_pbpart';
-/** In `pbcaps`: the node reads parts and short statuses, and answers probes of the datagram size. */
+/** The capability of a node that reads parts and shortened keepalives, and answers probes of the datagram size. */
 export const partsCapability = 'parts';
 
+/** The header fields that each part repeats, so that the receiver can check it like any packet. */
 const copiedNames: ReadonlySet<string> = new Set(['pbver', 'pbto', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'pbdetour']);
 /** Covers the digits that lengths and indexes gain over those of the empty part that is measured. */
 const spareBytes = 16;

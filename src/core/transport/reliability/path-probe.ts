@@ -6,6 +6,9 @@
  *
  *   NS_pbsize  size=small: no complete status arrives on this link; size=probe: padded to the usual size; size=fits: the answer
  *              token: identifies the probe
+ *
+ * A status is a keepalive message. A link's `narrow` is set while this node sends small datagrams on it, and `asking`
+ * while it requests them.
  */
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { type LinkId, usPerMs, usPerSecond } from '../../base/types.ts';

@@ -2,6 +2,8 @@
  * The per-link state of the datagram size detection (path-probe.ts). On a link whose MTU is too small for the usual
  * datagrams, the receiver asks for small ones, and the sender probes from time to time whether the usual size works
  * again.
+ *
+ * A status is a keepalive message.
  */
 import type { Microseconds } from '../../base/types.ts';
 

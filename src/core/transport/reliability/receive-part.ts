@@ -1,6 +1,9 @@
 /**
  * Handles one verified part of a large message (parts.ts), for receive.ts. A part of a message that this link has
  * already delivered is counted as a duplicate. Any other is stored for reassembly (reassembly.ts).
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The detour is a route
+ * to the peer's other addresses, used when the heartbeat links fail.
  */
 import { count, refuse } from '../accounts.ts';
 import { parseHexNumber } from '../codec/bytes.ts';

@@ -100,7 +100,7 @@ function dueRanges(context: StepContext, peer: TransportPeer): Range[] {
   return ranges;
 }
 
-/** These two numbers are decimal, unlike all other counters on the wire (captures 15 and 17 in the tests). */
+/** These two numbers are decimal, unlike all other counters on the wire (as in captured Heartbeat traffic). */
 function sendRequest(context: StepContext, peer: TransportPeer, first: number, last: number): void {
   count(context, 'retransmit-requests');
   sendControl(context, 'NS_rexmit', peer.name, [
@@ -114,6 +114,7 @@ const acknowledgePauseUs = usPerSecond;
 
 /** Acknowledges about one message in ten, and only while none is missing, as Heartbeat does. */
 export function acknowledge(context: StepContext, peer: TransportPeer, sequence: number): void {
+  // The digit is chosen at random when the daemon starts.
   if (sequence % 10 === context.state.acknowledgedDigit) peer.acknowledgementDue = true;
   if (!peer.acknowledgementDue || peer.window.missing.size > 0) return;
   if (peer.pairbeat && context.nowUs - peer.acknowledgedHereUs < acknowledgePauseUs) return;
@@ -143,7 +144,7 @@ export function resend(context: StepContext, peer: TransportPeer, packet: Verifi
   }
 }
 
-/** The peer ignores the report of a status that a newer one has replaced, so a short status fills the gap as well. */
+/** The peer ignores a keepalive (`status`) that a newer one has replaced, so a shortened one fills the gap as well. */
 function shortenIfSuperseded({ state }: StepContext, { sequence, message }: SentMessage): Message {
   if (textOf(message, 't') !== 'status' || largeMessages(state) !== 'parts') return message;
   if (netstringBytes(message.fields) <= smallestLimit(state)) return message;

@@ -6,12 +6,12 @@
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 
 export const sendRates = {
-  /** Messages of the node, and statuses that are sent ahead of schedule. */
+  /** Ordinary messages, and keepalives that are sent ahead of schedule. */
   updates: { perSecond: 100, burst: 300 },
   retransmissions: { perSecond: 100, burst: 250 },
   /** Requests for retransmission. */
   requests: { perSecond: 100, burst: 100 },
-  /** The transport's own replies, on the detour and to probes. */
+  /** The transport's own replies, to probes and on the detour (the route that is used when all links fail). */
   answers: { perSecond: 200, burst: 200 },
 } as const;
 

@@ -1,7 +1,7 @@
 /**
- * Tracks which sequence numbers of the peer's incarnation have been processed, so that each message takes effect once:
- * S16 (no replay). receive.ts processes messages in order of arrival. Skipped numbers are recorded as missing,
- * requested by retransmission.ts, and accepted once if they arrive later.
+ * Tracks which sequence numbers of the current run of the peer's daemon have been processed, so that each message takes
+ * effect once: S16 (no replay). receive.ts processes messages in order of arrival. Skipped numbers are recorded as
+ * missing, requested by retransmission.ts, and accepted once if they arrive later.
  */
 import type { Microseconds } from '../../base/types.ts';
 

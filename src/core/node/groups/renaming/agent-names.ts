@@ -6,6 +6,9 @@
  * The instances of a clone also find each other's attributes and promotion scores by that name. So an instance that
  * starts while the peer's instance has a former name gets that name too, and a Promoted role is named after its
  * instance.
+ *
+ * In crm mode, a group is one resource or Promoted role. A resource of the kind `call` is a crm resource. The agent
+ * host is the separate process that runs resource agents; its inventory lists what it has started.
  */
 
 import { mapNonEmpty } from '../../../base/non-empty.ts';

@@ -4,6 +4,8 @@
  *
  * Agents name attributes after their resource, as in `master-NAME` or `NAME-status`. The agent of a resource that was renamed while it
  * ran still receives the former name (agent-names.ts), but the scheduler looks for attributes under the current one.
+ *
+ * The planner is the process that stores the CIB and runs the scheduler.
  */
 
 type NameMap = Readonly<Record<string, string>>;

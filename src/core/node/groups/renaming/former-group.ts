@@ -1,6 +1,8 @@
 /**
  * The entry type of `NodeState.formerGroups`, the table of group names that the configuration no longer uses. former-names.ts maintains
  * the table, and only the files of this folder read it.
+ *
+ * A group is a line of haresources, or one resource or Promoted role in crm mode.
  */
 
 export interface FormerGroup {

@@ -28,6 +28,7 @@ export function deferStandby(state: NodeState, request: StandbyRequest): boolean
 export function resumeStandby(state: NodeState, ask: (request: StandbyRequest) => void): void {
   const { deferredStandby, handover, peer } = state;
   if (deferredStandby === undefined) return;
+  // Heartbeat 3 appears as `joining` for as long as it reports its resources as unstable.
   const isBusy = handover !== undefined || (peer.presence === 'up' && peer.report?.stage === 'joining');
   if (isBusy && state.nowUs < deferredStandby.untilUs) return;
   ask(deferredStandby.request);

@@ -2,6 +2,10 @@
  * Handles a failed start when the peer runs Heartbeat 3. Heartbeat hands over only whole classes (all groups of one
  * owner), so this node hands over the failed group's class, as Heartbeat does after its own failures. That is tried
  * once for each failure, because a group that neither node can start would otherwise move forever.
+ *
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes. A report holds the group
+ * states that a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this
+ * daemon.
  */
 
 import type { GroupState } from '../../groups/group-state.ts';

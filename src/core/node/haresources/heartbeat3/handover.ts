@@ -2,6 +2,10 @@
  * The parts of the handover handshake (../handover.ts) that are specific to a Heartbeat 3 peer. Heartbeat hands over
  * whole classes (all groups of one owner), and the giver's `done` is the permission to start. So this node sends `done`
  * only when it holds nothing of the class, and never after a failed stop: S9 (a failed stop blocks every start).
+ *
+ * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
+ * claim is the `resource` message in which a node names the classes that it holds. In `peer.heartbeat3`, `handed` are
+ * the classes that this node has given to the peer, and `offered` those that the peer has given to this node.
  */
 
 import type { Problem } from '../../../base/result.ts';
@@ -32,6 +36,7 @@ export function groupsToTake(state: NodeState, scope: StandbyScope): GroupState[
 /** Returns why the scope cannot be handed to a Heartbeat 3 peer now. */
 export function cannotGive(state: NodeState, scope: StandbyScope): Problem | undefined {
   const fields = { peer: state.options.peer, scope };
+  // With `auto_failback legacy`, which both nodes must share, Heartbeat has no standby handshake.
   if (state.options.legacyFailback === true) return { code: 'peer-legacy', fields };
   const groups = groupsToGive(state, scope);
   const stopFailed = groups.find((group) => group.ownership === 'stopFailed');
@@ -43,6 +48,7 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
   const unmanaged = groups.find((group) => group.unmanaged !== undefined);
   if (unmanaged !== undefined)
     return { code: 'class-unmanaged', fields: { ...fields, group: unmanaged.configuration.key } };
+  // Heartbeat tracks who holds a class even if it has no groups, so an empty class is worth handing over.
   const holds = groups.some((group) => group.ownership === 'running' || group.ownership === 'startFailed');
   const classes = classesInScope(scope, 'us');
   const empty = (['ours', 'theirs'] as const).some(
@@ -71,6 +77,7 @@ export function givenByPeer(state: NodeState, scope: StandbyScope): boolean {
 export function noteHanded(state: NodeState, scope: StandbyScope): void {
   const { heartbeat3 } = state.peer;
   heartbeat3.handed = eitherOf(heartbeat3.handed, classesInScope(scope, 'us'));
+  // This is set again by the peer's own `done`, to that message's sequence number.
   heartbeat3.takenSequence = undefined;
 }
 
@@ -84,7 +91,7 @@ export function receiveHeartbeat3Done(state: NodeState, event: MessageEvent): vo
   const phase = state.handoverPhase.value;
   const { handover } = state;
   const { handed } = state.peer.heartbeat3;
-  // The reply to a `done` that belonged to no handover (unfinished.ts).
+  // The peer has taken what this node handed over: in an ordinary handover, or by a `done` outside one (unfinished.ts).
   if (phase !== 'taking' && (handed.ours || handed.theirs)) return noteTaken(state, event);
   if (handover === undefined) return;
   if (phase === 'taking') noteGiven(state, classesInScope(handover.scope, 'peer'), event);

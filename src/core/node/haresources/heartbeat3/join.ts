@@ -2,6 +2,11 @@
  * Forms the cluster with a peer that runs Heartbeat 3. This node requests the peer's node list (`reqnodes`), because
  * the reply proves that the peer receives our current incarnation. Then a joining node sends `starting`, and the other
  * replies with the classes of groups that it holds. step.ts runs these rules in every settle round.
+ *
+ * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The daemon settles
+ * after each event: it applies its rules in rounds until nothing changes. A class is all groups of one preferred owner,
+ * and a claim is the message that names the held classes. `knowsUsSince` is the sequence number of the peer's reply to
+ * `reqnodes`.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -20,7 +25,7 @@ const doubtUs = 5 * usPerSecond;
 /** If a peer that we hear does not reply for this long, the link counts as one-way. */
 const oneWayAfterUs = 5 * usPerSecond;
 
-/** Sends the requests that are due, and updates the report that is derived from the peer's claims. */
+/** Sends the requests that are due, and updates the peer's group states, which are derived from the peer's claims. */
 export function settleHeartbeat3Peer(state: NodeState): void {
   if (!isHeartbeat3Peer(state)) return;
   if (state.peer.presence === 'up') {

@@ -1,7 +1,10 @@
 /**
- * Implements `auto_failback legacy` with a Heartbeat 3 peer, the protocol of Heartbeat before 1.2. There are no claims.
- * A node requests each of its own groups (`ip-request`), and the other stops the group if necessary and replies
- * `ip-request-resp`. Our groups count as running on the peer until its reply, and the peer's groups do after our reply.
+ * Implements `auto_failback legacy` with a Heartbeat 3 peer, the protocol of Heartbeat before 1.2. The nodes do not
+ * announce what they hold. A node requests each of its own groups (`ip-request`), and the other stops the group if
+ * necessary and replies `ip-request-resp`. Our groups count as running on the peer until its reply, and the peer's
+ * groups do after our reply.
+ *
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -29,6 +32,7 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
   const group = findGroup(state, textOf(message, 'ipaddr'));
   if (group === undefined) return;
   const { key } = group.configuration;
+  // `wanted` holds the peer's open requests, and `released` our groups that the peer has confirmed not to run.
   if (type === 'ip-request') heartbeat3.wanted = new Map(heartbeat3.wanted).set(key, isHeld(group.ownership));
   if (type === 'ip-request-resp' && textOf(message, 'ok') === 'OK' && !isHeld(group.ownership))
     heartbeat3.released = new Set([...heartbeat3.released, key]);

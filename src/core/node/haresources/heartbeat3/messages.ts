@@ -2,6 +2,11 @@
  * Reads the resource-related messages of a Heartbeat 3 peer into `state.peer.heartbeat3`, and sends the replies that it
  * expects. peer-messages.ts calls it for each message. Heartbeat claims whole classes, which are all groups of one
  * owner. If two messages disagree, the higher sequence number wins, whichever arrived first.
+ *
+ * A claim is the `resource` message in which a node names the classes that it holds. An incarnation is one run of a
+ * daemon, and its generation is the increasing number of that run. `ours` are the groups that haresources assigns to
+ * this node, and `theirs` the peer's. `done` ends each side's part of a handover; `handed` are the classes given to the
+ * peer, and `offered` those given to this node.
  */
 
 import { messageOf, textOf } from '../../../transport/codec/message.ts';
@@ -64,6 +69,7 @@ function answerNodes(state: NodeState): void {
   state.effects.push({ type: 'send', message, dest: peer });
 }
 
+/** Handles `repnodes`. The peer sent every later message knowing this incarnation. */
 function nodesAnswered(state: NodeState, event: MessageEvent): void {
   const { heartbeat3 } = state.peer;
   if (heartbeat3.nodesAskedUs === undefined || heartbeat3.knowsUsSince !== undefined) return;

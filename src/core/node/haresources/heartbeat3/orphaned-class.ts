@@ -2,6 +2,10 @@
  * Recovers the groups of a Heartbeat 3 peer when they run nowhere. That happens if the peer had handed them to this
  * node, which then restarted before the peer noticed. Heartbeat takes its own groups only when it joins, and this node
  * may not start them without its `done`. So this node asks for them, as `hb_takeover` does.
+ *
+ * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
+ * claim is the `resource` message in which a node names the classes that it holds. The daemon settles after each event:
+ * it applies its rules in rounds until nothing changes.
  */
 
 import { arm } from '../../../base/timers.ts';

@@ -2,6 +2,13 @@
  * Derives an ownership report from the claims of a Heartbeat 3 peer, which sends none. So the ownership gate, the
  * handover and the failback read the same structure for either kind of peer. Heartbeat claims classes (all groups of
  * one owner), so all groups of a class get the same state.
+ *
+ * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
+ * claim is the `resource` message in which a node names the classes that it holds. An incarnation is one run of a
+ * daemon, and its generation is the increasing number of that run. The daemon settles after each event: it applies its
+ * rules in rounds until nothing changes. A report holds the group states that a Pairbeat node sends in every keepalive,
+ * and the gate checks them before every start. `knowsUsSince` is the sequence number of the peer's first reply to this
+ * incarnation.
  */
 
 import { usPerMs } from '../../../base/types.ts';
@@ -24,12 +31,13 @@ export function refreshHeartbeat3Report(state: NodeState): void {
   }
   peer.report = {
     version: claimSequence,
+    // Heartbeat acknowledges nothing, so no rule may wait for an acknowledgement.
     ack: Number.MAX_SAFE_INTEGER,
     ackGeneration: state.generation,
     stage: stageOfPeer(state),
     groups: state.groups.map((group) => ({
       key: group.configuration.key,
-      ownership: legacy ? legacyOwnership(state, group) : classicOwnership(state, group),
+      ownership: legacy ? legacyOwnership(state, group) : ownershipFromClaims(state, group),
       takenUnfenced: false,
       owner: group.configuration.owner,
     })),
@@ -55,15 +63,18 @@ function stageOfPeer({ peer, options }: NodeState): ReportStage {
   return peer.heartbeat3.stable ? 'member' : 'joining';
 }
 
-function classicOwnership(state: NodeState, group: GroupState): OwnershipState {
+/**
+ * Returns the group's state on the peer. `handed`: we gave it the class with `done`. `offered`: it gave us the class.
+ */
+function ownershipFromClaims(state: NodeState, group: GroupState): OwnershipState {
   const { held, handed, offered, releasing, stable } = state.peer.heartbeat3;
-  const own = classOf(state, group);
-  if (handed[own]) return 'starting';
-  if (offered[own]) return 'offered';
-  if (held[own]) return 'running';
-  if (releasing[own]) return 'stopping';
+  const resourceClass = classOf(state, group);
+  if (handed[resourceClass]) return 'starting';
+  if (offered[resourceClass]) return 'offered';
+  if (held[resourceClass]) return 'running';
+  if (releasing[resourceClass]) return 'stopping';
   if (!stable && !startsKnowingUs(state)) return 'unknown';
-  return own === 'theirs' && isHeldHere(state) ? 'offered' : 'stopped';
+  return resourceClass === 'theirs' && isHeldHere(state) ? 'offered' : 'stopped';
 }
 
 /**

@@ -7,6 +7,9 @@
  *    not receive our packets, and we yield.
  *  - Only the peer did: we yield at once and rejoin as a new incarnation, which it treats as a restart.
  *  - Only we did: we yield the groups that we took, by the ordinary rules.
+ *
+ * The daemon settles after each event: it applies its rules in rounds until nothing changes. An incarnation is one run
+ * of a daemon, and its generation is the increasing number of that run.
  */
 
 import { arm } from '../../../base/timers.ts';

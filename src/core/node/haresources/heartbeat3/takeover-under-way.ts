@@ -5,6 +5,9 @@
  *
  * So this node does not report itself as stable, which Heartbeat's auto_failback waits for, until the peer has sent
  * `mach_down`. That is sent only once, so a node that may have missed it waits for a fixed time.
+ *
+ * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
+ * claim is the `resource` message in which a node names the classes that it holds.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -16,6 +19,7 @@ import { classOf } from './peer.ts';
 
 /** How long this node waits for a `mach_down` that it may have missed. */
 const unheardUs = 40 * usPerSecond;
+/** The times after `mach_down` at which this node briefly reports itself as unstable (`isBecomingStable`). */
 const remindersUs = [10, 30, 90, 300].map((seconds) => seconds * usPerSecond);
 const unstableForUs = usPerSecond;
 
@@ -49,7 +53,10 @@ export function isBecomingStable(state: NodeState): boolean {
   return false;
 }
 
-/** Called with each claim of the peer, before it is stored. */
+/**
+ * Called with each claim of the peer, before it is stored. `metUs` is when it first claimed our groups, and `takenOver`
+ * means that it has finished starting them.
+ */
 export function noteTakeover(state: NodeState, info: string | undefined, holdsOurs: boolean): void {
   const { heartbeat3 } = state.peer;
   if (info === 'mach_down') {

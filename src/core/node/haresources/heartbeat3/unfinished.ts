@@ -1,10 +1,13 @@
 /**
  * Unblocks a Heartbeat 3 peer after a handover that this node could not finish. Having agreed, Heartbeat waits an hour
- * for our `done` and ignores all other handovers. After a failed stop, this node must not send `done` for that class of
- * groups: S9 (a failed stop blocks every start).
+ * for our `done`, which permits it to start the groups, and ignores all other handovers. After a failed stop, this node
+ * must not send `done` for that class of groups: S9 (a failed stop blocks every start).
  *
  * But Heartbeat accepts `done` for any class. So this node sends it for a class of which it holds nothing, usually the
  * peer's own.
+ *
+ * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. The
+ * daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import { messageOf } from '../../../transport/codec/message.ts';
