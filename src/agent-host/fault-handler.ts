@@ -2,6 +2,10 @@
  * Handles an uncaught exception or rejection in the agent host. Node would exit at once, and the resources would keep
  * running with no guardian to stop them. So the error is logged, the guardian stops the resources, and only then does
  * the process exit. A connected daemon starts a new host, which reads the inventory.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
+ * and not stopped, which are called held.
  */
 import type { Problem } from '../core/base/result.ts';
 import type { LogLevel } from '../ports/log.ts';

@@ -4,6 +4,9 @@
  *
  * It is written synchronously and without pino, because the guardian must work when memory is short or the installed
  * package has been replaced.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs.
  */
 import { closeSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import type { Problem } from '../core/base/result.ts';

@@ -4,6 +4,9 @@
  * During the warm-up, which takes longer than an operation, the host stays at the daemon's level.
  *
  * The host also takes real-time priority away from a daemon that stays busy (`realtime-guard.ts`).
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs.
  */
 
 import { setRealtime } from '../io/system/realtime.ts';

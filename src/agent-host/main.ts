@@ -6,6 +6,10 @@
  * This file creates the components and dispatches the daemon's messages (`src/io/agent-host/host-messages.ts`) to them.
  * One daemon is served at a time. The process imports little, because its memory size determines the cost of every
  * fork.
+ *
+ * In messages, `voice` carries the keys and links with which the guardian reports to the peer, `beat` reports a
+ * keepalive, and `services` are the `respawn` and `failfast` programs of ha.cf. An incarnation is one run of a daemon;
+ * once the guardian has reported it as ended, no start is accepted for it.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -107,7 +111,7 @@ function serve(
   const withFormerCalls = createCallStore(files.calls, inventory.entries, (reason) =>
     log('error', { code: 'host-inventory-unwritable', fields: { reason } }),
   );
-  const net = createNetworkTools({ remembering: true });
+  const net = createNetworkTools({ cached: true });
   const builtIn = createBuiltInRunner({
     net,
     nowUs: clock.nowUs,
@@ -228,6 +232,7 @@ function serve(
 
   const run = (session: Session, operation: Operation): void => {
     if (operation.action === 'start' || operation.action === 'migrate_from') {
+      // A start arms the guardian's deadline, even if the daemon has sent no keepalive yet.
       guardian.startBegins();
       if (guardian.hasActed() || sender.isIncarnationEnded() || failfast.isPending()) {
         session.refuse(operation, 'the guardian has stopped everything', clock.nowUs());
@@ -325,6 +330,7 @@ function serve(
         break;
       case 'dismiss':
         fencer.endAll();
+        // The daemon restarts in place, and the resources keep running.
         if (message.keep) {
           watchdog.extendForRestart(plannedRestartSeconds);
           break;
@@ -355,6 +361,7 @@ function serve(
   };
   let hasHadDaemon = false;
   const hello = (order: StopOrderTable) => {
+    // Tells the daemon that an earlier daemon has used this host.
     const adopted = hasHadDaemon;
     hasHadDaemon = true;
     const held = inventory.entries();
@@ -363,6 +370,7 @@ function serve(
     return {
       hostPid: process.pid,
       adopted,
+      // A resource counts as left running if it was unmanaged for the previous daemon or is for this one.
       inventory: markLeftRunning(markLeftRunning(held, formerOrder), settings?.lettingGo),
       ...(lettingGo === undefined ? {} : { lettingGo }),
       ...(predecessor.lost ? { inventoryLost: true } : {}),

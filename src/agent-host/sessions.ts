@@ -6,6 +6,9 @@
  * The connection of a replaced daemon stays open until that daemon closes it. A suspended daemon writes first when it
  * wakes up. On a closed socket it would never read the `superseded` message, would take the host for dead, and would
  * kill it under the new daemon.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. Its daemon opens each
+ * connection with a `hello` message.
  */
 
 import { chmodSync, rmSync } from 'node:fs';

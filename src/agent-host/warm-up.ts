@@ -3,6 +3,8 @@
  * later runs take tenths of one, and a takeover is usually a first run. So the host performs complete operations on a
  * fake network. It then makes the real system calls with a device index that does not exist, which the kernel refuses
  * without changing anything.
+ *
+ * The agent host is the separate process that runs resource agents for the daemon.
  */
 
 import { setImmediate as nextTurn } from 'node:timers/promises';

@@ -2,6 +2,8 @@
  * Creates the engine, which is the pure core with its two state machines (transport and node), from the configuration
  * and this node's identity. It also converts the configuration into the settings of each machine, which a reload sends
  * to the running engine.
+ *
+ * The transport handles packets and keepalives, and the node machine handles membership, fencing and resources.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -24,8 +26,11 @@ import { nodeZlib } from '../io/system/zlib.ts';
 
 export interface EngineInputs {
   readonly uuid: string;
+  /** The increasing number of this run of the daemon. */
   readonly generation: number;
+  /** The highest generation seen from the peer, against replayed packets. */
   readonly persistedPeers: readonly PersistedPeer[];
+  /** `seed` feeds the core's pseudo-random numbers, and `entropy` the nonces of encrypted packets. */
   readonly seed: number;
   readonly entropy: string;
   readonly wallSeconds: number;
@@ -48,6 +53,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
     entropy: inputs.entropy,
     zlib: nodeZlib,
     ...(configuration.compression === undefined ? {} : { compression: configuration.compression }),
+    // The protocol extensions that this node announces to the peer.
     capabilities: ['groups', configurationCapability, 'zlib', 'bz2', 'probe', guardianCapability, partsCapability],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,
@@ -75,6 +81,7 @@ export function transportSettings(configuration: Configuration): TransportSettin
     hopfudge,
     pingNodes: pingNodes.length,
     maxRexmitDelayMs,
+    // Whether keepalives may take any IP route when all links are down.
     detour: configuration.tuning.detour,
   };
 }
@@ -93,14 +100,18 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     autoFailback: configuration.autoFailback !== 'off',
     legacyFailback: configuration.autoFailback === 'legacy',
     configurationDigest: configuration.digest,
+    // The normalized lines behind the digest, from which a difference between the nodes is shown.
     configurationMeaning: configuration.digestLines,
+    // The `respawn` programs, such as ipfail, whose function is built in.
     clients: configuration.builtInPrograms.map(({ kind }) => kind),
     ...tuningFor('node', tuning),
     monitoring: tuning.monitoring,
+    // The ping nodes, and the rules that compare the connectivity of the two nodes.
     reach: reachOptions(configuration),
     fencing: fencingSettings(configuration, before),
     ...(tuning.twoNode ? {} : { isTwoNode: false }),
     crm: configuration.crm,
+    // Crm mode before the first CIB has been loaded.
     awaitsCib: configuration.resourceManager === 'crm' && configuration.crm === undefined,
   };
 }

@@ -2,6 +2,11 @@
  * Wires the running daemon together, from the parts that `startup/start-daemon.ts` has created. The network, the agent
  * host, the control sockets and signals all feed the driver, which runs the core. `bringUp` has the order of the start.
  * Every way in which the daemon ends is also here: a failed start, a clean stop, and a broken invariant.
+ *
+ * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
+ * (packets and keepalives) and the node machine (membership, fencing and resources). The agent host is the separate
+ * process that runs resource agents. It outlives the daemon, and its guardian stops the resources if the daemon dies or
+ * hangs.
  */
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
@@ -74,6 +79,7 @@ export interface NodeParts {
   readonly journal: Journal;
   readonly recorder: FlightRecorder;
   readonly attributeChanged: DriverPorts['attributeChanged'];
+  /** Confirms to an agent's script that its attribute change, which carried this ID, has been applied. */
   readonly attributeReceived: (receipt: string) => void;
   readonly crm?: CrmMode;
 }
@@ -186,6 +192,7 @@ export class RunningNode {
     const connected = await connecting;
     if (!connected.ok) return this.#abortStart(connected, connecting);
     this.#handleSignals();
+    // `adopted`: the agent host is that of an earlier daemon, so resources may be running.
     if (connected.value.adopted) warmUp.continueInBackground();
     else await Promise.all([warmUp.done, this.#startStop.run('pre-start')]);
     this.#supervision.applyPriority(() => this.#hostPid);

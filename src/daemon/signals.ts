@@ -23,5 +23,6 @@ export function handleSignals({ log, stop, reload }: SignalActions): void {
   });
   process.on('SIGUSR1', () => debug(1));
   process.on('SIGUSR2', () => debug(-1));
+  // Ignored. Without a handler it would end the process.
   process.on('SIGALRM', () => {});
 }

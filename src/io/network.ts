@@ -15,6 +15,7 @@ export function createNetwork(links: readonly LinkConfiguration[], options: Netw
   const serial = links.filter((link): link is SerialLink => link.kind === 'serial');
   const datagram = links.filter((link): link is DatagramLink => link.kind !== 'serial');
   if (serial.length === 0) return createUdpNetwork(datagram, options);
+  // The detour, which sends keepalives over any IP route when all links are down, needs the UDP adapter too.
   if (datagram.length === 0 && options.detourPort === undefined) return createSerialNetwork(serial, options);
   const both = { ...options, keepTrying: true };
   return combineNetworks(createUdpNetwork(datagram, both), createSerialNetwork(serial, both), serial, links.length);

@@ -5,6 +5,10 @@
  *
  * The data types here are sent to the host as JSON, and the host may be of an older release, so their property names
  * must not change.
+ *
+ * A resource in the inventory is called held. A group is a line of haresources, or one resource or promoted role in crm
+ * mode. The hello is the host's first message on a connection. A stall means that the daemon did not run for longer
+ * than the deadtime.
  */
 
 import type { GroupKey, Microseconds, NodeName } from '../core/base/types.ts';
@@ -196,6 +200,7 @@ export interface AgentHostHandlers {
    * host is being started.
    */
   lost(reason: string): void;
+  /** A new host has replaced a lost one. */
   ready(hello: HostHello): void;
   /** The guardian has released the addresses and is stopping the other resources, because this daemon stalled. */
   guardianActed(inventory: readonly InventoryEntry[]): void;

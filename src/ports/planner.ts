@@ -5,6 +5,9 @@
  * simply replaced. The adapter is in `src/io/planner`.
  *
  * The data types here are sent between processes and stored as JSON, so their property names must not change.
+ *
+ * A question (`CrmQuestion`) is the state of both nodes and their resources, and a plan is the scheduler's list of
+ * actions for it. The configuration store is the part of the planner that keeps the CIB in step on both nodes.
  */
 
 import type { Problem } from '../core/base/result.ts';
@@ -65,7 +68,7 @@ export interface PendingAttribute extends PermanentChange {
 
 /** The state of the pair, as far as the configuration store needs it. */
 export interface PairState {
-  /** The ID of the peer's current incarnation, or an empty string if the peer is not reachable. */
+  /** Identifies the current run of the peer's daemon. It is empty if the peer is not reachable. */
   readonly peerLife: string;
   /** The cluster's authentication is strong enough to accept a configuration from the peer. */
   readonly isStrong: boolean;

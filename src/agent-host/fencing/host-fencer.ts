@@ -2,6 +2,10 @@
  * Fencing inside the agent host. The fence devices themselves are driven by `src/io/fencing`, which the daemon also uses while it
  * has no host. This file connects that code to the host's settings, and kills fence programs that have lost their owner: a late
  * power-off could otherwise hit a peer that is back in service.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. Every fence program has a
+ * marker in its environment that tells whether a host or a daemon started it. The host's marker is the path of its PID
+ * file (`files.identity`).
  */
 import { dirname } from 'node:path';
 import type { HostFiles } from '../../io/agent-host/host-files.ts';

@@ -9,6 +9,11 @@
  *
  * The guarantee fails if the inventory is incomplete, the file cannot be written, or the lock file was replaced. Then
  * the reports only state that something may still run, and no final report is sent.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. Its inventory lists what it has started and not stopped. A group is a line of haresources, or
+ * one resource or promoted role in crm mode. The credentials are the daemon's identity, keys and links. Their
+ * `listener` is the peer, and is absent if the peer is not known to read these reports.
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
@@ -96,6 +101,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
   let sockets: GuardianSockets | undefined;
   let encryption: NonceSequence | undefined;
   let isSending = false;
+  /** The incarnation has been stored as ended, so no host will start anything for it. */
   let isStartBarred = false;
   let cancelTimer = (): void => undefined;
   let lastNumber = 0;
@@ -123,6 +129,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     sockets = credentials?.listener === undefined ? undefined : system.open(credentials);
   };
 
+  /** Returns the content of a report: one hold for each group that may still run here. */
   const currentHolds = (): GuardianHold[] => {
     const { groups, busy } = system.held();
     const unmanaged = system.leftRunning?.();
@@ -131,6 +138,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
       return holdOf(key, failed.has(key) && !busy.has(key) ? 'stopFailed' : 'stopping');
     });
     if (isStartBarred && system.isInventoryComplete()) return all;
+    // Without the guarantee, the list would not be reliable. `anyGroup` tells the peer that anything may still run.
     return all.every(({ isUnmanaged }) => isUnmanaged) ? [] : [holdOf(anyGroup, 'stopping')];
   };
 
@@ -148,6 +156,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
   const transmit = (sender: GuardianCredentials, holds: readonly GuardianHold[]): void => {
     const { clock, hashes, entropy } = system;
     const wallSeconds = clock.wallSeconds();
+    // Reports are numbered by the boot-time clock, so that the numbers also increase from one host to the next.
     lastNumber = Math.max(lastNumber + 1, clock.nowUs());
     encryption ??= createNonceSequence(hashes, entropy, {
       generation: sender.generation,

@@ -2,6 +2,9 @@
  * The sockets and serial ports over which the guardian sends its reports to the peer when the daemon is gone
  * (`guardian-sender.ts`). They only send, and never receive. UDP sockets are opened in advance, when the daemon hands
  * over its links. A serial port belongs to the daemon while that lives, so it is opened for the first report.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. `addresses` are further addresses of the peer, which are tried over any route.
  */
 import type { DatagramLink, SerialLink } from '../../core/config/configuration.ts';
 import { frameForSerial } from '../../core/transport/links/serial-framing.ts';

@@ -2,6 +2,10 @@
  * Determines the order in which the guardian stops resources after the daemon has died or hung. Groups follow the
  * ordering constraints of crm mode; in haresources mode there are none, and all groups stop in parallel. Within a
  * group, the last resource stops first.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. A group is a line of haresources, or one resource or promoted role in crm mode. The entries are
+ * the resources that the agent host has started, and `table` names for each group those that must stop before it.
  */
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { heldStoppingBefore, inStopOrder, type StopOrderTable } from '../../core/config/resources/stop-order.ts';

@@ -2,6 +2,9 @@
  * The timers through which the guardian (`guardian.ts`) uses the event loop, and their real implementation for the
  * agent host. The simulator and the fake agent host of the tests supply virtual timers instead, so that they can run
  * the same guardian.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs.
  */
 import { afterIterations } from '../../io/process/after-iterations.ts';
 

@@ -2,6 +2,9 @@
  * Computes the guardian's deadline: the time of the daemon's last keepalive, plus the deadtime, minus a margin. At that
  * deadline the guardian (`guardian.ts`) stops this node's resources, shortly before the peer declares the node dead and
  * takes over. The functions are pure; the caller owns the clock and the timers.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 

@@ -9,6 +9,11 @@
  * (`guardian-sender.ts`).
  *
  * The simulator runs this code too, so it uses no promises, and no timers other than those of `GuardianSystem`.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. The inventory is the agent
+ * host's list of the resources that it has started and not stopped, which are called held. The hello is the host's
+ * first message to a daemon that connects. An incarnation is one run of a daemon; once the guardian has reported it as
+ * ended, nothing is started for it any more.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -99,8 +104,11 @@ export function createGuardian(system: GuardianSystem): Guardian {
   const { timers } = system;
   // Until the first keepalive, the time when the latest start began counts.
   let timing: GuardianTiming = { lastKeepaliveUs: system.clock.nowUs(), deadtimeMs: 0, marginMs: 0 };
+  /** The time of the last real keepalive, or 0. Unlike `timing`, it is never set by a start. */
   let reportedKeepaliveUs = 0;
+  /** The guardian has stopped the resources, and no daemon has been informed yet. Starts are refused meanwhile. */
   let acted = false;
+  /** It has acted because of the deadline, and no daemon has sent a keepalive or a start since. */
   let actedPastDeadline = false;
   /** The deadline has passed. The next keepalive arms it again. */
   let isPastDeadline = false;
@@ -230,12 +238,12 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const stopEntry = (entry: InventoryEntry, startsBefore: number, attempt: number, done: () => void): void => {
-    // If a daemon has started anything since, it has stopped everything itself before that. The entry may now be a
-    // resource that it has just started.
+    // A start since the guardian began means that a daemon is back, and it has stopped everything itself before that.
+    // The entry may now be a resource that it has just started.
     if (starts !== startsBefore || isUnmanaged(entry)) return done();
     const retry = (): void => {
       // A daemon that is active again takes over the stop, since it knows the entry from the inventory. One that has
-      // only connected may still fail to start.
+      // only connected may still fail to start, so the retries go on until it has sent a keepalive or a start.
       if (!acted && !isPastDeadline) return done();
       if (attempt < stopAttempts) return stopEntry(entry, startsBefore, attempt + 1, done);
       system.sender.stopFailed(entry.group);
@@ -251,6 +259,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const stopOperation = (entry: InventoryEntry): Operation => {
+    // The IDs are negative, so that they never collide with the daemon's.
     operationIds -= 1;
     const { group, index, resource } = entry;
     const timeoutMs = system.lettingGo?.()?.[group]?.timeoutMs ?? system.stopTimeoutMs();

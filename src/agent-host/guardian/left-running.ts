@@ -1,6 +1,10 @@
 /**
  * Determines which inventory entries the guardian leaves running when the daemon is gone: those that are unmanaged in
  * the cluster configuration (crm mode). This upholds S21 (unmanaged means untouched).
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs. The inventory lists the resources that the host has started. `table` comes from the daemon, and
+ * has the stop order and the unmanaged flag of each resource.
  */
 import type { GroupKey } from '../../core/base/types.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';

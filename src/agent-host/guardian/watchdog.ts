@@ -1,10 +1,15 @@
 /**
- * Manages the watchdog device (hardware or softdog), which resets the machine unless it is fed in time. The agent host
- * owns the device because it outlives the daemon, so a quick restart of the daemon causes no reset.
+ * Manages the watchdog device (hardware or softdog), which resets the machine unless it is fed in time. It belongs to
+ * the agent host, the process that runs resource agents and outlives the daemon, so a quick restart of the daemon
+ * causes no reset. The guardian is the part of that process that stops the resources if the daemon dies or hangs.
  *
- * There is no timer here. The device is fed only when the daemon reports a keepalive, which proves that the daemon, the
- * connection and this process all work. If any of them hangs or dies, the machine is reset after the device's timeout,
- * even if the guardian has stopped the resources. After a failed stop by the guardian, the device is never fed again.
+ * There is no timer here. Apart from once before a planned restart, the device is fed only when the daemon reports a
+ * keepalive, which proves that the daemon, the connection and this process all work. If any of them hangs or dies, the
+ * machine is reset after the device's timeout, even if the guardian has stopped the resources. After a failed stop by
+ * the guardian, the device is never fed again.
+ *
+ * The status shows the device as `waiting` (for the first keepalive), `armed`, `unavailable`, or `condemned` (no longer
+ * fed, so the reset is coming).
  */
 import type { Problem, Result } from '../../core/base/result.ts';
 import type { WatchdogSettings, WatchdogView } from '../../core/config/runtime/watchdog.ts';
@@ -59,7 +64,9 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   let openNotBeforeUs = 0;
   let isFeedingStopped = false;
   let writeErrorLogged = false;
+  /** The device has the longer timeout of `extendForRestart`. */
   let isExtended = false;
+  /** The settings that wait for the next keepalive. */
   let deferred: { readonly wanted: WatchdogSettings | undefined } | undefined;
 
   const setView = (next: WatchdogView | undefined): void => {
@@ -68,6 +75,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   };
 
   const release = (): void => {
+    // With the driver's `nowayout`, closing does not disarm the device, so the machine will be reset.
     if (device?.noWayOut === true) system.log('critical', { code: 'watchdog-goes-on', fields: logFields(view) });
     device?.release();
     device = undefined;

@@ -5,6 +5,10 @@
  * A resource must be stopped with the parameters of its start and in the order that applied then, even if the
  * configuration has changed since and both the daemon and the agent host were restarted. So the file holds the calls
  * and the stop order of the latest settings, plus earlier ones that a running resource still needs.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. `entries` returns the
+ * resources that it has started and not stopped. One of crm mode has the kind `call`, and its first argument is the
+ * name of its call.
  */
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { type StopOrderTable, withRemovedResources } from '../../core/config/resources/stop-order.ts';

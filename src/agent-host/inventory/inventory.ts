@@ -5,6 +5,10 @@
  * Every change is appended to `<run-dir>/host-inventory.ndjson` before it takes effect, so that the next host knows
  * what a crashed one left behind. There is no fsync: the record only has to outlive the process, and after a reboot
  * nothing runs.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. A listed resource is called held. A token is the unique ID of one operation,
+ * by which the next host recognizes its processes.
  */
 
 import type { InventoryFile, InventoryRecord } from '../../io/agent-host/inventory-file.ts';

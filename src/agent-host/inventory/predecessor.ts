@@ -1,6 +1,10 @@
 /**
  * Takes over the inventory of the previous agent host when a new host starts. Processes of operations that were still
  * in progress are killed first, so that they cannot run in parallel with new ones.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. The inventory is the agent
+ * host's list of the resources that it has started and not stopped, which are called held. A token is the ID of one
+ * operation.
  */
 import type { Problem } from '../../core/base/result.ts';
 import type { HostFiles } from '../../io/agent-host/host-files.ts';

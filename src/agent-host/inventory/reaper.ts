@@ -4,6 +4,9 @@
  *
  * A process is killed only if it provably belongs to the operation. It is the recorded process with the recorded start
  * time, a member of its process group that is not older, or a process with the operation's token in its environment.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. The records come from its
+ * inventory file. One with a `token`, the unique ID of an operation, was in progress.
  */
 import { readFileSync } from 'node:fs';
 import type { InventoryRecord } from '../../io/agent-host/inventory-file.ts';

@@ -1,6 +1,9 @@
 /**
  * Reboots the machine after a `failfast` program of ha.cf has died. The reboot does not sync any disk, so the agent
  * host first asks the daemon to write its log, which names the reason, and waits briefly for that.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
 

@@ -1,6 +1,8 @@
 /**
  * Records the processes of `respawn` and `failfast` programs in `<run-dir>/host-services.json`. A new agent host
  * terminates the processes that a crashed one left running, before it starts the same programs again.
+ *
+ * The agent host is the separate process that runs resource agents and these programs for the daemon.
  */
 
 import { setTimeout as delay } from 'node:timers/promises';

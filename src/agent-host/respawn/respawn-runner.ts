@@ -4,6 +4,8 @@
  * forks cheaply and outlives the daemon, so they keep running through a restart of the daemon.
  *
  * Each program runs as its configured user in its own session, with /dev/null for input and output.
+ *
+ * The agent host is the separate process that runs resource agents. Events and log codes call the programs services.
  */
 import type { ChildProcess } from 'node:child_process';
 import type { Problem } from '../../core/base/result.ts';
@@ -40,6 +42,7 @@ export interface RespawnSystem {
 
 export interface RespawnRunner {
   configure(programs: readonly RespawnConfiguration[]): void;
+  /** Starts again the programs that were given up after too many quick exits. */
   retry(): void;
   views(): readonly RespawnView[];
   /**
@@ -56,6 +59,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
   const pendingSignals = new Map<string, 'SIGTERM' | 'SIGKILL'>();
   let timer: NodeJS.Timeout | undefined;
   let whenStopped: (() => void) | undefined;
+  /** No program is started before the processes that a crashed host left have ended. */
   const ready = system.record.endLeftovers().then((count) => {
     if (count > 0) system.log('warning', { code: 'services-left-behind', fields: { count } });
   });

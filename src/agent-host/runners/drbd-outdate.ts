@@ -2,6 +2,8 @@
  * Runs `drbdadm outdate RESOURCE` in the agent host when the peer requests it (Heartbeat's dopd protocol). This marks
  * the local DRBD replica as out of date, so that it cannot be promoted. The core has validated the resource name, and
  * no shell is involved. The command runs like an agent, in its own process group.
+ *
+ * The agent host is the separate process that runs resource agents for the daemon.
  */
 
 import { agentEnvironment } from '../../io/agents/agent-environment.ts';

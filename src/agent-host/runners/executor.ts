@@ -5,6 +5,11 @@
  *
  * Scripts and installed agents are child processes, of which only a few start at a time (`process-slots.ts`). Built-in
  * agents run in this process and need no slot.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
+ * and not stopped, which are called held. In a result, `gone` means that the resource certainly does not run, so that
+ * it leaves the inventory without a stop.
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
@@ -110,12 +115,14 @@ export function createExecutor(system: ExecutorSystem): Executor {
     const startedUs = system.clock.nowUs();
     tokenCount += 1;
     const token = `${system.tokenPrefix}.${tokenCount}`;
+    // These do not change what is held. An external status query is recorded so that its process can be found.
     const isRecorded =
       !['announce', 'notify'].includes(operation.action) &&
       !(operation.action === 'status' && system.builtIn.serves(operation));
     if (isRecorded) system.inventory.begin(operation, token);
     const { gone, ...result } = await catchingFaults(operation, () => runCheckingFallback(current, operation, token));
     if (isRecorded && !current.superseded)
+      // `endsHold` marks the status query after a failed stop: "not running" then counts as stopped.
       system.inventory.end(
         operation,
         result.outcome,
@@ -125,6 +132,10 @@ export function createExecutor(system: ExecutorSystem): Executor {
     onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
   };
 
+  /**
+   * Calls the agent. A fallback agent, which replaces a missing haresources script, may only handle what it started
+   * itself.
+   */
   const runCheckingFallback = async (
     current: RunningOperation,
     operation: Operation,
@@ -162,6 +173,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
     // No parameter has changed, so there is nothing to reload.
     if (operation.action === 'reload-agent' && changed.length === 0) return { outcome: 'done', gone: false };
     if (system.builtIn.serves(operation)) return system.builtIn.run(operation);
+    // `announce` repeats the gratuitous ARP of a built-in address agent. Scripts have no such action.
     if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
     // A status query may wait for a slot. A cancelled one must finish at once, because the operation that cancelled it
     // is queued behind it.

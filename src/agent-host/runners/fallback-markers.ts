@@ -21,6 +21,7 @@ export function checkFallbackOperation(
   wasStartedHere: boolean,
 ): ScriptResult | undefined {
   const marker = markerPath(directory, resource.written);
+  // A resource that this node started without a marker was started by the script that is now missing.
   const mayManage = !wasStartedHere || existsSync(marker);
   if (action === 'start' && mayManage) {
     mkdirSync(directory, { recursive: true });

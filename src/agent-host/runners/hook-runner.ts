@@ -87,5 +87,6 @@ function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel,
         : result.kind === 'timeout'
           ? `timed out after ${call.timeoutMs} ms and was killed`
           : 'it could not be run';
+  // `said` is the most relevant line of the hook's output.
   log('warning', { code: 'hook-failed', fields: { hook, how, said: output } });
 }

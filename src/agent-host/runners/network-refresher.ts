@@ -4,6 +4,10 @@
  * a rate that keeps the cost low. The agent host subscribes to changes only while such a resource runs.
  *
  * This file also gives the agents the addresses of the peer and of the ping nodes.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. A built-in agent, such as
+ * IPsrcaddr, runs inside it. The credentials are what the daemon sends so that the host can reach the peer if the
+ * daemon dies; only their addresses are used here.
  */
 import { derived } from '../../core/base/derived.ts';
 import type { BuiltInRunner } from '../../io/agents/built-in/runner.ts';

@@ -18,6 +18,10 @@ export function createProcessSlots(count: number, longAfterMs: number): ProcessS
   let free = count;
   const urgent: (() => void)[] = [];
   const deferrable: { readonly canWait: () => boolean; readonly begin: () => void }[] = [];
+  /**
+   * Gives a free slot to a status query that can no longer wait, else to the oldest urgent request, else to the oldest
+   * query.
+   */
   const passSlotOn = (): void => {
     const overdueIndex = deferrable.findIndex(({ canWait }) => !canWait());
     const next =

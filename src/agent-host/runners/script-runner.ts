@@ -3,6 +3,11 @@
  * script, an OCF agent or a systemd unit. The executor calls it. It finds the program, runs it, and interprets the
  * result, all within the operation's timeout. As in Heartbeat, the status of an R1 or LSB script is queried before a
  * start, and a running resource is not started again.
+ *
+ * `token` is the operation's unique ID, which marks its processes. `statusSeenRunning` means that the resource's status
+ * has reported "running" before. In crm mode a resource has the kind `call`, and its first argument names its agent and
+ * parameters in the table `calls`. A fallback agent is an installed OCF agent that replaces a missing haresources
+ * script.
  */
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -135,6 +140,8 @@ async function perform(
     );
   }
   if (convention === 'lsb') {
+    // If its systemd unit is masked, Debian's init script does nothing and exits with 0. So systemctl is asked
+    // directly.
     const unit = maskedUnitOf(found.value.file);
     const manager = createSystemctl((args) =>
       call({ ...agent, found: { file: unit ?? '', convention: 'unit' } }, args),
@@ -148,6 +155,7 @@ async function perform(
       createSystemctl((args) => call(agent, args)),
     );
   if (convention === 'ocf' && isRole(operation)) {
+    // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.
     const asRole = (action: string): Promise<ProcessResult> =>
       call({ ...agent, environment: { ...agent.environment, [actionVariable]: action } }, action);
     return runRole(operation, asRole, (end) => actionResult(operation, end));

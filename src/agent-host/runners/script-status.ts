@@ -18,6 +18,7 @@ export function judgeStatus(
       return judgeOcf(exitCode);
     case 'r1':
       return judgeText(output) ?? judgeText(errorOutput) ?? 'not-running';
+    // The state of a systemd unit is read by `unit-runner.ts`, and never judged here.
     case 'unit':
       return 'unknown';
     case 'lsb':

@@ -2,6 +2,9 @@
  * Queries the status of resources, and stops them, without a daemon or an agent host. The `ResourceManager` command
  * uses it. It runs the agent host's executor in the command's own process, so a result means the same as in the
  * cluster. It never starts a resource, because every start must pass the daemon's ownership gate.
+ *
+ * The agent host is the process that normally runs resource agents. The ownership gate is the daemon's check that the
+ * peer does not run the resource.
  */
 
 import { type GroupKey, groupKey } from '../../core/base/types.ts';
@@ -58,6 +61,7 @@ export function resourceNamed(text: string, groups: readonly GroupConfiguration[
   return parseResource({ ...wholeFile('haresources'), text }, facts, createReporter());
 }
 
+/** Every operation needs a group. This made-up one stands for resources that are handled manually. */
 const manualGroup: GroupKey = groupKey('byhand');
 
 function executorFor(haDir: string, runDir: string): Executor {

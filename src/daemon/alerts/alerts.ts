@@ -3,6 +3,8 @@
  * `alert_agent`, and the alerts of the CIB. The daemon does not send anything itself. It asks the agent host to run the
  * alert agent, or the program `alert-sender` for mails and webhooks. Each recipient has its own queue, so that an
  * unresponsive mail server delays only its own mails.
+ *
+ * The agent host is the separate process that runs resource agents and other programs for the daemon.
  */
 import type { AlertAgent, AlertTarget, Configuration } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
@@ -63,6 +65,7 @@ const defaultAlertKinds: NonNullable<AlertAgent['hears']> = ['node', 'fencing', 
 function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   if (target.kind !== 'agent')
     return alert.kind !== 'attribute' && (alert.kind !== 'resource' || reportsProblem(alert));
+  // `hears` lists the kinds of alert that the agent has selected, and `attributes` the attribute names.
   const { hears = defaultAlertKinds, attributes } = target;
   if (!hears.some((kind) => kind === alert.kind)) return false;
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);
@@ -78,6 +81,7 @@ function agentCall(
   const reason = whyNotRun(target.file);
   if (reason !== undefined) {
     const { file: hook } = target;
+    // An empty reason means that the file is missing or not executable. Any other says why it is unsafe to run as root.
     const missing = { code: 'hook-failed', fields: { hook, how: 'there is no such executable' } };
     log.write('warning', reason === '' ? missing : { code: 'hook-unsafe', fields: { hook, reason } });
     return undefined;

@@ -2,6 +2,9 @@
  * Detects what administrators want to be alerted about: the peer joining or being lost, resource operations, fencing,
  * attribute changes and alarms. It wraps the driver's journal, and so sees every event that enters the core and every
  * effect that leaves it. It changes nothing, and `alerts.ts` sends the alerts.
+ *
+ * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. The driver is the loop
+ * around it. An alarm is a lasting problem that the status shows.
  */
 import type { Problem } from '../../core/base/result.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
@@ -74,6 +77,7 @@ export class AlertWatcher {
     }
   }
 
+  /** A `clusterEvent` has the fields of a Heartbeat message: `t` is its type, and `st` the node's status. */
   #onEffect(effect: EngineEffect): void {
     if (effect.type === 'operation' && isChange(effect.operation))
       remember(this.#operations, effect.operation.id, effect.operation);
@@ -96,6 +100,7 @@ export class AlertWatcher {
       this.#send({ kind: 'group', node, group, text: `${group} runs on ${node}` });
     else if (code === 'resource-failed') {
       const resource = String(fields['resource']);
+      // `said` is the monitor's result. The OCF codes are 7 for "not running" and 1 for a generic error.
       const exitCode = fields['said'] === 'not-running' ? 7 : 1;
       const text = `${resource} on ${node} has failed`;
       this.#send({ kind: 'resource', node, resource, task: 'monitor', outcome: 'failed', exitCode, tookMs: 0, text });

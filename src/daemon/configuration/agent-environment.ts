@@ -1,6 +1,8 @@
 /**
  * Builds the environment that the agent host gives to resource agents, hooks and respawn programs. The daemon sends it
  * at startup and after each reload.
+ *
+ * The agent host is the separate process that runs these programs.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { productFile } from '../../io/system/product-files.ts';

@@ -2,6 +2,8 @@
  * Holds the daemon's active configuration in one shared object, whose contents a reload replaces between two steps of
  * the core. Every part of the daemon keeps a reference to that object, and must read its properties when it needs them
  * instead of copying them.
+ *
+ * A step is the handling of one event by the daemon's pure logic, the core.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 

@@ -1,6 +1,9 @@
 /**
  * Resolves the user and group names in the `apiauth` lines of ha.cf to numeric IDs, at startup. The control sockets and
  * the planner compare these with the IDs that the kernel reports for a client.
+ *
+ * Root and `ownerUid`, the daemon's own user, are always admitted. `builtIn` has Heartbeat's default rules, for clients
+ * that no `apiauth` line names. The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 
 import type { ClientRule } from '../../core/config/configuration.ts';

@@ -2,6 +2,9 @@
  * Serves one connection to a control socket: it reads the requests, checks the rights for each, passes them to the
  * handler and writes the answers. The limits in `limits.ts` bound what a client can cost the daemon, whether it is
  * silent, floods it or sends garbage.
+ *
+ * Each socket grants one class of rights: `read`, `operate` or `admin`. A request names a verb, such as `status`, and a
+ * frame is one line of JSON. In an answer, `v` is the protocol version, and `more` means that further answers follow.
  */
 import type { Socket } from 'node:net';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
@@ -25,6 +28,7 @@ export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
   readonly tally: { slowReaders: number; unreadable: number; idle: number };
 }
 
+/** A larger request counts as several in the rate limit. */
 const ordinaryRequestBytes = 8192;
 
 export function serveClient(client: Socket, socket: ControlSocket, service: ClientService): void {
@@ -153,6 +157,7 @@ function admit(
   return admitted.ok ? request : admitted;
 }
 
+/** Setting the node attribute `terminate` fences that node, so it needs the rights of an administrator. */
 const isFenceRequest = ({ verb, args }: Request): boolean =>
   verb === 'attribute' && (args as VerbArguments['attribute']).name === fencingAttribute;
 

@@ -2,6 +2,8 @@
  * Carries out Heartbeat's node administration commands `hb_setweight`, `hb_setsite`, `hb_addnode` and `hb_delnode`,
  * whether they arrive on a control socket or through the FIFO. A pair always has two nodes, so adding a node is refused
  * with the reason. Only a dead peer can be deleted, which removes its entry from the host cache.
+ *
+ * The host cache is Heartbeat's file `hostcache`, with the weight and site of each node.
  */
 
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -58,6 +60,7 @@ export function createAdministration(options: AdministrationOptions): Administra
         weight === undefined
           ? messageOf('setsite', { node: name, site: site ?? '' })
           : messageOf('setweight', { node: name, weight });
+      // `say` sends the message to the cluster. Both nodes update their host cache from it.
       const refused = await options.command({ verb: 'say', message }, who).accepted;
       if (refused !== undefined) return { ok: false, problem: refused };
       const weightAndSite = hostCache.weightAndSiteOf(name);

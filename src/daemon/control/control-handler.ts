@@ -2,6 +2,9 @@
  * Carries out the requests that commands such as `pairbeat status` and `hb_standby` send to the daemon's control
  * sockets. Each request has a verb. Queries are answered directly, and most other verbs become a command for the core.
  * `client-connection.ts` has checked the caller's rights and the arguments before a request arrives here.
+ *
+ * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. The driver is the loop
+ * that feeds it.
  */
 
 import { setTimeout as pause } from 'node:timers/promises';

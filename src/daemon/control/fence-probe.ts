@@ -2,6 +2,9 @@
  * Tests the fence devices at an administrator's request, and powers the peer on. A test fences nothing. The agent host
  * runs the devices, and their answers also go to the core, so that the status shows the same result.
  * `probeFenceDevicesWithoutDaemon` does the test in the calling process.
+ *
+ * The agent host is the separate process that runs agents. The core is the daemon's pure logic: it takes events and
+ * returns effects, and does no I/O.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';

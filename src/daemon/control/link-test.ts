@@ -45,15 +45,18 @@ export function linkTestReport(configuration: Configuration, transport: Transpor
   return {
     node: configuration.localNode,
     peer: peer?.node ?? '',
+    // Whether the peer runs Pairbeat or Heartbeat is known only while its packets arrive.
     product: peer?.heard === 'up' ? peer.product : 'unknown',
     durationMs: view?.durationMs ?? 0,
     keepaliveMs: configuration.timing.keepaliveMs,
     deadtimeMs: configuration.timing.deadtimeMs,
+    // Large messages are split into several datagrams, so the pair does not depend on IP fragments.
     ...(largeMessages(transport) === 'parts' ? { avoidsFragments: true } : {}),
     links: (view?.links ?? []).map(({ link, reached, roundTripsUs, ...counts }) => ({
       link,
       device: configuration.links.find(({ id }) => id === link)?.device ?? '',
       ...counts,
+      // The number of probes that the peer has received. It is unknown if no reply came back.
       ...(reached === undefined ? {} : { reached }),
       ...(roundTripsUs === undefined
         ? {}

@@ -14,9 +14,9 @@ const withheld = 'for root and the group haclient only';
 
 export function statusFor({ isOperator }: Reader, status: StatusReport): StatusReport {
   if (isOperator) return status;
-  const { configurationDifference: _files, ...open } = status;
+  const { configurationDifference: _files, ...visible } = status;
   return {
-    ...open,
+    ...visible,
     groups: status.groups.map((group) => ({
       ...group,
       resources: group.resources.map(withoutArguments),
@@ -40,6 +40,7 @@ export function statusFor({ isOperator }: Reader, status: StatusReport): StatusR
 export function configurationFor({ isOperator }: Reader, report: ConfigurationReport): ConfigurationReport {
   if (isOperator) return report;
   const { peer, ...own } = report;
+  // `meaning` holds the normalized lines of a node's configuration. Only their digest stays.
   const { meaning: _theirs, ...theirs } = peer ?? { node: '', digest: '' };
   return { ...own, meaning: [], ...(peer === undefined ? {} : { peer: theirs }) };
 }
@@ -52,8 +53,8 @@ export function timelineFor({ isOperator }: Reader, report: TimelineReport): Tim
 /** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */
 function withoutArguments(resource: string): string {
   const [type = '', ...rest] = resource.split('::');
-  const isOpen = rest.length === 0 || /^(?:IPaddr2?|IPv6addr|IPsrcaddr|systemd)$/.test(type);
-  if (isOpen) return resource;
+  const isPublic = rest.length === 0 || /^(?:IPaddr2?|IPv6addr|IPsrcaddr|systemd)$/.test(type);
+  if (isPublic) return resource;
   return type === 'OCF' ? `OCF::${rest[0]}::...` : `${type}::...`;
 }
 

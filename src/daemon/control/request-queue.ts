@@ -38,13 +38,13 @@ export function createRequestQueue(limits: RateLimits, nowMs: () => number = () 
   };
 
   /** Returns the next client, and moves its socket to the end of the order. */
-  const nextSource = (): { readonly socket: string; readonly taker: RequestSource } | undefined => {
+  const nextSource = (): { readonly socket: string; readonly source: RequestSource } | undefined => {
     for (const [socket, queue] of queues) {
       const source = queue.shift();
       queues.delete(socket);
       if (source === undefined) continue;
       queues.set(socket, queue);
-      return { socket, taker: source };
+      return { socket, source };
     }
     return undefined;
   };
@@ -56,9 +56,9 @@ export function createRequestQueue(limits: RateLimits, nowMs: () => number = () 
     for (let served = 0; served < requestsPerIteration && tokens >= 1; served += 1) {
       const next = nextSource();
       if (next === undefined) break;
-      const cost = next.taker.serveNext();
+      const cost = next.source.serveNext();
       tokens -= cost;
-      if (cost > 0) queueOf(next.socket).push(next.taker);
+      if (cost > 0) queueOf(next.socket).push(next.source);
     }
     pumping = false;
     if (queues.size === 0) return;

@@ -2,6 +2,9 @@
  * Handles the messages that scripts write to the FIFO in the state directory, as they could with Heartbeat. A command
  * is carried out like one from the control sockets, and other permitted messages are sent to the cluster. The FIFO has
  * no return channel, so every refusal is logged. The rate of messages is limited.
+ *
+ * Messages have Heartbeat's classic text format, in which `t` is the type. Agents set transient node attributes with
+ * `pbattribute`, and permanent ones with `pbpermanent`. A `receipt` is an ID whose confirmation the script waits for.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
 import {

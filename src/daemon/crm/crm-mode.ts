@@ -2,6 +2,11 @@
  * The daemon's side of crm mode. The planner is a child process that holds the CIB and runs the scheduler. This file
  * starts it, and turns each configuration that it sends into the groups and settings that haresources would otherwise
  * provide. It also passes the core's requests for a plan to the planner, and the plans back to the core.
+ *
+ * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. It manages each resource,
+ * and each promoted role, as a group of one. The agent host is the separate process that runs resource agents. It
+ * outlives the daemon, and its guardian stops the resources if the daemon dies or hangs. A call is the agent and the
+ * parameters of one resource.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -116,6 +121,7 @@ export class CrmMode {
         },
         toPeer: (body) => this.#link?.toPeer(body),
         problem: (problem) => {
+          // That this node has fetched a newer CIB from the peer is not an error.
           log.write(problem.code === 'configuration-caught-up' ? 'notice' : 'error', problem);
           this.#onFirstAnswer();
         },
@@ -230,10 +236,11 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
   const groups = crm.resources.map(
     (resource, index): GroupConfiguration => ({
       key: groupKey(resource.id),
-      // This is a placeholder: in crm mode the coordinator places every resource.
+      // This is a placeholder: in crm mode the coordinator (Pacemaker's DC) places every resource.
       owner: configuration.localNode,
       index,
       resources: [resourceEntryFor(resource)],
+      // `isShared`: a clone instance that may run on both nodes. `roleOf`: the instance whose promoted role this is.
       ...(resource.isShared === true ? { isShared: true } : {}),
       ...(resource.roleOf === undefined ? {} : { roleOf: groupKey(resource.roleOf) }),
       ...(resource.rivals === undefined ? {} : { rivals: resource.rivals.map(groupKey) }),
@@ -251,6 +258,7 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
  * agent would add a tenth of a second to each takeover.
  */
 function resourceEntryFor({ id, agent, call, address, clusterAddress, roleOf }: CrmResource): ResourceConfiguration {
+  // `clusterAddress` is one part of a cloned address that both nodes serve (CLUSTERIP).
   if (clusterAddress !== undefined)
     return {
       written: `${clusterAddressType}::${clusterAddress}`,

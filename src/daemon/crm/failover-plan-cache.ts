@@ -3,6 +3,10 @@
  * both nodes are idle, each asks its planner what to do if the other were gone. If the core later requests a plan for
  * exactly that situation, it gets the cached one at once. The core does not know about the cache, and every start still
  * passes the ownership gate.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The core is the daemon's pure
+ * logic, and its gate is the one check that every start passes. A question is a request for a plan, with the state of
+ * both nodes, this node first.
  */
 
 import { basisOf } from '../../core/node/crm/question.ts';
@@ -19,6 +23,7 @@ export interface FailoverPlanCacheParts {
 
 export class FailoverPlanCache {
   readonly #parts: FailoverPlanCacheParts;
+  /** The cache's last question as text, without its ID and ages, for comparison with later ones. */
   #basis = '';
   /** The ID of the cache's last request. These IDs count down from 0, while those of the core count up from 1. */
   #lastId = 1;

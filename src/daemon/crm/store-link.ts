@@ -3,6 +3,10 @@
  * process, which has no network access. Its messages are encrypted here and sent by the transport, bypassing the node
  * machine, and the peer's messages are decrypted and passed to the planner. The planner also learns from here whether
  * the peer is up.
+ *
+ * A store keeps the versions of the CIB, and the planner is the process that also runs the scheduler. The core is the
+ * daemon's pure logic, which takes events and returns effects. It has two state machines: the transport (packets and
+ * keepalives) and the node machine (membership, fencing and resources).
  */
 import { randomBytes } from 'node:crypto';
 import type { Engine } from '../../core/engine.ts';
@@ -43,7 +47,9 @@ export class StoreLink {
     const { peer, fencing, groups } = engine.node;
     const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
     const pairState: PairState = {
+      // The generation identifies the current run of the peer's daemon.
       peerLife: isPeerUp ? String(peer.generation) : '',
+      // A configuration is accepted from the peer only with a strong key.
       isStrong: hasStrongSendingKey(engine.transport.authentication),
       hasFenced: fencing.proof !== undefined,
       held: countHeld(groups),

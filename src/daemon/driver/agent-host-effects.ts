@@ -33,12 +33,16 @@ export function sendToAgentHost(host: AgentHost, effect: HostEffect): void {
       const { type: _, ...probe } = effect;
       return host.probeFenceDevice(probe);
     }
+    // Runs `drbdadm outdate` for the peer.
     case 'outdate':
       return host.outdate({ id: effect.id, resource: effect.resource });
+    // Tells the host about resources that already run, without calling an agent.
     case 'keep':
       return host.keep(effect.operations);
+    // A reload has changed the order of a group's resources.
     case 'regroup':
       return host.reorder(effect.group, effect.resources);
+    // Running resources continue under another group name.
     case 'rename': {
       const { type: _, ...renamed } = effect;
       return host.rename(renamed);

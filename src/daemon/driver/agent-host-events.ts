@@ -3,6 +3,10 @@
  * with the host's greeting, some time after that has arrived. Reports in between are newer than the greeting, so they
  * are queued and delivered after the boot. Otherwise the node could adopt a resource that the guardian is already
  * stopping.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. Its greeting lists the resources that already run. The node machine is the
+ * daemon's pure state machine for membership, fencing and resources.
  */
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { AgentHostHandlers } from '../../ports/agents.ts';
@@ -23,6 +27,7 @@ export function createAgentHostEvents(feed: (event: NodeEvent) => void, clock: P
   };
   return {
     handlers: {
+      // `isFollowed`: more results have arrived, so the node may put off its decisions until the last.
       result: (result, isFollowed) =>
         deliver(() => ({
           type: 'operationResult',
@@ -33,6 +38,7 @@ export function createAgentHostEvents(feed: (event: NodeEvent) => void, clock: P
       lost: (reason) => deliver(() => ({ type: 'hostLost', nowUs: clock.nowUs(), reason })),
       ready: (hello) => deliver(() => ({ type: 'hostReady', nowUs: clock.nowUs(), hello })),
       conflict: (conflict) => deliver(() => ({ type: 'addressConflict', nowUs: clock.nowUs(), conflict })),
+      // The result of `drbdadm outdate`.
       outdated: (id, exitCode) => deliver(() => ({ type: 'outdateDone', nowUs: clock.nowUs(), id, exitCode })),
       guardianActed: (inventory) => deliver(() => ({ type: 'guardianActed', nowUs: clock.nowUs(), inventory })),
     },

@@ -2,6 +2,10 @@
  * Builds the `boot` event, which the driver feeds to the node machine as its first event. It carries everything that a
  * starting daemon knows about the past: the agent host's greeting, which lists the resources that already run, and the
  * records of earlier daemons.
+ *
+ * The node machine is the daemon's pure state machine for membership, fencing and resources. The agent host is the
+ * separate process that runs resource agents and outlives the daemon. A generation is the increasing number of one run
+ * of a daemon (an incarnation).
  */
 import type { NetworkReachability } from '../../core/network/reachability.ts';
 import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
@@ -17,17 +21,24 @@ import type { HostHello } from '../../ports/agents.ts';
 /** The records that earlier daemons left. `state/records.ts` describes them. */
 export interface PersistedState {
   readonly firstStart?: boolean;
+  /** The peers whose packets have ever been accepted. */
   readonly persistedPeers?: readonly unknown[];
+  /** The groups whose stop has failed on this node since the machine booted. */
   readonly stickyStopFailures: readonly string[];
   readonly takenOnSilence: readonly string[];
+  /** The groups of a split brain that no operator has acknowledged. */
   readonly splitGroups: readonly string[];
   readonly stuckAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
   readonly crmFailures?: readonly OwnFailure[];
+  /** The confirmation that the peer is off. */
   readonly fencedPeer: FenceProof | undefined;
+  /** Whether a takeover requires fencing, and which devices are distrusted. */
   readonly fencingRule: FencingRule | undefined;
+  /** The previous daemon's last contact with the peer. */
   readonly peerContact?: PeerContact | undefined;
+  /** How the previous daemon ended: by a crash, a stop or a restart. */
   readonly predecessor?: Predecessor | undefined;
   readonly attributes?: readonly AttributeChange[];
 }

@@ -4,6 +4,9 @@
  *
  * Timers of Node.js are up to a millisecond late by design. Before an urgent deadline, the timer therefore wakes up early and
  * polls the clock in each iteration of the event loop.
+ *
+ * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
+ * returns. The engine is that core's state.
  */
 import { type Engine, engineDeadline, isUrgent } from '../../core/engine.ts';
 import type { Clock } from '../../ports/clock.ts';

@@ -2,6 +2,10 @@
  * Holds back the effects that nothing waits for: log lines, hooks and pings. The next event may be one that the peer is
  * waiting for, so the driver executes these effects only when it is idle, in order and one per iteration of the event
  * loop.
+ *
+ * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
+ * returns. A `clusterEvent` effect runs the hooks. A milestone is a recorded point of a failover, and the agent host is
+ * the process that then runs the resource agents.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';

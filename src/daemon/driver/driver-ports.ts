@@ -1,6 +1,11 @@
 /**
  * The interfaces through which the driver (`driver.ts`) reaches the outside world. `running-node.ts` supplies the real ones, and
  * tests supply fakes.
+ *
+ * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
+ * returns. The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian
+ * stops the resources if the daemon dies or hangs. The planner is the process in crm mode that stores the CIB and runs
+ * the scheduler. A generation is the increasing number of one run of a daemon.
  */
 import type { Result } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
@@ -39,7 +44,7 @@ export interface DriverPorts {
   readonly ownDeadtime: (deadtimeMs: number) => void;
   /** Passes on the data that the guardian needs to send reports to the peer after this daemon has died. */
   readonly guardianVoice: (identity: GuardianIdentity) => void;
-  /** Ends the process after the node has left the cluster. */
+  /** Ends the process after the node has left the cluster. With `keepHost`, the agent host stays. */
   readonly exit: (code: number, keepHost: boolean) => void;
   /** Ends the process at once after a broken invariant. The guardian then releases the resources. */
   readonly fault: (error: unknown) => void;
@@ -59,6 +64,7 @@ export interface DurableRecords {
 export interface DriverJournal {
   event(nowUs: number, event: EngineEvent): void;
   effect(nowUs: number, effect: EngineEffect): void;
+  /** Records a point of a failover, for its timeline. */
   milestone(record: FailoverRecord): void;
   /** Called when all effects have been executed and no event is waiting, so that slower work can be done. */
   settled(nowUs: number): void;

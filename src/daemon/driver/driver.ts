@@ -5,6 +5,9 @@
  *
  * Any exception here means a broken invariant. The daemon then logs it and exits, the guardian in the agent host
  * releases this node's resources, and the peer takes over (S19, defined failure).
+ *
+ * The core (`Engine`) has two state machines: the transport handles packets and keepalives, and the node machine
+ * handles membership, fencing and resources. The agent host is the separate process that runs resource agents.
  */
 import {
   type EffectSink,

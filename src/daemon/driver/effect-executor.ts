@@ -2,6 +2,10 @@
  * Executes the effects that the core returns, by calling the matching port: a packet goes to the network, a resource operation to
  * the agent host, a record to the disk. The driver decides when an effect is executed; this file knows how. The outcome of an effect
  * returns to the core later, as an event.
+ *
+ * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
+ * (packets and keepalives) and the node machine (membership, fencing and resources). The agent host is the separate
+ * process that runs resource agents. A generation is the increasing number of one run of a daemon (an incarnation).
  */
 import { success } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
@@ -41,11 +45,13 @@ export class EffectExecutor {
       case 'transmit':
         this.record(effect);
         return ports.network.transmit(effect.link, effect.bytes, effect.to);
+      // Crm mode: requests a plan from the scheduler.
       case 'ask':
         this.record(effect);
         return ports.ask?.(effect.question);
       case 'attribute':
         return ports.attributeChanged?.(effect);
+      // Crm mode: a message from the peer that replicates the CIB.
       case 'storeMessage':
         return ports.storeMessage?.(effect.message);
       case 'ping':
@@ -53,6 +59,8 @@ export class EffectExecutor {
       case 'keepaliveSent':
         ports.host.keepaliveSent(effect.sentUs);
         return ports.keepaliveSent?.();
+      // This and the next effect are for the guardian, which stops the resources if this daemon dies: its deadline, and
+      // the identity under which it then reports to the peer.
       case 'ownDeadtime':
         this.record(effect);
         return ports.ownDeadtime(effect.deadtimeMs);
@@ -70,6 +78,7 @@ export class EffectExecutor {
       case 'releaseAddresses':
         this.record(effect);
         return sendToAgentHost(ports.host, effect);
+      // Before the peer is declared silent, packets that are already waiting are read.
       case 'drainSockets':
         return ports.network.drain(() => {
           this.#parts.feed({
@@ -79,6 +88,7 @@ export class EffectExecutor {
         });
       case 'log':
         return ports.log.write(effect.level, effect.message);
+      // A milestone of a failover. Log lines and hooks then wait a moment, so that an address moves first.
       case 'record':
         deferred.holdBackFrom(effect.record.us);
         return ports.journal.milestone(effect.record);
@@ -108,7 +118,11 @@ export class EffectExecutor {
     }
   }
 
-  /** Stores the peer's generation. If the write fails, the transport gets no confirmation. */
+  /**
+   * Stores the peer's generation. If the write fails, the transport gets no confirmation. `life` is the peer's
+   * incarnation ID. `unwritten` marks a generation that is implausibly far ahead, which is confirmed without being
+   * stored.
+   */
   async #persistPeerGeneration(effect: EffectOf<'persistPeerGeneration'>): Promise<void> {
     const { ports, feed } = this.#parts;
     const saved = effect.unwritten

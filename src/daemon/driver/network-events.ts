@@ -2,6 +2,8 @@
  * Turns the kernel's notifications about devices and addresses into events for the node machine: whether the devices of
  * the links and resources are usable, and which addresses this node has. An event is sent only when the result has
  * changed.
+ *
+ * The node machine is the daemon's pure state machine for membership, fencing and resources.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { ownAddresses } from '../../core/network/own-addresses.ts';

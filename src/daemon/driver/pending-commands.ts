@@ -1,6 +1,9 @@
 /**
  * Tracks the operator commands that the driver has passed to the core, and turns the core's replies into promises. The
  * core may reply twice: when it accepts a command, and when the command has finished.
+ *
+ * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
+ * returns.
  */
 import { failure, type Problem } from '../../core/base/result.ts';
 import type { EngineEffect } from '../../core/engine.ts';

@@ -40,6 +40,7 @@ export function readHookList(haDir: string): HookList {
     const type = name.slice(0, -2).toLowerCase();
     for (const entry of entriesOf(join(directory, name))) add(type, join(directory, name, entry));
   }
+  // This hook runs before a group is stopped for a handover. It comes after any files in `local_giveip.d`.
   const giveIp = join(directory, 'local_giveip');
   add('local_giveip', giveIp);
   return { files, problems };

@@ -2,6 +2,9 @@
  * Runs the administrator's hooks in /etc/ha.d/rc.d when a cluster event occurs, such as a change of a node's or a
  * link's status. The daemon selects the files and builds their environment, and the agent host runs them one at a time.
  * As in Heartbeat, the directory is read only at startup and at a reload.
+ *
+ * The agent host is the separate process that runs resource agents. An event has the fields of a Heartbeat message, in
+ * which `t` is the type.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -14,6 +17,7 @@ import { readHookList } from './hook-list.ts';
 export interface HookOptions {
   readonly configuration: () => Configuration;
   readonly host: Pick<AgentHost, 'runHook'>;
+  /** Returns true if the peer is not up. Hooks then get HA_DONTASK, so that they do not wait for it. */
   readonly alone: () => boolean;
   readonly log: Log;
 }

@@ -2,6 +2,8 @@
  * Runs the optional script `resource.d/startstop` before and after the daemon's start and stop, as Heartbeat's init
  * script did. The agent host executes it. The daemon waits for `pre-start` and `pre-stop`, at most for the hook
  * timeout, and ignores the script's exit code.
+ *
+ * The agent host is the separate process that runs resource agents for the daemon.
  */
 import { join } from 'node:path';
 import type { AgentHost } from '../../ports/agents.ts';
@@ -25,6 +27,7 @@ export function createStartStop(directory: string, host: Pick<AgentHost, 'runHoo
     run(phase, code) {
       const fault = whyNotRun(file);
       if (fault !== undefined) {
+        // An empty reason means that there is no such executable, which is normal.
         if (fault !== '') log.write('warning', { code: 'hook-unsafe', fields: { hook: file, reason: fault } });
         return Promise.resolve();
       }

@@ -1,6 +1,9 @@
 /**
  * Logs every event and effect of the core at debug level 2 and above, by wrapping the driver's journal. Keys are never
  * logged. Packets are logged from level 3, and only with their size.
+ *
+ * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
+ * returns.
  */
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { Logger } from '../../io/log/logger.ts';
@@ -32,6 +35,7 @@ function traceEvent({ to, event }: EngineEvent, log: Logger): void {
     return log.write('debug', { code: 'debug-received', fields: { link, source, bytes: bytes.length } });
   }
   if (event.type === 'environment' || event.type === 'socketsDrained') return;
+  // These events hold keys, or parts of the CIB, which may contain passwords.
   const detail = event.type === 'keysChanged' || event.type === 'send' ? '' : brief(event);
   log.write('debug', { code: 'debug-event', fields: { to, type: event.type, detail } });
 }

@@ -5,6 +5,10 @@
  *
  * It also keeps the timing of recent failovers and the latest log lines in memory, for `pairbeat status` and `pairbeat
  * timeline`. An error while recording a step ends the recording of steps, not the daemon.
+ *
+ * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
+ * (packets and keepalives) and the node machine (membership, fencing and resources). A step is the handling of one
+ * event. A milestone is a point of a failover, such as a start, and an episode is the milestones of one failover.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -65,7 +69,9 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
   const nodeEffects = new WeakSet<object>();
   let episodes: readonly Episode[] = [];
   let periodBeganUs: Microseconds = 0;
+  /** The generation and sequence number of the last message sent. The journal stores it as `said`. */
   let lastSent: PacketsRecord['said'];
+  /** The counters of unusual packets, such as bad signatures and duplicates, at the last packet record. */
   let countedVerdicts = newVerdicts(engine.transport.accounts.counters, {}).counters;
   let broken = false;
 
@@ -117,6 +123,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     const { id, group, index, action } = effect.operation;
     if (action !== 'start' && action !== 'stop') return;
     if (operations.size < operationsMax) operations.set(id, { group, index, action });
+    // The evidence is the reason why the start is safe, for example that the peer has been fenced.
     if (action === 'start' && effect.evidence !== undefined)
       milestone({ kind: 'start', us: nowUs, group, index, evidence: effect.evidence, peer: engine.node.options.peer });
     if (action === 'stop') milestone({ kind: 'stop', us: nowUs, group, index });

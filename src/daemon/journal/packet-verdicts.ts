@@ -1,6 +1,9 @@
 /**
  * Computes by how much the transport's counters of unusual packets (bad signatures, duplicates, replays, losses) have
  * grown since the last call. The flight recorder adds the result to its packet record of each second.
+ *
+ * The transport is the daemon's state machine for packets, and the flight recorder writes the daemon's journal. For
+ * example, a counter that has gone from 2 to 5 appears in `verdicts` with 3.
  */
 import type { CounterName } from '../../core/transport/accounts-state.ts';
 

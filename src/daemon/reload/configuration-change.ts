@@ -2,6 +2,10 @@
  * Handles the requests that change the configuration of a running daemon: a reload (`heartbeat -r` or SIGHUP) and a
  * restart in place (`heartbeat -R`). It runs them one at a time, and connects `reload.ts` and `restart.ts` to the rest
  * of the daemon.
+ *
+ * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. The agent host is the
+ * separate process that runs resource agents. It outlives the daemon, and its guardian stops the resources if the
+ * daemon dies or hangs. The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 
 import { rmSync } from 'node:fs';
@@ -69,6 +73,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
    * Loads the files. In crm mode it adds the resources of the active CIB, which the planner rereads after the reload.
    */
   async function load(): ReturnType<typeof loadConfiguration> {
+    // A device that is already configured may be missing for the moment, without making the files invalid.
     const awaitedDevices = parts.live.configuration.links.map(({ device }) => device);
     const loaded = await loadConfiguration(directories, { awaitedDevices });
     if (parts.crm === undefined || loaded.configuration === undefined) return loaded;

@@ -1,6 +1,11 @@
 /**
  * Works out what a reload would do to each group: which groups are new, removed or changed, and which of their
  * resources would be stopped, restarted or started. The result is shown to the user. The core makes the actual changes.
+ *
+ * A group is a line of haresources, or one resource or promoted role in crm mode. Its key is its name. `group.wanted`
+ * is a definition from an earlier reload that has not been applied yet. `merged` lists the old and the new resources
+ * together, and `stops` and `starts` are positions in it. `goesOn` marks a removed group that keeps running until the
+ * peer has reloaded too.
  */
 
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';

@@ -26,6 +26,7 @@ export async function findObstacle(
   wanted: readonly GroupConfiguration[],
   whyCannotStart: StartCheck,
 ): Promise<Obstacle | undefined> {
+  // `group.wanted` is a definition from an earlier reload that has not been applied yet.
   const known = groups.flatMap((group) => [...group.configuration.resources, ...(group.wanted?.resources ?? [])]);
   for (const { key, resources } of wanted)
     for (const resource of resources) {

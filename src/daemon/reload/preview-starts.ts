@@ -3,6 +3,9 @@
  * fence device may fence a silent peer, after which its groups start here. Two copies of the node machine are
  * simulated, one with the new settings and one without, and the difference is the result. The real node is not
  * affected.
+ *
+ * The node machine is the daemon's pure state machine for membership, fencing and resources: it takes events and
+ * returns effects. `fenced` in the result means that the start follows a fencing or a power query of the peer.
  */
 
 import { type Microseconds, usPerSecond } from '../../core/base/types.ts';
@@ -49,6 +52,10 @@ function simulateStarts(node: NodeState, first: NodeEvent): ReloadStartReport[] 
   return starts;
 }
 
+/**
+ * Returns the group that the effect starts. The evidence `heldHere` marks a start in a group that this node already
+ * holds.
+ */
 const startedBy = (effect: NodeEffect): string | undefined =>
   effect.type === 'operation' && effect.operation.action === 'start' && effect.evidence?.kind !== 'heldHere'
     ? effect.operation.group

@@ -3,6 +3,10 @@
  * first, and any error leaves everything unchanged. Settings that need a restart keep their old values. The others are
  * applied in an order that loses no keepalive: new links are opened before the core uses them, and old links are closed
  * afterwards.
+ *
+ * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
+ * (packets and keepalives) and the node machine (membership, fencing and resources). The agent host is the separate
+ * process that runs resource agents.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';

@@ -2,6 +2,9 @@
  * Runs the JIT warm-up (`warm-up.ts`) while the starting daemon waits for its agent host. Normally the start waits for
  * it to finish. A daemon that must adopt running resources before the guardian's deadline does not wait, and lets it
  * continue in the background at a slower pace.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. `rehearsal` in the log code means the warm-up.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';

@@ -2,6 +2,8 @@
  * Lets the daemon start on a full disk. It must write its new generation number before it sends the first packet, so it
  * keeps a reserve file in the state directory, and deletes that file when a write finds no space. If that is not
  * enough, the start waits until space is freed instead of failing.
+ *
+ * The generation is the number that increases with every run of the daemon, so that the peer can reject old packets.
  */
 import { closeSync, fsyncSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';

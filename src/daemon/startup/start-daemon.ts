@@ -3,6 +3,11 @@
  * order (log, planner, node identity, stored records, core, links, agent host client, journal), and hands them to
  * `RunningNode`. The first packet is sent only after the new generation number is on disk and the agent host has
  * reported which resources already run.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. The planner is the process
+ * in crm mode that stores the CIB and runs the scheduler. The core is the daemon's pure logic: it takes events and
+ * returns effects, and does no I/O. The generation increases with every run of the daemon. In the run directory,
+ * `known` has the node attributes as files for agents to read.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -138,6 +143,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   });
   journal.checkpoint(() => recorder.checkpoint());
   journal.beforeFlush(() => recorder.flush());
+  // The core calls this observer at each step, so that the journal can be replayed.
   engine.value.witness = recorder.witness;
   const attributes = openAttributeFiles(directories.runDir, engine.value.node.options, log);
   const processStartedUs = clock.nowUs() - Math.round(process.uptime() * usPerSecond);

@@ -2,6 +2,10 @@
  * Warms up the JIT compiler at startup, by running a few failovers and handovers between two scratch copies of the
  * core. Cold JavaScript would add milliseconds to the first real takeover; compiled code needs a fraction of one. The
  * scratch nodes do no I/O: their packets go to each other, and their other effects get a made-up answer or are dropped.
+ *
+ * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
+ * (packets and keepalives) and the node machine (membership, fencing and resources). The `owner` runs the resources
+ * first, and the `taker` takes them over. `rehearsal` is only a placeholder text.
  */
 
 import { type NodeName, usPerMs } from '../../core/base/types.ts';

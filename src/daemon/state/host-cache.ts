@@ -53,7 +53,7 @@ export function createHostCache(options: HostCacheOptions): HostCache {
   const uuidOf = (name: string): string => options.uuidOf(name) || (uuids.get(name) ?? '');
   let writing: Promise<void> = Promise.resolve();
 
-  for (const { name, uuid, place: weightAndSite } of readLines(path)) {
+  for (const { name, uuid, weightAndSite } of readLines(path)) {
     if (!nodes.includes(name)) continue;
     byNode.set(name, weightAndSite);
     uuids.set(name, uuid);
@@ -97,6 +97,7 @@ export function createHostCache(options: HostCacheOptions): HostCache {
   return {
     weightAndSiteOf: (node) => byNode.get(node) ?? defaultWeightAndSite,
     onClusterEvent({ fields }) {
+      // The fields of a Heartbeat message: `t` is its type, `src` its sender, and `st` the sender's status.
       const { t: type, src = '', st = '' } = fields;
       // A deleted node that is alive again no longer counts as deleted.
       if (type === 'status' && st !== 'dead' && removed.delete(src)) save();
@@ -131,7 +132,7 @@ export const isWeight = (text: string): boolean => /^\d{1,7}$/.test(text) && Num
 
 /** Parses the file, and counts the invalid lines. Weight and site may be missing, as in files of older versions. */
 export function parseHostCache(text: string): {
-  readonly entries: { readonly name: string; readonly uuid: string; readonly place: WeightAndSite }[];
+  readonly entries: { readonly name: string; readonly uuid: string; readonly weightAndSite: WeightAndSite }[];
   readonly ignored: number;
 } {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
@@ -140,7 +141,7 @@ export function parseHostCache(text: string): {
     const hex = uuid.replaceAll('-', '').toLowerCase();
     if (!/^[^\s]{1,100}$/.test(name) || !/^[0-9a-f]{32}$/.test(hex) || !isWeight(weight)) return [];
     if (site !== '' && !sitePattern.test(site)) return [];
-    return [{ name: name.toLowerCase(), uuid: hex, place: { weight: Number(weight), site } }];
+    return [{ name: name.toLowerCase(), uuid: hex, weightAndSite: { weight: Number(weight), site } }];
   });
   return { entries, ignored: lines.length - entries.length };
 }
@@ -149,7 +150,7 @@ function textOf(file: string): string {
   try {
     return readPlainFile(file, bytesMax)?.toString() ?? '';
   } catch {
-    // Most pairs have no such file.
+    // A file that cannot be read counts as empty, like a missing one, because no decision depends on its values.
     return '';
   }
 }

@@ -2,6 +2,10 @@
  * Parses the record of the previous daemon's last contact with the peer. With it, a daemon that restarts while the peer
  * is silent knows how long the silence has lasted, and need not wait the whole `initdead`
  * (`core/node/fencing/predecessor.ts`).
+ *
+ * The kind `known` means that the peer was up or confirmed off. `lost` means that it was silent and not fenced yet, and
+ * `atUs` is then the time of the last fencing activity. `writerUs` is the start time of the daemon that wrote the
+ * record. `generation` is the increasing number of one run (incarnation) of the peer's daemon.
  */
 
 import { jsonParser } from '../../core/base/json.ts';

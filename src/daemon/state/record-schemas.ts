@@ -4,6 +4,9 @@
  *
  * `bootId` is the kernel's boot ID at the time of writing. No schema restricts it, because any value other than the current ID
  * just means that the record is from another boot.
+ *
+ * A group is a line of haresources, or one resource or promoted role in crm mode. A generation is the increasing number
+ * of one run of a daemon (an incarnation).
  */
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
@@ -46,6 +49,7 @@ export const parseGroups: JsonParser<GroupsRecord> = jsonParser({
   required: ['groups'],
 });
 
+/** Parses the groups that an operator has set unmanaged here, with `who` did it and `at` what time. */
 export const parseUnmanaged: JsonParser<WrittenInBoot & { readonly unmanaged: readonly UnmanagedGroup[] }> = jsonParser(
   {
     type: 'object',
@@ -59,6 +63,7 @@ export const parseUnmanaged: JsonParser<WrittenInBoot & { readonly unmanaged: re
   },
 );
 
+/** Parses what the peer last reported: `groups` are unmanaged there, and `others` are its remaining ones. */
 export const parseUnmanagedAtPeer: JsonParser<UnmanagedAtPeer> = jsonParser({
   type: 'object',
   properties: { node: text, groups: texts, others: texts },

@@ -4,6 +4,10 @@
  *
  * Some records, such as a failed stop, are true only until the machine reboots. Every record therefore carries the
  * kernel's boot ID, and those records count only under the same ID. `StoredRecords` lists what is kept.
+ *
+ * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. A group is a line of
+ * haresources, or one resource or promoted role in crm mode. A generation is the increasing number of one run of a
+ * daemon (an incarnation). In `fencingRule`, `liars` are the fence devices that reported a running peer as off.
  */
 import { readFileSync } from 'node:fs';
 import { assert } from '../../core/base/assert.ts';

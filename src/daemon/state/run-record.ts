@@ -74,6 +74,7 @@ export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }
       crashes = hasCrashed ? { count: (before.crashes?.count ?? 0) + 1, lastUs: processStartedUs } : before?.crashes;
       write();
       if (hasCrashed) for (const { problem } of alarms()) log.write('error', problem);
+      // `followedUs` is when this daemon's process began, which may be long before it joins.
       return before === undefined
         ? undefined
         : { beganUs: before.beganUs, end: before.end, followedUs: processStartedUs };

@@ -2,6 +2,9 @@
  * Builds the `condition` section of the status, which states whether the pair is healthy and lists the reasons if it is
  * not. It combines the troubles that the core knows of with rejected packets, dead links and alarms. The first trouble
  * determines the overall state.
+ *
+ * `node` is the daemon's state of membership and resources, and `transport` that of its packets. An alarm is a lasting
+ * problem, such as a full disk. A generation is the increasing number of one run of a daemon.
  */
 
 import type { Problem } from '../../core/base/result.ts';

@@ -2,6 +2,10 @@
  * Builds the `fencing` section of the status from the state of the node machine: the last test result of each device,
  * whether the peer can fence this node, the fencing that is in progress or confirmed, and the history. The section is
  * absent if fencing is not configured.
+ *
+ * The node machine is the daemon's pure state machine for membership, fencing and resources. Its `proof` is the
+ * confirmation, by a device or an operator, that the peer is off. A device in the state `lied` once reported a running
+ * peer as off. The ability `untold` means that the peer's release does not report whether it can fence.
  */
 
 import { usPerMs } from '../../core/base/types.ts';

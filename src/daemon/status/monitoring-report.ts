@@ -1,6 +1,8 @@
 /**
  * Builds two parts of a group's entry in the status. `monitoring` has the last monitor result of each resource with its
  * age, and the recent failures. `unmanaged` names the node on which an operator has set the group unmanaged.
+ *
+ * A group is a line of haresources, or one resource or promoted role in crm mode.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -26,10 +28,14 @@ export function monitoringReport(node: NodeState, group: GroupState, nowUs: numb
 export function unmanagedReport(node: NodeState, group: GroupState): Pick<GroupReport, 'unmanaged'> {
   const { self, peer } = node.options;
   if (group.unmanaged !== undefined) return { unmanaged: { node: self, ...group.unmanaged } };
+  // The peer's statement about the group counts only while its last report is up to date (`fresh`).
   const current = node.peer.presence === 'up' && node.peer.fresh;
   return current && peerStatementOf(node, group)?.unmanaged === true ? { unmanaged: { node: peer } } : {};
 }
 
+/**
+ * `unreliable`: the status reports "stopped" after a start and has never reported "running". `unasked`: no result yet.
+ */
 function statusOf(watch: Watch): MonitoringReport['resources'][number]['status'] {
   return watch.unreliable ? 'unreliable' : (watch.lastResult ?? 'unasked');
 }

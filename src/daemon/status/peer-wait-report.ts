@@ -28,6 +28,7 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
   return { peerWait: { next, waitedMs, ...(next === 'wait' ? {} : { remainingMs }), text } };
 }
 
+/** Returns what follows the wait. `needsProof` means that a takeover requires fencing or an operator's confirmation. */
 function nextStep(node: NodeState): PeerWaitReport['next'] {
   if (!needsProof(node)) return 'takeover';
   return fencesUnheardPeer(node) && !isFencingSuspended(node) ? 'fence' : 'wait';

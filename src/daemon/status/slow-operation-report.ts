@@ -1,6 +1,9 @@
 /**
  * Builds the `underWay` part of a group's status, for a start or stop that is taking long. It names the resource, the
  * elapsed time, the timeout, and the process group that an operator could kill.
+ *
+ * A group is a line of haresources, or one resource or promoted role in crm mode. The agent host is the separate
+ * process that runs resource agents.
  */
 
 import { usPerMs } from '../../core/base/types.ts';

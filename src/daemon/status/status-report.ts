@@ -2,6 +2,10 @@
  * Builds the status that the daemon returns to `pairbeat status`, `cl_status` and other commands, from the state of the
  * transport and the node machine. The other files in this folder build single sections. Times are given as ages, and
  * anything that is not currently known is reported as `unknown` (S20, honest status).
+ *
+ * The transport (packets) and the node machine (membership, fencing and resources) are the daemon's pure state
+ * machines. A group is a line of haresources, or one resource or promoted role in crm mode. `hostPid` is the process
+ * that runs the agents, and a generation is the increasing number of one run of a daemon.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -53,6 +57,7 @@ export interface StatusInputs {
 export function buildStatus(inputs: StatusInputs): StatusReport {
   const { engine, configuration, nowUs } = inputs;
   const { node } = engine;
+  // Whether the resources would survive a failure of a node right now.
   const protection = protectionOf(node);
   const text = describe({ code: protection.code, fields: protection.fields });
   const nodes = nodeReports(inputs);
@@ -163,6 +168,7 @@ function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<Weigh
 }
 
 function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupReport {
+  // The evidence is the reason why it was safe to start the group here.
   const { evidence } = group;
   const because =
     evidence === undefined
@@ -179,6 +185,7 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     resources: group.configuration.resources.map((resource) => resource.written),
     ...(group.isShared ? { shared: true } : {}),
     ...(group.configuration.roleOf === undefined ? {} : { roleOf: group.configuration.roleOf }),
+    // The group's state on each node. An unmanaged resource that a probe found running is shown as running.
     holdings: {
       [node.options.self]: statusNameOf(runsUnconfirmed(node, group) ? 'running' : group.ownership),
       [node.options.peer]: peerGroupStatus(node, group),
@@ -201,13 +208,14 @@ function peerGroupStatus(node: NodeState, group: GroupState): GroupReport['holdi
   return isCurrent && statement !== undefined ? statusNameOf(statement.ownership) : 'unknown';
 }
 
-/** Returns why a resource is not running. Only the coordinator, which requests the plans, knows that. */
+/** Returns why a resource is not running. Only the coordinator (Pacemaker's DC) knows that. */
 function idleReport(state: NodeState, { key }: GroupState): Pick<GroupReport, 'idle'> {
   const why = whyIdle(state, key);
   return why === undefined ? {} : { idle: why };
 }
 
 function pingNodeReports({ reach }: NodeState, nowUs: number): { readonly pingNodes?: readonly PingNodeReport[] } {
+  // Hosts that only pingd watches are not listed.
   const listed = reach.nodes.filter((pingNode) => pingNode.options.listed);
   if (listed.length === 0) return {};
   return {
@@ -260,6 +268,7 @@ export function configurationReport({ options, peer, exchange }: NodeState): Con
   const { configurationDigest: theirs } = peer;
   const own = { node: self, digest, meaning };
   if (theirs === undefined) return own;
+  // `meaning` holds the normalized lines behind a digest. The peer sends only the first part of its digest.
   const peerLines = digest.startsWith(theirs) ? meaning : exchange.theirs;
   return {
     ...own,

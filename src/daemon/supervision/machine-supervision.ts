@@ -2,6 +2,10 @@
  * Combines the daemon's duties apart from resources: the `respawn` and `failfast` programs, the state of the watchdog,
  * notifications to systemd, the real-time priority, and the alarms about these and about the disk. `running-node.ts`
  * calls it after each keepalive, and the status includes its report.
+ *
+ * The agent host, the separate process that runs resource agents, runs those programs (`services`) and feeds the
+ * watchdog. A `condemned` watchdog is no longer fed, because a resource could not be stopped, and will reset the
+ * machine.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';

@@ -2,6 +2,8 @@
  * Sets the daemon's scheduling priority, which is real-time unless ha.cf says `realtime off`. If the daemon or its
  * agent host uses the CPU continuously, it loses that priority for a while and an alarm is raised, so that it cannot
  * starve the machine.
+ *
+ * The agent host is the separate process that runs resource agents.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { setRealtime } from '../../io/system/realtime.ts';

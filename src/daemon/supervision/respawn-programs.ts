@@ -2,6 +2,9 @@
  * The daemon's side of the `respawn` and `failfast` programs in ha.cf, which the agent host runs. It tells the host
  * when to start and stop them, keeps their state for the status, and raises an alarm for a program that has been given
  * up. Messages and problem codes still call these programs services.
+ *
+ * The agent host is the separate process that runs resource agents. A view is the state of one program. `reboot-failed`
+ * means that a `failfast` program has died and the machine could not be rebooted.
  */
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';

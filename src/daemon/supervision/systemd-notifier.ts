@@ -2,6 +2,8 @@
  * Sends the daemon's notifications to systemd: `WATCHDOG=1` if the unit has `WatchdogSec=`, and a `STATUS=` line. Both
  * are triggered by keepalives and not by a timer. So a daemon that stops sending keepalives also stops notifying, and
  * systemd restarts it after the agent host has released its resources.
+ *
+ * The agent host is the separate process that runs resource agents, and stops the resources if the daemon hangs.
  */
 import { notifyServiceManager, watchdogIntervalMs } from '../../io/system/notify.ts';
 import type { Clock } from '../../ports/clock.ts';

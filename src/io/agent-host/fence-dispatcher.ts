@@ -2,6 +2,9 @@
  * Decides where the daemon's fencing attempts and device probes run. They go to the agent host if one is connected and
  * supports them. Otherwise the daemon runs the fence program itself: forking costs it more, but a takeover must not
  * wait for a new host. Every attempt gets exactly one result.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. A probe tests a device
+ * without fencing anything.
  */
 import type { FenceCall, FenceProbe, FenceProbeResult, FenceResult } from '../../ports/agents.ts';
 import type { Fencer } from '../fencing/fencer.ts';
@@ -46,9 +49,11 @@ export function createFenceDispatcher({
     },
     probe(probe) {
       const host = connection();
+      // A host of an older release cannot query the target's power state, so that query runs here.
       const isSupported = probe.power !== true || host?.canQueryPower() === true;
       if (host !== undefined && isSupported) return host.send({ type: 'probeFenceDevice', probe });
       void localFencer.probe(probe).then((result) => {
+        // There is no result if a fencing attempt on the same device has preempted the probe.
         if (result !== undefined) probed(result);
       });
     },

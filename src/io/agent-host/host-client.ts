@@ -3,6 +3,10 @@
  * `AgentHost` port: it connects to a running host or starts one, forwards operations, and replaces a host that dies or
  * hangs. Two things must work even without a host, so the client can do them in the daemon's own process: releasing
  * addresses and fencing.
+ *
+ * The host outlives the daemon, and its guardian stops the resources if the daemon dies or hangs. In messages to the
+ * host, `voice` carries the keys and links with which the guardian then reports to the peer, and `services` are the
+ * programs of the `respawn` and `failfast` lines of ha.cf.
  */
 
 import { mkdirSync } from 'node:fs';
@@ -66,7 +70,10 @@ export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
  * result of the local release is reported.
  */
 const releaseTimeoutMs = 50;
-/** The pause before a lost host is replaced. The first replacements are immediate, because nothing is guarded meanwhile. */
+/**
+ * The pause before a lost host is replaced. There is `none` for the `free` first losses, because nothing is guarded
+ * meanwhile. Then it doubles from `first` to `most`, until `quietMs` pass without a loss.
+ */
 const relaunchPauseMs = { none: 0, first: 250, most: 10_000, free: 3, quietMs: 30_000 };
 /** The factor on the limits for a hang. It grows when hosts hang repeatedly, in case the limits are too short for this machine. */
 const hangLimitFactor = { none: 1, first: 2, most: 4, quietMs: 300_000 };
@@ -115,6 +122,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     probed: (result) => connected?.handlers.fenceDeviceProbed?.(result),
   });
   let respawnPrograms: readonly RespawnConfiguration[] | undefined;
+  /** This daemon is exiting or has been replaced by another, so a lost host is not replaced. */
   let dismissed = false;
   const relaunchPause = createBackoff(relaunchPauseMs);
   const hangFactor = createBackoff(hangLimitFactor);
@@ -126,6 +134,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   };
   /** The starts and announcements that were sent to the host. Completed ones are removed when the next is added. */
   let starts: readonly Operation[] = [];
+  /** The host that `replaceForMaintenance` has killed, so that it is killed only once. */
   let replaced: ProcessIdentity | undefined;
   let credentials: GuardianCredentials | undefined;
   /** The callbacks that wait for the end of a hook, by hook number. */
@@ -321,8 +330,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   };
 
   /**
-   * An agent host that outlived an upgrade would stop unmanaged resources. It is killed while it has nothing to do, and its successor
-   * reads its inventory.
+   * Replaces an agent host of an older release, whose guardian would stop unmanaged resources (maintenance mode). It is
+   * killed while it has nothing to do, and its successor reads its list of running resources.
    */
   function replaceForMaintenance(): void {
     if (!pending.isEmpty() || hooks.size > 0 || hostProcess === undefined || hostProcess === replaced) return;
@@ -356,6 +365,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       starts.some((start) => pending.has(start) && start.resource.written === release.resource.written);
     if (connection !== undefined && unanswered.some(({ operation }) => isAtRisk(operation))) killHost(hostProcess);
     for (const { operation } of unanswered) {
+      // The release is repeated, in case the host added the address again in the meantime.
       const { gone: _, ...result } = await builtIn.run(operation, true);
       pending.answer({ id: operation.id, ...result, startedUs, finishedUs: clock.nowUs() });
     }

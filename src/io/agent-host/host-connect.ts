@@ -2,6 +2,9 @@
  * Connects the daemon to the agent host, and starts a host if none is running (for `host-client.ts`). A host that is
  * slow to start or to answer is waited for without a timeout. One that hangs (`hang-watch.ts`) or has exited is
  * replaced, a limited number of times.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. It holds a lock file, so
+ * that only one runs, and writes its process ID to a file: that is the recorded host.
  */
 import type { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -11,7 +14,8 @@ import { readActivity, readScheduling } from '../system/scheduling.ts';
 import type { HostFiles } from './host-files.ts';
 import { killHost, launchHost, reachHost, recordedHost } from './host-launch.ts';
 
-export interface ConnectOptions<Line> {
+export interface ConnectOptions<Connection> {
+  /** The path of the host's program. */
   readonly entry: string;
   readonly runDir: string;
   readonly files: HostFiles;
@@ -19,11 +23,12 @@ export interface ConnectOptions<Line> {
    * Exchanges the hello messages. `closed`: the host has closed the connection. `unusable`: it hangs, or uses another
    * protocol.
    */
-  greet(socket: Socket): Promise<Line | 'closed' | 'unusable'>;
+  greet(socket: Socket): Promise<Connection | 'closed' | 'unusable'>;
   /** Returns the factor by which the limits for a hang are currently extended. */
   hangFactor(): number;
   /** A host that was starting has been killed because it hung. */
   hung(): void;
+  /** Called when a starting host is overdue but does not hang. */
   slow(): void;
 }
 
@@ -59,6 +64,7 @@ export async function connectHost<Connection extends object>(options: ConnectOpt
         launches += 1;
         launch = launchWatched(options);
       }
+      // The poll interval grows with the time waited: 5 ms in the first second, and 100 ms after 20 s.
       await delay(Math.min(longestPollMs, Math.max(shortestPollMs, (performance.now() - beganMs) / 200)));
     }
   } finally {

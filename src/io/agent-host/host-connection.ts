@@ -2,6 +2,10 @@
  * One connection from the daemon to the agent host: it sends the hello, dispatches incoming messages to handlers, and
  * pings the host. A host that does not answer is waited for while it is only slow. If it hangs (`hang-watch.ts`), the
  * connection is closed, and `host-client.ts` replaces the host.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. Some message names are historical: `beat` reports a keepalive, `voice` carries
+ * the guardian's keys and links, and `services` are the programs of the `respawn` and `failfast` lines of ha.cf.
  */
 
 import type { Socket } from 'node:net';
@@ -28,9 +32,12 @@ import { parseMessageFromHost } from './host-schemas.ts';
 import { KeepaliveReporter } from './keepalive-reporter.ts';
 
 export interface HostConnectionHandlers {
+  /** `isFollowed`: another message has already arrived, so the daemon may put off its decisions until the last. */
   result(result: OperationResult, isFollowed: boolean): void;
+  /** The guardian has begun to stop the resources. `inventory` lists those that have not stopped yet. */
   guardianActed(inventory: readonly InventoryEntry[]): void;
   conflict(conflict: AddressConflict): void;
+  /** The result of `drbdadm outdate`. */
   outdated(id: number, exitCode: number | undefined): void;
   fenced(result: FenceResult): void;
   fenceDeviceProbed(result: FenceProbeResult): void;
@@ -38,6 +45,7 @@ export interface HostConnectionHandlers {
   services(services: readonly RespawnView[]): void;
   watchdog(watchdog: WatchdogView | undefined): void;
   log(level: LogLevel, message: Problem): void;
+  /** Writes the daemon's log to disk, because the machine is about to be reset. */
   syncLog(): Promise<void>;
   /** Called when an answer is overdue but the host is alive. */
   slow(): void;
@@ -71,7 +79,7 @@ const shortestLimitMs = 1000;
 const longestLimitMs = 5000;
 const closedByHost = 'the agent host ended';
 /**
- * The maximum number of results that the daemon settles together. It reports them to the peer at once, which may then
+ * The maximum number of results that the daemon handles together. It reports them to the peer at once, which may then
  * have to start that many resources in one step.
  */
 export const resultBatchMax = 16;
@@ -135,6 +143,7 @@ export function openHostConnection(
         canFence = message.fences === true;
         supportsUnmanaged = message.maintenance === true;
         canQueryPower = message.power === true;
+        // `beats` locates shared memory in which the daemon can report keepalives without a message.
         if (message.beats !== undefined) keepalives.useSharedTimestamp(message.beats);
         watch = watchWithin(guardianSettings.deadtimeMs, { ask: () => send({ type: 'ping', number: ++pings }) });
         return answerHello(message.hello);
@@ -145,6 +154,7 @@ export function openHostConnection(
       case 'hookEnded':
         return handlers.hookEnded(message.number);
       case 'result':
+        // Every `resultBatchMax`th result is passed on as the last of its batch, even if more follow.
         batchPosition = isFollowed ? (batchPosition + 1) % resultBatchMax : 0;
         return handlers.result(message.result, batchPosition > 0);
       case 'guardianActed':

@@ -1,6 +1,9 @@
 /**
  * The paths of the agent host's files in the run directory, which both the daemon and the host use, and the lock that
  * allows only one host per run directory.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs.
  */
 import { fstatSync, openSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,12 +16,13 @@ export interface HostFiles {
   readonly lock: string;
   /** The host's process ID and start time. */
   readonly identity: string;
+  /** The resources that the host has started and not stopped. */
   readonly inventory: string;
   /** The parameters with which running resources were started (crm mode). */
   readonly calls: string;
   /** The processes of `respawn` and `failfast` programs. */
   readonly services: string;
-  /** The incarnation of the daemon that the guardian ended last. */
+  /** The ID of the last daemon run that the guardian reported as over. No host starts a resource for that run. */
   readonly ended: string;
   readonly log: string;
 }

@@ -2,6 +2,8 @@
  * Starts the agent host process, opens a socket to a running one, and kills one that hangs (for `host-connect.ts` and
  * the client). The host must outlive the daemon, so it is started with `node:child_process` in its own session, without
  * a terminal and without a pipe to the daemon.
+ *
+ * The agent host runs the resource agents, and stops the resources if the daemon dies or hangs.
  */
 
 import { spawn } from 'node:child_process';

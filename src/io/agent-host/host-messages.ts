@@ -5,6 +5,10 @@
  * names therefore never change, and new capabilities are announced by flags in the host's `hello`. Some names are
  * historical: `terms` are the guardian's settings, `voice` is its credentials for reporting to the peer, `beat` is a
  * keepalive, and `services` are respawn programs.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
+ * and not stopped, which are called held.
  */
 
 import type { JsonParser } from '../../core/base/json.ts';
@@ -48,15 +52,20 @@ export type MessageToHost =
     }
   | { readonly type: 'voice'; readonly voice: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }
+  /** Adds resources that already run to the inventory, without calling an agent. */
   | { readonly type: 'keep'; readonly operations: readonly Operation[] }
+  /** Removes IP addresses at once, ahead of every other operation. */
   | { readonly type: 'release'; readonly operations: readonly Operation[] }
+  /** Runs an rc.d script or an alert program. With `number`, the host answers with `hookEnded`. */
   | { readonly type: 'hook'; readonly call: HookCall; readonly number?: number }
+  /** Runs `drbdadm outdate`. The answer is `outdated`. */
   | { readonly type: 'outdate'; readonly call: OutdateCall }
   | { readonly type: 'fence'; readonly call: FenceCall }
   /** Cancels a fencing attempt. A host of an older release ignores this message and lets the attempt run. */
   | { readonly type: 'endFence'; readonly attempt: number }
   | { readonly type: 'probeFenceDevice'; readonly probe: FenceProbe }
   | { readonly type: 'services'; readonly services: readonly RespawnConfiguration[] }
+  /** Starts again the respawn programs that were given up. */
   | { readonly type: 'retryServices' }
   /** New settings after a reload. */
   | { readonly type: 'terms'; readonly terms: GuardianSettings; readonly settings: HostSettings }
@@ -67,7 +76,9 @@ export type MessageToHost =
   | { readonly type: 'ping'; readonly number: number }
   /** The daemon acknowledges `guardianActed`. The host accepts starts again. */
   | { readonly type: 'guardianSeen' }
+  /** The answer to `saveLog`. */
   | { readonly type: 'logSaved' }
+  /** The daemon exits in order. The host exits too if it holds nothing, unless `keep` announces a new daemon. */
   | { readonly type: 'dismiss'; readonly keep: boolean };
 
 export type MessageFromHost =
@@ -89,10 +100,12 @@ export type MessageFromHost =
       readonly beats?: TimestampLocation;
     }
   | { readonly type: 'result'; readonly result: OperationResult }
+  /** The guardian has released the addresses and is stopping the rest. The host refuses starts until `guardianSeen`. */
   | { readonly type: 'guardianActed'; readonly inventory: readonly InventoryEntry[] }
   | { readonly type: 'outdated'; readonly id: number; readonly exitCode?: number }
   | { readonly type: 'fenced'; readonly result: FenceResult }
   | { readonly type: 'fenceDeviceProbed'; readonly result: FenceProbeResult }
+  /** Another machine answers for one of this node's addresses. */
   | { readonly type: 'conflict'; readonly conflict: AddressConflict }
   | { readonly type: 'services'; readonly services: readonly RespawnView[] }
   | { readonly type: 'watchdog'; readonly watchdog?: WatchdogView }

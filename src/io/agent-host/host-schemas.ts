@@ -4,6 +4,10 @@
  *
  * An invalid message ends the connection, and the other end may be of another release. So a schema requires only what every
  * release has sent, and allows unknown properties. A message of an unknown type is valid too, and its receiver ignores it.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
+ * and not stopped, which are called held.
  */
 import type { JSONSchema } from 'json-schema-to-ts';
 import { type JsonParser, type JsonValidator, jsonParser, jsonValidator } from '../../core/base/json.ts';
@@ -20,13 +24,17 @@ function objectWith(required: Record<string, JSONSchema>, optional: Record<strin
   return { type: 'object', properties: { ...required, ...optional }, required: Object.keys(required) };
 }
 
+/** `written` is the resource as it is spelt in haresources, or its name in crm mode. */
 const resource = objectWith({ written: string, kind: string, type: string, args: arrayOf(string) });
 const operation = objectWith({ id: number, group: string, index: number, resource, action: string, timeoutMs: number });
+/** The guardian acts when the daemon has sent no keepalive for the deadtime minus the margin. */
 const guardianSettings = objectWith({ deadtimeMs: number, marginMs: number });
+/** `calls` has the agent and parameters of each resource in crm mode. */
 const hostSettings = objectWith(
   { haDir: string, initDir: string, ocfRoot: string, agentStateDir: string, environment: anyObject },
   { fenceDevices: arrayOf(anyObject), calls: anyObject, lettingGo: anyObject },
 );
+/** What the guardian needs to report to the peer in place of a dead daemon. Messages carry it as `voice`. */
 const credentials = objectWith({ incarnation: string, authentication: anyObject, links: arrayOf(anyObject) });
 
 export const inventoryEntrySchema = objectWith({ group: string, index: number, resource, state: string });
@@ -35,33 +43,43 @@ const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   hello: objectWith({ version: number, terms: guardianSettings, settings: hostSettings }, { voice: credentials }),
   voice: objectWith({ voice: credentials }),
   run: objectWith({ operation }),
+  // Adds resources that already run to the inventory.
   keep: objectWith({ operations: arrayOf(operation) }),
+  // Removes IP addresses at once.
   release: objectWith({ operations: arrayOf(operation) }),
   hook: objectWith({ call: objectWith({ file: string, args: arrayOf(string), timeoutMs: number }) }, { number }),
+  // Runs `drbdadm outdate`.
   outdate: objectWith({ call: objectWith({ id: number, resource: string }) }),
   fence: objectWith({
     call: objectWith({ attempt: number, device: string, action: string, target: string, timeoutMs: number }),
   }),
   endFence: objectWith({ attempt: number }),
   probeFenceDevice: objectWith({ probe: objectWith({ device: string, target: string, timeoutMs: number }) }),
+  // The programs of the `respawn` and `failfast` lines of ha.cf.
   services: objectWith({ services: arrayOf(objectWith({ file: string, args: arrayOf(string), user: string })) }),
   retryServices: anyObject,
   terms: objectWith({ terms: guardianSettings, settings: hostSettings }),
+  // The new order of a group's resources after a reload.
   order: objectWith({ group: string, resources: arrayOf(string) }),
   rename: objectWith({ renamed: objectWith({ from: string, group: string, resources: arrayOf(resource) }) }),
+  // The daemon has sent a keepalive to the peer.
   beat: objectWith({ sentUs: number }),
   ping: objectWith({ number }),
+  // Acknowledges `guardianActed`, after which the host accepts starts again.
   guardianSeen: anyObject,
   logSaved: anyObject,
+  // The daemon exits in order. With `keep`, the host stays for the next daemon.
   dismiss: objectWith({ keep: boolean }),
 };
 
 const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
   hello: objectWith(
     { version: number, hello: objectWith({ hostPid: number, inventory: arrayOf(inventoryEntrySchema) }) },
+    // Where the daemon can write the time of each keepalive, in place of a `beat` message.
     { beats: objectWith({ path: string, inode: number }) },
   ),
   result: objectWith({ result: objectWith({ id: number, outcome: string, startedUs: number, finishedUs: number }) }),
+  // The guardian has begun to stop the resources.
   guardianActed: objectWith({ inventory: arrayOf(inventoryEntrySchema) }),
   outdated: objectWith({ id: number }, { exitCode: number }),
   fenced: objectWith({ result: objectWith({ attempt: number, outcome: string, verified: boolean, detail: string }) }),
@@ -70,7 +88,9 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
   services: objectWith({ services: arrayOf(anyObject) }),
   watchdog: objectWith({}, { watchdog: objectWith({ device: string, state: string }) }),
   log: objectWith({ level: string, message: objectWith({ code: string, fields: anyObject }) }),
+  // Asks the daemon to write its log to disk before a reset. The answer is `logSaved`.
   saveLog: anyObject,
+  // Another daemon has connected, and this one is no longer served.
   superseded: anyObject,
   hookEnded: objectWith({ number }),
   pong: objectWith({ number }),

@@ -7,6 +7,9 @@
  * A damaged file must never be read as "nothing runs", so it is reported as incomplete. If a write fails, for example
  * in a full run directory, the file's first byte is overwritten, which needs no space and makes it incomplete until it
  * can be rewritten.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. The inventory is the agent
+ * host's list of the resources that it has started and not stopped, which are called held.
  */
 
 import { closeSync, constants, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
@@ -21,14 +24,16 @@ import { inventoryEntrySchema } from './host-schemas.ts';
 
 /** One line of the file. Without `entry`, the resource is not held. */
 export interface InventoryRecord {
+  /** Identifies one resource of one group. */
   readonly key: string;
   readonly entry?: InventoryEntry;
-  /** Present while an operation is in progress. `process` is added once the operation has one. */
+  /** The ID of the operation in progress, if there is one. `process` is added once the operation has one. */
   readonly token?: string;
   readonly process?: ProcessIdentity;
 }
 
 export interface InventoryFile {
+  /** `present` returns the complete current state, in case the file has to be rewritten. */
   append(record: InventoryRecord, present: () => readonly InventoryRecord[]): void;
 }
 
@@ -84,6 +89,7 @@ export function readInventoryFile(path: string, boot: string = bootId()): Invent
   // Hosts of earlier releases wrote no checksums.
   const records = lines.slice(1).map((line) => parseRecord(header.checked ? (verifiedJson(line) ?? '') : line));
   const valid = records.flatMap((record) => (record.ok ? [record.value] : []));
+  // Fewer records than the file was created with (`atFirst`) mean that it has been truncated.
   return { records: valid, complete: valid.length === records.length && valid.length >= header.atFirst };
 }
 

@@ -6,6 +6,8 @@
  *  - four times a second, because the host feeds the watchdog on these messages;
  *  - after a late keepalive, because a guardian whose deadline has passed is re-armed only by a message;
  *  - for every keepalive if there is no shared timestamp, as with a host of an older release.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import type { GuardianSettings } from '../../ports/agents.ts';

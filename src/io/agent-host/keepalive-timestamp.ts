@@ -4,6 +4,9 @@
  *
  * The host creates a new timestamp for each daemon that connects. If a replaced daemon wakes up and writes to its own,
  * that has no effect.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs. The deadline is the last keepalive plus the deadtime, minus a margin.
  */
 import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs';
 import type { Microseconds } from '../../core/base/types.ts';

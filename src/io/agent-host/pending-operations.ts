@@ -1,6 +1,8 @@
 /**
  * Tracks the operations that the daemon has sent to the agent host and that have no result yet. It guarantees exactly
  * one result for each operation, even if the host dies, or if both the host and the daemon release an address.
+ *
+ * The agent host is the separate process that runs resource agents. An operation is one agent action, such as a start.
  */
 
 import type { Operation, OperationOutcome, OperationResult } from '../../ports/agents.ts';
@@ -10,8 +12,9 @@ export interface PendingOperations {
   add(operation: Operation): void;
   has(operation: Operation): boolean;
   isEmpty(): boolean;
-  /** Delivers a result, unless the operation is unknown or already has one. */
+  /** Delivers a result, unless the operation is unknown or already has one. `isFollowed`: more have arrived. */
   answer(result: OperationResult, isFollowed?: boolean): void;
+  /** This and `answerAll` make up a result for operations that the host will never answer. */
   answerOne(operation: Operation, outcome: OperationOutcome, reason: string): void;
   answerAll(outcome: OperationOutcome, reason: string): void;
 }

@@ -1,6 +1,8 @@
 /**
  * Lists and finds the OCF agents of this machine, both installed and built in, each with the command line that runs it.
  * The `pairbeat ra` commands use it to show and test agents outside the cluster.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
@@ -60,6 +62,7 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
   const all = listAgents(search);
   const matches = ({ name, type }: CallableAgent): boolean => [name, name.replace(/^ocf:/, ''), type].includes(wanted);
   const found = all.filter(matches);
+  // The cluster always uses its built-in address agents. Its other agents are fallbacks for ones not installed.
   const addressAgent = found.find(
     ({ provider, type }) => provider === builtInProvider && builtInAgent(type) !== undefined,
   );

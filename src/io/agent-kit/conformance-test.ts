@@ -28,6 +28,7 @@ const defaultTimeoutMs = 20_000;
 const slowMonitorMs = 2000;
 const noSuchAction = 'nonsense';
 
+/** `said` is the most relevant line of the agent's output, and `output` is its whole standard output. */
 type CallResult = StepResult & { readonly output: string };
 
 async function call(
@@ -45,6 +46,7 @@ async function call(
     timeoutMs,
     started: () => undefined,
     environment: {
+      // `byhand` takes the place of the operation ID that marks the processes of the cluster's own operations.
       ...agentEnvironment(settings, 'byhand'),
       OCF_ROOT: '/usr/lib/ocf',
       OCF_RA_VERSION_MAJOR: '1',
@@ -67,8 +69,8 @@ async function call(
 /** Runs `meta-data` and parses its output. Fails with the problem code `ra-no-meta-data`. */
 export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentMetaData>> {
   const { exitCode = 0, output, said } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
-  const sheet = exitCode === 0 ? parseMetaData(output) : undefined;
-  if (sheet !== undefined) return success(sheet);
+  const metadata = exitCode === 0 ? parseMetaData(output) : undefined;
+  if (metadata !== undefined) return success(metadata);
   return failure('ra-no-meta-data', { exitCode, ...(said === '' ? {} : { said }) });
 }
 
@@ -77,15 +79,15 @@ export async function runConformanceTest(
   parameters: Readonly<Record<string, string>>,
 ): Promise<Result<ConformanceReport>> {
   mkdirSync(stateDirectory, { recursive: true });
-  const sheet = await fetchMetadata(agent);
-  if (!sheet.ok) return sheet;
+  const metadata = await fetchMetadata(agent);
+  if (!metadata.ok) return metadata;
   const steps: ConformanceReport['steps'][number][] = [];
   const faults: Problem[] = [
-    ...unknownParameters(sheet.value, Object.keys(parameters)),
-    ...problemsOfMetaData(sheet.value, agent.type),
+    ...unknownParameters(metadata.value, Object.keys(parameters)),
+    ...problemsOfMetaData(metadata.value, agent.type),
   ];
   const timeoutOf = (action: string): number => {
-    const advised = sheet.value.actions.find(({ name }) => name === action)?.timeout ?? '';
+    const advised = metadata.value.actions.find(({ name }) => name === action)?.timeout ?? '';
     return parseDurationMs(advised) || defaultTimeoutMs;
   };
   const runStep = async (step: ConformanceStep): Promise<boolean> => {
@@ -97,13 +99,14 @@ export async function runConformanceTest(
   };
 
   let isStarted = false;
-  for (const step of conformanceSteps(sheet.value)) {
+  for (const step of conformanceSteps(metadata.value)) {
     isStarted ||= step.action === 'start';
     if (!(await runStep(step)) && step.isRequired === true) break;
   }
   if (isStarted) {
     for (const step of stopSteps) await runStep(step);
     const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs);
+    // An unknown action must exit with 3 (OCF_ERR_UNIMPLEMENTED).
     const isRefused = { action: noSuchAction, expected: [3], problemCode: 'ra-accepts-anything' };
     const fault = problemOfStep(isRefused, { ...unknown, said: '' });
     if (fault !== undefined) faults.push(fault);

@@ -3,7 +3,7 @@
  * such as `crm ra list` and `crm_resource --list-agents` use it. The lists include Pairbeat's built-in agents.
  */
 
-// Agents are queried without execa, whose loading would slow down every such command.
+// `meta-data` is run with `node:child_process` and not with execa, whose loading would slow down every such command.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';

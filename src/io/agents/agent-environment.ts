@@ -3,6 +3,8 @@
  * variable names are those of the OCF Resource Agent API 1.1, and the `HA_*` names that Heartbeat's scripts use.
  * `PAIRBEAT_OPERATION` holds a token for the operation, by which the next agent host recognizes processes that a
  * crashed one left behind.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 import { join } from 'node:path';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
@@ -45,6 +47,7 @@ export function ocfEnvironment(
 ): Record<string, string> {
   const name = operation.action === 'status' ? 'monitor' : operation.action;
   const intervalMs = operation.intervalMs ?? 0;
+  // In crm mode (`call`), one operation can have parameters of its own, stored under a key such as `monitor 10000`.
   const operationParameters = call?.operations?.[`${name} ${intervalMs}`] ?? {};
   const checkLevel = operationParameters['OCF_CHECK_LEVEL'];
   const { kind, written, args, type } = operation.resource;

@@ -1,9 +1,13 @@
 /**
  * Reads the parameters and advised timeouts of a resource agent from its OCF metadata. The crm shell uses them to
  * validate primitives. An installed agent is run with `meta-data`; a built-in agent is described in this process.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. It is used if no agent of that name is
+ * installed.
  */
 
-// Agents are queried without execa, whose loading would slow down every validation of a primitive.
+// `meta-data` is run with `node:child_process` and not with execa, whose loading would slow down every validation of a
+// primitive.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -78,6 +82,7 @@ export function installedAgent(
 ): Partial<AgentMetadata> | undefined {
   if (standard === 'ocf') return withParameterCheck(readAgentMetadata(provider, type), provider, type);
   if (standard === 'stonith') return findFenceProgram(type, haDir) === undefined ? undefined : {};
+  // A made-up resource, so that the lookup is the same as for a real operation.
   const call = { resource: type, class: standard, type, parameters: {} };
   const found = findCalledAgent({ written: type, kind: 'call', type, args: [] }, call, defaultDirectories);
   if (!found.ok) return undefined;

@@ -2,6 +2,9 @@
  * The settings with which agents are run: directories, environment, fence devices, and the agent calls of crm mode. The
  * daemon sends them to the agent host when it connects and after each reload. Property names are part of that protocol
  * and must not change, because the host may be of an older release.
+ *
+ * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
+ * resources if the daemon dies or hangs.
  */
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
@@ -9,7 +12,7 @@ import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import type { TuningFor } from '../../core/config/tuning.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 
-/** A restarted daemon may send different values. */
+/** The host keeps the latest settings, because a restarted daemon may send different values. */
 export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly haDir: string;
   readonly initDir: string;
@@ -18,6 +21,7 @@ export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly agentStateDir: string;
   /** Variables for agents in addition to PATH, LANG and the OCF variables, under the names that the agents see. */
   readonly environment: Readonly<Record<string, string>>;
+  /** Whether the built-in address agents check that no other machine uses an address. */
   readonly conflictCheck: boolean;
   /** The guardian's timeout for one stop of one resource. */
   readonly stopTimeoutMs: number;

@@ -49,6 +49,8 @@ export function installedSoftware(ocfRoot: string, directories: readonly string[
     agent: (type) => isAgentInstalled(ocfRoot, type) && missingProgram(ocfRoot, type) === undefined,
     unit(name) {
       const path = directories.map((directory) => join(directory, `${name}.service`)).find(existsOrIsMasked);
+      // A unit file is of use only if systemd runs the machine. That check is skipped if the caller names other
+      // directories.
       return (
         path !== undefined && !isMask(path) && (directories !== unitDirectories || existsSync(systemdMarkerDirectory))
       );

@@ -2,6 +2,10 @@
  * Checks haresources entries against the built-in agents, without starting anything. The configuration check uses it to
  * report invalid parameters in the file of `OCF::TYPE::INSTANCE`, and to name the fallback agent that would run for a
  * missing script.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. In the description of a fallback,
+ * `runs` names what would run, `refusal` is why it rejects the arguments, and `lacks` is a program that it needs and
+ * that is missing.
  */
 
 import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';

@@ -30,10 +30,12 @@ export function udpFilter(port: number): readonly Instruction[] {
   return [
     instruction(loadWord, protocolOfFrame),
     instruction(jumpIfEqual, ipv4, 0, 8),
+    // Byte 9 of the IPv4 header is the protocol, and bytes 6 and 7 hold the fragment offset.
     instruction(loadByte, 9),
     instruction(jumpIfEqual, udp, 0, 6),
     instruction(loadHalf, 6),
     instruction(jumpIfAnyBit, fragmentOffset, 4, 0),
+    // The destination port is at offset 2 of the UDP header, which follows the IPv4 header.
     instruction(loadHeaderLength, 0),
     instruction(loadHalfBehindHeader, 2),
     instruction(jumpIfEqual, port, 0, 1),

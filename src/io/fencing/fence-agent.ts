@@ -113,6 +113,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
   return { fence, probe, power, switchOn };
 }
 
+/** The reason for refusing a fabric device: it does not prove that the target has stopped its resources. */
 const noProof = `${noProofTexts.fabric}: no proof; use a device that cuts its power`;
 
 const refused = (detail: string): FenceReport => ({ outcome: 'failed', verified: false, detail });
@@ -158,13 +159,17 @@ function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug:
   const plug = argument === 'none' ? undefined : (argument ?? defaultPlug);
   const action = values[`pcmk_${verb}_action`] ?? verb;
   const outlet = outletOf(device, target);
+  // Without a configured outlet, the target's node name selects it.
   const defaultOutlet = outlet === undefined && plug !== undefined ? { [plug]: target } : {};
   const mapped = outlet !== undefined && plug !== undefined ? { [plug]: outlet } : {};
   const lines = { ...defaultOutlet, ...values, ...mapped, nodename: target, action };
-  return Object.entries(lines)
-    .filter(([name]) => !notForAgents.test(name) || name === 'action' || name === 'nodename')
-    .map(([name, value]) => `${name}=${value}\n`)
-    .join('');
+  return (
+    Object.entries(lines)
+      // `action` and `nodename` pass, because the values set above have replaced any configured ones.
+      .filter(([name]) => !notForAgents.test(name) || name === 'action' || name === 'nodename')
+      .map(([name, value]) => `${name}=${value}\n`)
+      .join('')
+  );
 }
 
 /** Returns the target's outlet from the host map, or else from the `plug` or `port` parameter. */

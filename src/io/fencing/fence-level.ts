@@ -54,6 +54,7 @@ export function createFenceLevel(
     },
     async power(run, target) {
       const reports = await queryAll((adapter) => adapter.power?.(run, target) ?? adapter.probe(run, target));
+      // The target has power if any device is ON. It is off only if all of them report OFF.
       const on = reports.find(({ power }) => power === 'on');
       return on ?? reports.find(({ ok, power }) => !ok || power !== 'off') ?? reports[0]!;
     },

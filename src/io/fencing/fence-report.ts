@@ -9,6 +9,7 @@ import { summarizeDeviceOutput } from './device-output.ts';
 import type { FenceRun } from './fence-run.ts';
 
 export interface FenceReport {
+  /** `confirmed`: the device reported success. `failed`: it refused or was not run. `unknown`: no clear result. */
   readonly outcome: FenceOutcome;
   /** The device's status was OFF after the action. */
   readonly verified: boolean;

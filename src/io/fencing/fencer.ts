@@ -5,6 +5,9 @@
  * A device does one thing at a time. An attempt preempts a probe, and also the restoring of power. Nothing is stored,
  * so the outcome of an attempt whose process dies is unknown. An attempt must end with the daemon that requested it,
  * because it could otherwise hit a peer that has come back since.
+ *
+ * The agent host is the separate process that runs resource agents and outlives the daemon. An attempt is one request
+ * to fence the target through one device, and a probe tests a device without fencing.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -27,9 +30,11 @@ export interface FencerSystem {
   readonly nowMs: () => number;
   readonly devices: () => readonly FenceDevice[];
   readonly haDir: () => string;
+  /** Returns the directory for the helper tools that cluster-glue scripts call. */
   readonly toolsDir: () => string;
   /** The directory for the temporary parameter file of a stonith plugin. */
   readonly secretsDir: string;
+  /** A value in the environment of every fence program, by which `reapFencing` finds leftover ones. */
   readonly marker: string;
   readonly log: (level: LogLevel, message: Problem) => void;
 }
@@ -112,6 +117,9 @@ export function createFencer(system: FencerSystem): Fencer {
 
   const fenceEnvironment = (): FenceEnvironment => ({ ...system, toolsDir: system.toolsDir() });
 
+  /**
+   * Returns the device with its adapter, or the reason why it cannot be used. A device with `parts` is a fencing level.
+   */
   function adapterOf(name: string, target: NodeName): DeviceWithAdapter | string {
     const device = system.devices().find((candidate) => candidate.name === name);
     if (device === undefined) return 'this device is no longer configured on this node';
@@ -126,6 +134,7 @@ export function createFencer(system: FencerSystem): Fencer {
   }
 
   function adapterFor(device: FenceDevice, target: NodeName): DeviceWithAdapter | string {
+    // Some types of device, such as fabric fencing, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
     if (reason !== undefined) return `${noProofTexts[reason]}: no proof; use a device that cuts its power`;
     const ownOutlet = ownOutletOf(device, target);

@@ -38,6 +38,7 @@ export function missingFenceProgram(
   };
 }
 
+/** `agent`: a `fence_*` program. `external`: an `external/NAME` script. `plugin`: a compiled plugin of cluster-glue. */
 function candidatePaths(kind: FenceDeviceKind, type: string, haDir: string): string[] {
   const name = fenceProgramOf(type);
   switch (kind) {

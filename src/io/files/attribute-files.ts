@@ -3,6 +3,11 @@
  * Resource agents call `crm_attribute` and similar commands in their monitors. The shell script behind those
  * (`src/commands/quick.sh`) reads these files, which avoids starting Node.js for a tenth of a second. The files are
  * valid only while the daemon runs, and readers check that.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. It writes the permanent attributes
+ * (`forever`), the cluster options (`crm_config`) and the node IDs (`ids`) into the same directory. Only root can read
+ * the file of a hidden attribute. A receipt is an ID that a script sends with its change, and then waits for in
+ * `reboot/.receipts`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -92,6 +97,8 @@ const hiddenMode = 0o600;
 
 function attributesIn(folder: string): InheritedAttribute[] {
   if (!existsSync(folder)) return [];
+  // Dot files are bookkeeping. Names with `#` are internal attributes, of which only the node health ones are
+  // inherited.
   const files = readdirSync(folder).filter((file) => !/^[.#]/.test(file) || file.startsWith('#health'));
   return files.map((file) => {
     const path = join(folder, file);

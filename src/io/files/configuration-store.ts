@@ -2,6 +2,9 @@
  * Runs the configuration store, which keeps the versions of the CIB in step on both nodes, on a real disk. The planner
  * uses it. This file loads the stored versions, feeds events to the pure state machine in `src/core/cib/store`, and
  * performs its effects in order. The caller supplies the peer's messages, membership changes and the time.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. A version is identified by its
+ * SHA-256 digest, and a candidate is a CIB that is proposed as the next version.
  */
 import { createHash } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -34,6 +37,9 @@ export interface StoreHooks {
   /** Returns the time in microseconds, on the clock that `dueUs` refers to. */
   readonly nowUs: () => number;
   readonly send: (message: StoreMessage) => void;
+  /**
+   * Called when another version is active. `unwritten`: so far it is only on the peer's disk, and `changed` follows.
+   */
   readonly onChanged: (effect: StoreEffect & { readonly type: 'changed' | 'unwritten' }) => void;
   readonly onProblem: (problem: Problem) => void;
   /** Called after each event with the time at which the next `tick` is due, or infinity. */

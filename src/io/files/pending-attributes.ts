@@ -3,6 +3,10 @@
  * CIB yet. Each change is a small file in the run directory. Its appearance tells the agent's `crm_attribute` script
  * (`src/commands/quick.sh`) that the change was accepted, and later queries read the value from it. If the daemon ends
  * before the commit, the next daemon picks the files up.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. A node attribute is stored as
+ * `forever/NODE/NAME`, and a cluster option as `crm_config/NAME`. The first line of the file names the attribute set,
+ * and the rest is the value.
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -55,6 +59,7 @@ export class PendingAttributes {
       if (!ids.includes(pending.id)) continue;
       this.#pending.delete(key);
       const file = this.#fileOf(pending);
+      // Changes of one attribute in different sets share a file.
       if (!this.list.some((other) => this.#fileOf(other) === file)) this.#attempt(() => rmSync(file, { force: true }));
     }
   }

@@ -95,6 +95,7 @@ function* withProblems<Value>(
     return success(yield* procedure(path));
   } catch (error) {
     if (!(error instanceof Unchanged)) return { ok: false, problem: fileProblem(error, path) };
+    // `unchanged` tells the store that the file certainly has its old content. After other errors it may have either.
     const { code, fields } = fileProblem(error.error, path);
     return { ok: false, problem: { code, fields: { ...fields, unchanged: true } } };
   }

@@ -32,6 +32,7 @@ export async function exportJournal(path: string, file: string, sinceSeconds: nu
         const isHead = record.kind === 'segment' || record.kind === 'checkpoint';
         if (isHead) head.push(record);
         else if (segment !== undefined && wallSecondsOf(segment, record.us) >= sinceSeconds) {
+          // The header and checkpoint are written once, before the first exported record of their segment.
           for (const exported of [...head.splice(0), record]) await out.appendFile(encodeLine(exported) ?? '');
           written += 1;
         }

@@ -5,6 +5,9 @@
  *
  * The journal is a series of segment files. Each begins with a checkpoint of the core's state, which is valid only
  * between two steps of the core. So the caller asks `isSegmentDue` between steps, and then calls `beginSegment`.
+ *
+ * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. A step is the handling of
+ * one event.
  */
 
 import { mkdirSync } from 'node:fs';
@@ -106,6 +109,7 @@ export function createJournal(options: JournalOptions): Journal {
   };
   const begin = (withCheckpoint: boolean): void => {
     const us = nowUs();
+    // A segment without a checkpoint cannot be replayed, so another one is due soon.
     needsCheckpoint = !withCheckpoint;
     begunUs = us;
     bufferRecord({ kind: 'segment', us, format: 1, number, bootId: boot, wallSeconds: options.wallSeconds(), version });

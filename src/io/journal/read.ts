@@ -3,6 +3,9 @@
  * in use, or may have been cut off by a power loss. Each segment yields its records up to the first bad line. A
  * `damage` entry marks a bad line or a missing segment, and reading continues with the next segment, which begins with
  * a checkpoint.
+ *
+ * The journal records the daemon's events and decisions in numbered files, the segments. A last line without its
+ * newline is `torn`, and a line that is too long or fails its checksum is `changed`.
  */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -19,7 +19,9 @@ export interface SegmentWriter {
   flush(done: () => void): void;
   flushSync(): void;
   close(): void;
+  /** Some lines have not been written yet. */
   readonly waiting: boolean;
+  /** The buffer is more than half full. The journal then drops new records, and counts them as lost. */
   readonly full: boolean;
   /** The problem that currently prevents writing. */
   readonly trouble: Problem | undefined;

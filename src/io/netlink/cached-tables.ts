@@ -26,6 +26,7 @@ const invalidatedBy: ReadonlyMap<number, readonly string[]> = new Map([
   [messageType.newRoute, ['routes']],
   [messageType.deleteRoute, ['routes']],
 ]);
+// The empty prefix matches the name of every list.
 const everything = [''];
 const receiveSize = 65_536;
 /** The delay after a change before the lists are refilled in the background. */

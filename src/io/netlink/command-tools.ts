@@ -3,6 +3,9 @@
  * machines on which this process cannot use netlink or raw sockets. A call takes milliseconds instead of microseconds,
  * and address conflicts are not detected. Commands get an argument array and a fixed environment, and execa is loaded
  * only when the first one runs.
+ *
+ * A source route is one that the IPsrcaddr agent adds to set the preferred source address. It is recognized by its
+ * protocol number and metric. A `spared` one exempts a single machine, which still sees the node's own address.
  */
 
 import type {

@@ -23,6 +23,7 @@ export function decodeDevice(body: Uint8Array): NetworkDevice | undefined {
   const flags = view.getUint32(8, littleEndian);
   const kind = decodeAttributes(attributes.get(linkAttribute.information) ?? new Uint8Array(0)).get(informationKind);
   const master = number(attributes.get(linkAttribute.master));
+  // A lower device in another network namespace has an index that means nothing here.
   const lower = attributes.has(linkAttribute.linkNetworkNamespace)
     ? undefined
     : number(attributes.get(linkAttribute.link));

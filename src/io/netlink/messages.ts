@@ -78,6 +78,7 @@ export const markedRoute = (route: NetworkRoute): NetworkRoute => ({
   metric: route.spared === true ? sourceRouteMark.sparedMetric : sourceRouteMark.metric,
 });
 
+/** Returns whether a source route exempts one machine, which then still sees the node's own address as the source. */
 export const isSpared = (protocol: number, metric: number): boolean =>
   protocol === sourceRouteMark.protocol && metric === sourceRouteMark.sparedMetric;
 

@@ -16,17 +16,17 @@ export function nativeNetwork(): boolean {
 }
 
 /**
- * `remembering` caches the kernel's lists of devices, addresses and routes. It suits a process that makes many
+ * `cached` caches the kernel's lists of devices, addresses and routes. It suits a process that makes many
  * time-critical calls.
  */
-export function createNetworkTools({ remembering = false } = {}): NetworkTools {
+export function createNetworkTools({ cached = false } = {}): NetworkTools {
   const system = libc();
   if (system === undefined) return createCommandTools();
   const routes = openRouteSocket(system);
   if (!routes.ok) return createCommandTools();
   const packets = openPacketSockets(system);
   const commands = createCommandTools();
-  const tables = remembering ? cacheTables(system, routes.value) : routes.value;
+  const tables = cached ? cacheTables(system, routes.value) : routes.value;
   return packets.ok
     ? nativeTools(tables, routes.value, packets.value, commands)
     : { ...nativeTools(tables, routes.value, undefined, commands), announce: commands.announce };

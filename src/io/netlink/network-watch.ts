@@ -99,10 +99,10 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
   };
 }
 
-function readFallback({ readWithoutNetlink: otherwise }: NetworkWatchOptions): Result<NetworkView> {
-  return otherwise === undefined
+function readFallback({ readWithoutNetlink }: NetworkWatchOptions): Result<NetworkView> {
+  return readWithoutNetlink === undefined
     ? failure('netlink-unavailable', { reason: 'no fallback is available' })
-    : success(otherwise());
+    : success(readWithoutNetlink());
 }
 
 /** Reads the current devices, addresses and routes once. */
@@ -153,11 +153,11 @@ class NetworkReader {
     if (this.isRouter) return [];
     const socket = openRouteSocket(this.#native);
     if (!socket.ok) return [];
-    const reader = (['ipv4', 'ipv6'] as const).map((family) => socket.value.routes(family, routesMax));
+    const tables = (['ipv4', 'ipv6'] as const).map((family) => socket.value.routes(family, routesMax));
     socket.value.close();
-    this.isRouter = reader.some((table) => !table.ok && table.problem.fields['reason'] === 'EFBIG');
+    this.isRouter = tables.some((table) => !table.ok && table.problem.fields['reason'] === 'EFBIG');
     if (this.isRouter) return [];
-    return reader
+    return tables
       .flatMap((table) => (table.ok ? table.value : []))
       .map(({ index, destination, prefixLength, viaGateway, metric }) => ({
         index,

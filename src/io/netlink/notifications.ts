@@ -25,6 +25,7 @@ const packetFilterGroup = 1 << 6;
 export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: () => void): Result<Subscription> {
   const opened = openGroups(system, NETLINK_ROUTE, wantedGroups(withRoutes), onChange);
   if (!opened.ok) return opened;
+  // The kernel's answer to this request causes that first call.
   const request = encodeRequest(
     messageType.getLink,
     requestFlag.request | requestFlag.dump,
@@ -67,11 +68,11 @@ function openGroups(
   const watched = watchSocket(system, opened.value);
   system.close(opened.value);
   if (!watched.ok) return failure('netlink-unavailable', { reason: String(watched.problem.fields['error']) });
-  const { watcher, watchedFd: place } = watched.value;
+  const { watcher, watchedFd } = watched.value;
   watcher.on('message', onChange);
   // ENOBUFS means that notifications were lost. Any other error is also a reason to read the state again.
   watcher.on('error', onChange);
-  return success({ fd: place, close: () => void watcher.close() });
+  return success({ fd: watchedFd, close: () => void watcher.close() });
 }
 
 /** Encodes `struct sockaddr_nl` with port 0, which means the kernel as a destination and any free port in `bind`. */

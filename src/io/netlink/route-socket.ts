@@ -2,6 +2,8 @@
  * Lists and changes devices, addresses and routes over one netlink route socket that stays open. The calls are
  * synchronous: the kernel handles a request inside send(), so the answer is ready when recv() is called. Adding an
  * address takes tens of microseconds this way, against about 2 ms with the `ip` command.
+ *
+ * A source route is one that the IPsrcaddr agent adds to set the preferred source address. `routes` leaves those out.
  */
 import type { AddressFamily, NetworkAddress, NetworkLink, NetworkRoute } from '../../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';

@@ -3,6 +3,10 @@
  * daemon must send a keepalive before the guardian's deadline, so it cannot wait for a new planner. The planner writes
  * the file and the daemon reads it. It is in the run directory, so it does not survive a reboot, and only root can read
  * it, because it contains passwords.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The guardian is the part of the
+ * agent host (the process that runs resource agents) that stops the resources if the daemon dies or hangs. Its deadline
+ * is shortly before the deadtime expires.
  */
 
 import { rmSync } from 'node:fs';

@@ -1,6 +1,9 @@
 /**
  * The JSON schemas of the messages between the daemon and its planner (crm mode), and of the configuration that the planner sends.
  * After an upgrade the two processes may belong to different releases, so unknown message types and unknown properties are accepted.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. `messages.ts` describes each
+ * message.
  */
 import type { JSONSchema } from 'json-schema-to-ts';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
@@ -41,6 +44,7 @@ export const configuredSchema = objectWith({
     requiresFencing: boolean,
     isStartFailureFatal: boolean,
   }),
+  // The agent and parameters of each resource, by the name in its `call`.
   calls: {
     type: 'object',
     additionalProperties: objectWith({ resource: text, class: text, type: text, parameters: { type: 'object' } }),
@@ -49,6 +53,7 @@ export const configuredSchema = objectWith({
   alerts: arrayOf(objectWith({ file: text })),
 });
 
+/** A question is the state of both nodes, from which the planner computes a plan. */
 const questionSchema = objectWith({ id: number, nodes: arrayOf(objectWith({ name: text })) });
 
 export const parseFromPlanner: JsonParser<FromPlanner> = jsonParser(
@@ -58,11 +63,15 @@ export const parseFromPlanner: JsonParser<FromPlanner> = jsonParser(
       plan: objectWith({
         id: number,
         tasks: arrayOf(objectWith({ task: text, resource: text, node: text })),
+        // The resources that the plan leaves stopped.
         idle: arrayOf(objectWith({ resource: text })),
       }),
     },
+    // Requests the daemon's view of both nodes. The answer is `situation`.
     look: { id: number },
+    // The IDs of the agents' attribute changes that have been committed or finally rejected.
     settled: { ids: arrayOf(number) },
+    // A message to the peer's planner, in Base64.
     toPeer: { body: text },
     problem: { problem: objectWith({ code: text, fields: { type: 'object' } }) },
   }),
@@ -71,9 +80,12 @@ export const parseFromPlanner: JsonParser<FromPlanner> = jsonParser(
 export const parseToPlanner: JsonParser<ToPlanner> = jsonParser(
   messageSchema({
     ask: { question: questionSchema },
+    // `peerLife` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to accept a
+    // configuration from it, and `held` counts the resources that run here.
     pair: { pair: objectWith({ peerLife: text, isStrong: boolean, hasFenced: boolean, held: number }) },
     fromPeer: { body: text },
     owed: { owed: arrayOf(objectWith({ id: number })) },
+    // Where to open `cib.sock`, and who may use it.
     serve: { runDir: text, access: { type: 'object' } },
     situation: { id: number },
   }),

@@ -2,6 +2,8 @@
  * The messages between the daemon and its planner process in crm mode. Each is one line of JSON on the planner's
  * standard input or output. The daemon asks for plans and relays messages from the peer's planner. The planner sends
  * configurations, plans and problems.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -10,8 +12,10 @@ import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { Configured, PairState, PendingAttribute } from '../../ports/planner.ts';
 
 export type ToPlanner =
+  /** Requests a plan. `question` is the state of both nodes and their resources. */
   | { readonly type: 'ask'; readonly question: CrmQuestion }
   | { readonly type: 'reload' }
+  /** Whether the peer is up or fenced, and the other facts that the replication of the CIB needs. */
   | { readonly type: 'pair'; readonly pair: PairState }
   /** A message from the peer's planner. `body` is in Base64, as in `toPeer`. */
   | { readonly type: 'fromPeer'; readonly body: string }
@@ -23,6 +27,7 @@ export type ToPlanner =
   | { readonly type: 'situation'; readonly id: number; readonly situation?: CrmQuestion };
 
 export type FromPlanner =
+  /** The resources, fencing and alerts of the CIB, whenever another version becomes active. */
   | { readonly type: 'configured'; readonly configured: Configured }
   | { readonly type: 'planned'; readonly plan: CrmPlan }
   /** Requests the daemon's current view of both nodes, for a tool that reads the status. */

@@ -2,6 +2,9 @@
  * The daemon's side of the planner: starts it as a child process, and exchanges the messages of `messages.ts` with it.
  * The planner is restarted if it exits or hangs, but not while it is merely slow (`hang-watch.ts`). Restarts back off,
  * so that a configuration that crashes it cannot use up the CPU.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The daemon sends it the state of
+ * both nodes (a question), and gets back the actions to perform (a plan).
  */
 
 // The planner is a supervised co-process, not a command that is awaited, so execa is not used.
@@ -24,9 +27,10 @@ export interface PlannerOptions {
   /** The directory for `cib.sock`, and who may use that socket. */
   readonly runDir: string;
   readonly access: ClientAccess;
+  /** The path of the planner's program. */
   readonly entry?: string;
   readonly answerTimeoutMs?: number;
-  readonly againAfterMs?: number;
+  readonly restartDelayMs?: number;
 }
 
 const defaultAnswerTimeoutMs = 20_000;
@@ -48,22 +52,27 @@ const nodeFlags = [
 ];
 
 export function createPlanner(options: PlannerOptions): Planner {
-  const { answerTimeoutMs = defaultAnswerTimeoutMs, againAfterMs = defaultRestartDelayMs } = options;
+  const { answerTimeoutMs = defaultAnswerTimeoutMs, restartDelayMs = defaultRestartDelayMs } = options;
   const entry = options.entry ?? productFile('dist/bin/planner.js');
   let handlers: PlannerHandlers | undefined;
   let child: ChildProcess | undefined;
   /** Set while a plan is outstanding. */
   let hangWatch: HangWatch | undefined;
+  /**
+   * The pause before the restart of a planner that ran for less than `shortRunMs`. By default it is 1 s for the first
+   * three such runs, and then 2, 4, 8 and 16 s. The count begins anew after 30 s without one.
+   */
   const backoff = createBackoff({
-    none: againAfterMs,
-    first: 2 * againAfterMs,
+    none: restartDelayMs,
+    first: 2 * restartDelayMs,
     most: longestPauseMs,
     free: 3,
     quietMs: 30_000,
   });
   let restartTimer: NodeJS.Timeout | undefined;
+  /** The last state of the pair and the uncommitted attribute changes of agents are repeated to each new planner. */
   let pair: PairState | undefined;
-  /** A question that was asked while no planner was running. */
+  /** A request for a plan that was made while no planner was running. */
   let unsentQuestion: CrmQuestion | undefined;
   let pendingAttributes: readonly PendingAttribute[] = [];
   let startedAtMs = 0;
@@ -71,7 +80,8 @@ export function createPlanner(options: PlannerOptions): Planner {
   const send = (message: ToPlanner): void => {
     if (child?.stdin == null) return;
     child.stdin.write(`${JSON.stringify(message)}\n`);
-    // Its exit is reported in a later iteration of the event loop, outside the caller's step.
+    // A planner that leaves this much unread has stopped reading, and the buffer must not grow without limit. Its exit
+    // event triggers the restart, in a later iteration of the event loop and so outside the caller's step.
     if (child.stdin.writableLength > lineBytesMax) child.kill('SIGKILL');
   };
 
@@ -135,6 +145,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     else if (message.type === 'toPeer') handlers?.toPeer(Buffer.from(message.body, 'base64'));
     else if (message.type === 'settled') handlers?.attributesSettled(message.ids);
     else if (message.type === 'look') {
+      // A command such as crm_mon has asked the planner for the status, and only the daemon knows what runs where.
       const situation = handlers?.situation();
       send({ type: 'situation', id: message.id, ...(situation === undefined ? {} : { situation }) });
     } else if (message.type === 'planned') {

@@ -8,6 +8,9 @@
  *
  * This file uses `node:child_process` and not execa, because it manages the process group itself, and because the
  * guardian must be able to stop resources without loading a library.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { afterIterations } from './after-iterations.ts';

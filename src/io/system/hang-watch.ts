@@ -3,6 +3,8 @@
  * host or the planner. Elapsed time alone proves nothing on an overloaded machine, where a replacement would be slower
  * still. So a process whose answer is overdue is given up only for what the kernel shows: it stays stopped, it sleeps
  * although it has work, or it uses CPU time without answering. Waiting for a CPU never counts.
+ *
+ * The agent host runs the resource agents, and the planner runs the scheduler in crm mode.
  */
 import { type Activity, readActivity, readScheduling } from './scheduling.ts';
 

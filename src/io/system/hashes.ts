@@ -32,6 +32,7 @@ export const nodeHashes: Hashes = {
     if (known !== undefined) return known;
     return remember(derived, name, expand(extract(secret), info, bytes));
   },
+  // Encrypts `plain`, and appends a tag that also authenticates the unencrypted `clear`. `open` is the reverse.
   seal(method, key, nonce, plain, clear) {
     const cipher = createCipheriv(cipherNames[method] as 'aes-256-gcm', key, nonce, { authTagLength: tagBytes });
     cipher.setAAD(clear, { plaintextLength: plain.length });

@@ -4,6 +4,8 @@
  *
  * Each of the two processes runs a guard over both. So a process whose event loop never reaches its timers is still
  * caught by the other's guard. The guards exchange no messages: both read the priority from the kernel.
+ *
+ * The agent host is the separate process that runs resource agents.
  */
 import { setNormalPriority, setRealtime } from './realtime.ts';
 import { readScheduling, type Scheduling } from './scheduling.ts';
@@ -67,6 +69,7 @@ interface Watched {
   /** Oldest first. They cover the window, and all were taken at the present priority. */
   samples: Sample[];
   drops: number;
+  /** Set while the process has lost its real-time `priority`. */
   suspension: { readonly priority: number; quietSinceUs: number } | undefined;
 }
 

@@ -306,6 +306,7 @@ function sameDevice(left: Device, right: Device): boolean {
   return left.index === right.index && left.broadcast === right.broadcast;
 }
 
+/** The adapter for a platform on which the C library cannot be called. Its `open` always fails. */
 const networkWithoutNativeCalls: Network = {
   open: async () => failure('native-calls-unavailable', { needed: 'sockets bound to a device' }),
   transmit: () => {},

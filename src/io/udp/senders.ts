@@ -2,6 +2,9 @@
  * Sends each datagram over all UDP links, without listening on any. The guardian in the agent host uses it to report to
  * the peer, while a hung daemon may still occupy the receiving ports. If a link's socket is missing or fails, the
  * device is looked up again and the socket is reopened.
+ *
+ * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
+ * daemon dies or hangs.
  */
 import type { DatagramLink } from '../../core/config/configuration.ts';
 import { type Libc, libc, linux } from '../system/libc.ts';

@@ -87,7 +87,7 @@ describe('a host cache from another program', () => {
   it('may omit weight and site, and invalid lines are counted', () => {
     const text = `${line2}Node3\t33333333333333333333333333333333\nnode4\tshort\t5\n\u0000\u0001\n\nnode5 no tabs\n`;
     const { entries, ignored } = parseHostCache(text);
-    expect(entries.map(({ name, place }) => [name, place.weight, place.site])).toEqual([
+    expect(entries.map(({ name, weightAndSite }) => [name, weightAndSite.weight, weightAndSite.site])).toEqual([
       ['node2', 50, 'cellar'],
       ['node3', 100, ''],
     ]);

@@ -31,7 +31,7 @@ it('sends a question asked while no planner runs to the next planner', async () 
   const access = { users: [], groups: [] } as never;
   const planner = createPlanner({
     ...{ directory, node: 'node1', peer: 'node2', runDir: directory, access },
-    ...{ entry, againAfterMs: 1 },
+    ...{ entry, restartDelayMs: 1 },
   });
   const question = { configuration: '', quorum: true, canFence: false, nodes: [] };
   const answered = await new Promise<number>((resolve) => {

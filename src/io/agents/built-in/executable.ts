@@ -3,6 +3,9 @@
  * (`src/bin/agent-face.ts`). Parameters come from the `OCF_RESKEY_*` variables, the action is the only argument, and
  * the result is the exit code. The process exits right after the action, so an address is announced only once and
  * conflicts are not monitored.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. Normally it runs inside a long-lived
+ * process of the cluster.
  */
 import {
   type AgentContext,
@@ -85,6 +88,10 @@ function parametersFrom(environment: ExecutableSystem['environment']): Record<st
   return Object.fromEntries(entries.map(([name, value]) => [name.slice(parameterPrefix.length), value ?? '']));
 }
 
+/**
+ * Builds the context for one action in a process of its own. It knows no other resources and no peer, needs no locks,
+ * and drops background tasks.
+ */
 function contextFor(parameters: Readonly<Record<string, string>>, system: ExecutableSystem): AgentContext {
   return {
     parameters,

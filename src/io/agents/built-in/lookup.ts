@@ -3,6 +3,10 @@
  * address agents always serve their names. The other built-in agents are fallbacks, used only if no script or agent of
  * that name is installed. In crm mode (`kind: 'call'`), `ocf:pairbeat:*` is always built in, and `ocf:heartbeat:*` only
  * if it is not installed.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. A resource of the kind `script` is an
+ * ordinary haresources entry, and one of the kind `ocf` is written `OCF::type::instance`. For a `call`, the first
+ * argument names its agent and parameters in the table `calls`.
  */
 
 import { statSync } from 'node:fs';
@@ -49,6 +53,7 @@ export function builtInAgentFor(
 export function usesFallbackAgent(resource: ResourceConfiguration, settings: AgentLookupSettings): boolean {
   const builtIn = builtInAgentFor(resource, settings);
   if (builtIn !== undefined) {
+    // The configuration asks for the built-in agent itself, so it does not stand in for anything.
     const isNamed =
       resource.kind === 'call' ? resource.type.startsWith('ocf:pairbeat:') : builtInAgent(resource.type) === builtIn;
     return !isNamed;

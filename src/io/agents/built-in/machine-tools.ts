@@ -3,6 +3,9 @@
  * a small state file (`note`), run a command, launch and terminate a long-running program, and make an HTTP request.
  *
  * A launched program needs its own session and must outlive the agent host, so it is started with `node:child_process`.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. It runs inside the agent host, the
+ * process that runs all agents for the daemon.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -93,6 +96,7 @@ async function run({ input, ...command }: Command): Promise<Result<CommandResult
   });
 }
 
+/** Starts a long-running program. Returns its name, `PID.STARTTIME`, which still identifies it if the ID is reused. */
 async function launch(
   { file, args, user, directory, logFile }: Program,
   environment: Readonly<Record<string, string>>,
@@ -148,6 +152,7 @@ function identityOf(name: string): { readonly pid: number; readonly startTime: n
 async function terminate(identity: ReturnType<typeof identityOf>, timeoutMs: number): Promise<boolean> {
   const { pid } = identity;
   if (!(pid > 1)) return true;
+  // The group may outlive its leader. Its members count only while no other process has the leader's ID.
   const isGroupRunning = (): boolean =>
     isStillRunning(identity) ||
     (processRecord(pid) === undefined &&

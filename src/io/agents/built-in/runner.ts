@@ -4,6 +4,10 @@
  *
  * An operation can be cancelled at any moment, by an address release or by its timeout. From then on every tool in its
  * context throws, so that a start that was waiting cannot add an address after the release.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. The agent host is the separate process
+ * that runs resource agents and outlives the daemon. The inventory is the agent host's list of the resources that it
+ * has started and not stopped, which are called held.
  */
 
 import {
@@ -39,6 +43,7 @@ export interface BuiltInRunnerSystem {
   haDir(): string;
   /** If absent, the default directories are used. */
   settings?(): Pick<HostSettings, 'initDir' | 'ocfRoot' | 'agentStateDir' | 'environment' | 'calls'>;
+  /** Returns whether the address agents check that no other machine uses an address. */
   conflictCheck(): boolean;
   readonly filter?: PacketFilter;
   /** Returns the inventory. If absent, no resource counts as held. */
@@ -85,6 +90,7 @@ class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }
 
+/** The cancellable work of one operation: its background `timers`, and in `wake` the functions that end its sleeps. */
 interface Attempt {
   cancelled: boolean;
   readonly timers: Set<NodeJS.Timeout>;
@@ -97,7 +103,7 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
     ...(system.settings?.() ?? defaultSettings),
     haDir: system.haDir(),
   });
-  const shared = createSharedAgentState({ ...system, places: lookupSettings });
+  const shared = createSharedAgentState({ ...system, lookupSettings });
 
   const cancel = (operation: Pick<Operation, 'group' | 'resource'>): void => {
     const attempt = attempts.get(inventoryKey(operation));
@@ -142,7 +148,7 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
       const agent = builtInAgentFor(entry.resource, lookupSettings());
       const operation: Operation = { id: 0, ...entry, action: 'status', timeoutMs: refreshTimeoutMs };
       const parameters = agent === undefined ? undefined : parametersOf(entry.resource, agent, lookupSettings());
-      if (agent?.refresh === undefined || parameters?.ok !== true || !shared.isKept(entry)) return;
+      if (agent?.refresh === undefined || parameters?.ok !== true || !shared.isHeld(entry)) return;
       const key = inventoryKey(entry);
       const attempt = attempts.get(key) ?? { cancelled: false, timers: new Set(), wake: new Set() };
       attempts.set(key, attempt);
@@ -278,13 +284,14 @@ function contextFor(
     // The task runs after the result has been sent, because starting a command blocks this process for some
     // milliseconds.
     detach: async (task) => void setImmediate(() => void runLater(attempt, () => logTaskProblem(task, system), system)),
+    // On a start that is not urgent, an address agent checks for a conflict before it adds the address.
     careful: operation.careful === true,
     conflictCheck: system.conflictCheck(),
     get isStartedHere() {
-      return shared.isKept(operation);
+      return shared.isHeld(operation);
     },
     urgent,
-    held: () => shared.heldOf(operation.resource.type),
+    held: () => shared.heldParametersOfType(operation.resource.type),
     peerAddresses: () => system.peerAddresses?.() ?? [],
     pingAddresses: () => system.pingAddresses?.() ?? [],
     memory: shared.memory,
@@ -298,7 +305,7 @@ function contextFor(
       return filter;
     },
     exclusive: shared.exclusive,
-    withLock: shared.inTurn,
+    withLock: shared.withLock,
     nowUs: system.nowUs,
     sleep: (milliseconds) => sleep(milliseconds, attempt),
     background(delayMs, task) {
@@ -326,6 +333,7 @@ function machineFor({ resource }: Operation, system: BuiltInRunnerSystem): Machi
   return createMachineTools({
     directory: settings.agentStateDir,
     instance: instanceOf(resource),
+    // `own` takes the place of the operation ID that marks the processes of external agents.
     environment: agentEnvironment({ ...settings, haDir: system.haDir() }, 'own'),
   });
 }

@@ -2,6 +2,9 @@
  * The state that all operations of built-in agents share within one process: queues that serialize their work, the set
  * of held resources, and values that agents keep between operations. `runner.ts` exposes it to the agents through their
  * `AgentContext`.
+ *
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. A resource is held from its start
+ * until its stop begins.
  */
 import type { AgentContext } from '../../../../resource-agents/context.ts';
 import type { InventoryEntry, Operation } from '../../../ports/agents.ts';
@@ -11,21 +14,26 @@ import { type AgentLookupSettings, builtInAgentFor, parametersOf } from './looku
 type Resource = Pick<Operation, 'group' | 'resource'>;
 
 export interface SharedAgentState {
+  /** Runs work under the one lock that all agents share. `withLock` has a separate lock for each name. */
   readonly exclusive: AgentContext['exclusive'];
-  readonly inTurn: AgentContext['withLock'];
+  readonly withLock: AgentContext['withLock'];
   /**
    * The resources whose stop has begun, by `inventoryKey`. They no longer count as held, so that a late background task
    * does not restore them.
    */
   readonly released: Set<string>;
-  isKept(operation: Resource): boolean;
-  heldOf(type: string): Readonly<Record<string, string>>[];
+  isHeld(operation: Resource): boolean;
+  /** Returns the parameters of each held resource of this type. */
+  heldParametersOfType(type: string): Readonly<Record<string, string>>[];
+  /** Returns the value that is kept under a name, and creates it on first use. */
   readonly memory: AgentContext['memory'];
+  /** The cleanups that agents have registered for the exit of this process, by name. */
   readonly exitTasks: Map<string, () => Promise<void>>;
 }
 
 export function createSharedAgentState(system: {
-  places(): AgentLookupSettings;
+  lookupSettings(): AgentLookupSettings;
+  /** Returns the resources that have been started and not stopped. If absent, nothing is held. */
   entries?(): readonly InventoryEntry[];
 }): SharedAgentState {
   const released = new Set<string>();
@@ -35,17 +43,17 @@ export function createSharedAgentState(system: {
     (system.entries?.() ?? []).filter((entry) => !released.has(inventoryKey(entry)));
   return {
     exclusive: createSerialQueue(),
-    inTurn(name, work) {
+    withLock(name, work) {
       const queue = namedQueues.get(name) ?? createSerialQueue();
       namedQueues.set(name, queue);
       return queue(work);
     },
     released,
-    isKept: (operation) => held().some((entry) => inventoryKey(entry) === inventoryKey(operation)),
-    heldOf: (type) =>
+    isHeld: (operation) => held().some((entry) => inventoryKey(entry) === inventoryKey(operation)),
+    heldParametersOfType: (type) =>
       held().flatMap(({ resource }) => {
-        const agent = resource.type === type ? builtInAgentFor(resource, system.places()) : undefined;
-        const parameters = agent === undefined ? undefined : parametersOf(resource, agent, system.places());
+        const agent = resource.type === type ? builtInAgentFor(resource, system.lookupSettings()) : undefined;
+        const parameters = agent === undefined ? undefined : parametersOf(resource, agent, system.lookupSettings());
         return parameters?.ok === true ? [parameters.value] : [];
       }),
     memory<Value extends object>(name: string, create: () => Value): Value {
