@@ -84,6 +84,7 @@ export function keepsALink(before: Configuration, after: Configuration): boolean
 
 function linesOf(configuration: Configuration): string[] {
   const { digestLines, parameters, links, respawnPrograms, clients, tuning, builtInPrograms, watchdog } = configuration;
+  // `digestLines` are the settings that both nodes must share. The other sources add only what those lack.
   const named = new Set(digestLines.map(nameOf));
   return [
     ...digestLines,

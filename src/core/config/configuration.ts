@@ -24,7 +24,10 @@ export interface Configuration {
   readonly hopfudge: number;
   readonly maxRexmitDelayMs: number;
   readonly messageFormat: 'classic' | 'netstring';
-  /** True with `hbgenmethod time`: a new generation number is at least the current Unix time in seconds. */
+  /**
+   * True with `hbgenmethod time`: the generation, which numbers the runs of the daemon, is at least the current Unix
+   * time in seconds.
+   */
   readonly generationFromClock: boolean;
   /** Absent without a `compression` line. */
   readonly compression?: CompressionConfiguration;
@@ -267,8 +270,8 @@ export interface ResourceConfiguration {
   readonly written: string;
   /**
    * `script`: a Heartbeat or LSB script, looked up in resource.d and then in init.d. `ocf`: `OCF::type::instance`.
-   * `call`: a resource of the CIB, whose first argument names the agent call that the agent host makes (see also
-   * `promotedRole`).
+   * `call`: a resource of the CIB. Its first argument is a digest under which the process that runs the agents knows
+   * the agent and its parameters, and a second argument `promoted` marks a Promoted role.
    *
    * `IPaddr`, `IPaddr2`, `IPv6addr` and a bare address always use the built-in agent, even if resource.d has such a
    * script, because Heartbeat's wrapper scripts would add half a second to every takeover.

@@ -1,7 +1,7 @@
 /**
- * The part of the CIB that the daemon needs in crm mode. The planner parses the CIB and sends this summary, so the
- * daemon itself never reads XML. The summary is stored in journals and in the run directory, so its property names must
- * stay as they are.
+ * The part of the CIB that the daemon needs in crm mode. The planner, the process that stores the CIB and runs the
+ * scheduler, sends this summary, so the daemon itself never reads XML. The summary is stored in journals and in the run
+ * directory, so its property names must stay as they are.
  *
  * The Promoted role of a clone instance appears as a resource of its own, named `INSTANCE#promoted`: starting it
  * promotes the instance, and stopping it demotes.
@@ -9,7 +9,7 @@
 
 import type { StopOrderTable } from './resources/stop-order.ts';
 
-/** The second argument of a `call` resource that stands for the Promoted role of an instance. */
+/** The second argument of a resource of kind `call` (`ResourceConfiguration`), if it stands for a Promoted role. */
 export const promotedRole = 'promoted';
 /** The suffix that turns the name of an instance into the name of its Promoted role. */
 export const promotedSuffix = '#promoted';
@@ -32,7 +32,7 @@ export interface CrmResource {
   readonly within?: readonly string[];
   /** The agent for display, such as `ocf:heartbeat:IPaddr2`. */
   readonly agent: string;
-  /** A digest that names the agent call. It changes with the parameters, which causes a restart. */
+  /** A digest of the agent and its parameters. When it changes, the resource is restarted. */
   readonly call: string;
   /** `ADDRESS/PREFIX/DEVICE` of an address that the built-in agent can manage. */
   readonly address?: string;
@@ -43,7 +43,7 @@ export interface CrmResource {
   readonly watchedAddress?: string;
   /** One part of an address that both nodes serve, in the syntax of `CLUSTERIP` in haresources. */
   readonly clusterAddress?: string;
-  /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or stalls. */
+  /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or hangs. */
   readonly isUnmanaged?: true;
   /** Present if `target-role` keeps the resource stopped, or for a role keeps the instance unpromoted. */
   readonly isSwitchedOff?: true;
@@ -72,7 +72,10 @@ export interface CrmConfiguration {
   readonly requiresFencing: boolean;
   /** If true, a resource whose start failed on a node is not tried there again until a cleanup. */
   readonly isStartFailureFatal: boolean;
-  /** The stop order that applies when there is no plan, for example when the guardian stops the resources. */
+  /**
+   * The stop order that applies without the scheduler, for example when the daemon has died and the process that runs
+   * the agents stops the resources by itself.
+   */
   readonly lettingGo?: StopOrderTable;
   /** The value of `no-quorum-policy`. */
   readonly noQuorumPolicy?: string;

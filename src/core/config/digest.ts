@@ -21,6 +21,7 @@ export function digestLinesOf(configuration: Omit<Configuration, 'digest' | 'dig
     `warntime ${printTime(timing.warntimeMs)}`,
     `initdead ${printTime(timing.initdeadMs)}`,
     `deadping ${printTime(timing.deadpingMs)}`,
+    // Between two Pairbeat nodes `legacy` works like `on`, so they do not count as different.
     `auto_failback ${configuration.autoFailback === 'off' ? 'off' : 'on'}`,
     `hopfudge ${configuration.hopfudge}`,
     `max_rexmit_delay ${configuration.maxRexmitDelayMs}`,

@@ -35,12 +35,16 @@ export type Shape =
  */
 export type DirectiveStatus = 'active' | 'refused' | 'no-effect';
 
-/** A receiver of settings: the node machine (`NodeSettings`), its fencing rules (`FencingSettings`) or the agent host (`HostSettings`). */
+/**
+ * A receiver of settings: the daemon's state machine for membership and resources (`NodeSettings`), its fencing rules
+ * (`FencingSettings`), or the agent host, the separate process that runs resource agents (`HostSettings`).
+ */
 export type SettingUser = 'node' | 'fencing' | 'agentHost';
 
 export interface Directive {
   readonly name: string;
   readonly file: 'ha.cf' | 'pairbeat.conf';
+  /** The heading under which the reference page lists the directive. */
   readonly chapter: string;
   readonly shape: Shape;
   /** The arguments as the reference page shows them. */

@@ -8,7 +8,7 @@ import { addressFault } from './parse/resource.ts';
 
 export interface HaresourcesEdit {
   readonly text: string;
-  /** The key of the group that was changed. */
+  /** The name of the group that was changed, which is its first resource. */
   readonly group: string;
 }
 

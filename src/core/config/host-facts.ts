@@ -54,6 +54,7 @@ export interface HostFacts {
   readonly fenceFile?: (path: string) => FenceFile;
 }
 
+/** `any` lets every missing device be awaited, and a list only those that it names. */
 export type AwaitedDevices = 'any' | readonly string[];
 
 export interface FallbackAgentFacts {

@@ -55,6 +55,8 @@ export function parseConfiguration(texts: ConfigurationTexts, host: HostFacts): 
   const reporter = createReporter();
   const { normalized, asHeartbeatReads } = readTexts(texts, reporter);
   const parsed = parseTexts(normalized, host, reporter);
+  // If normalizing changed a file that Heartbeat would otherwise load, parse it again as it was saved, to tell the user
+  // whether its byte-order mark or invisible characters would stop Heartbeat.
   if (asHeartbeatReads === undefined || !heartbeatVerdictOf(parsed.findings).loads) return parsed;
   const refusal = heartbeatVerdictOf(parseTexts(asHeartbeatReads, host, createReporter()).findings).refusals[0];
   if (refusal === undefined) return parsed;
@@ -151,11 +153,12 @@ function readAuthentication(
 ): Authentication | undefined {
   const { authkeysFile } = host;
   if (authkeysFile !== undefined) checkAuthkeysFile(authkeysFile, pathOf('authkeys', host), reporter);
-  const symlink = authkeysFile !== undefined && authkeysFile.kind !== 'regular';
-  const text = symlink ? undefined : textOf('authkeys', content, host, reporter);
+  const isNotRegular = authkeysFile !== undefined && authkeysFile.kind !== 'regular';
+  const text = isNotRegular ? undefined : textOf('authkeys', content, host, reporter);
   return text === undefined ? undefined : parseAuthkeys(text, reporter);
 }
 
+/** Returns true if the resource at this position runs an external script or agent, which takes time to stop. */
 function isScript({ group, words }: ParsedGroup, index: number): boolean {
   const resource = group.resources.find((candidate) => candidate.written === words[index]?.text);
   if (resource === undefined) return false;

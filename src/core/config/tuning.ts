@@ -1,9 +1,9 @@
 /**
  * The settings of pairbeat.conf as typed values, which the daemon reads as `Configuration.tuning`.
  *
- * Most of them are derived from the directive table (`directives/tuning.ts`). An entry with `setting: 'conflictCheck'` and a boolean
- * shape yields the property `conflictCheck: boolean`, and `passedTo: ['agentHost']` forwards it to the agent host at startup and at
- * every reload. So a new setting needs no change in this file.
+ * Most of them are derived from the directive table (`directives/tuning.ts`). An entry with `setting: 'conflictCheck'`
+ * and a boolean shape yields the property `conflictCheck: boolean`, and `passedTo: ['agentHost']` forwards it to the
+ * process that runs the agents, at startup and at every reload. So a new setting needs no change in this file.
  */
 import { tuningDirectives } from './directives/tuning.ts';
 import type { Directive, SettingUser, Shape } from './directives.ts';

@@ -54,6 +54,7 @@ function checkNodes({ nodes, pingNodes }: ParsedDirectives, host: HostFacts, rep
 
 function checkLinks(haCf: ParsedDirectives, reporter: Reporter): void {
   const { links, unsupported } = haCf;
+  // If a link line had an error, that has been reported, and the lack of links is only its consequence.
   if (links.length > 1 || (links.length === 0 && haCf.linkErrors > 0)) return;
   if (links.length === 1) {
     reporter.report('link-single', links[0]!.place, { link: links[0]!.link.id });

@@ -2,6 +2,8 @@
  * Combines the `stonith` and `stonith_host` lines of ha.cf with the fencing settings of pairbeat.conf. `fencingOf`
  * selects the devices with which this node can fence its peer. `checkFencing` warns about missing or unreliable
  * devices, readable passwords, and timeouts that do not suit a device.
+ *
+ * `noProofReason` tells why the success of a device type does not prove that the peer is off, as with `ssh`.
  */
 
 import { compareText, type NodeName, nodeName } from '../../base/types.ts';
@@ -56,6 +58,7 @@ const peerOf = ({ nodes }: ParsedDirectives, host: HostFacts): NodeName | undefi
 const digestLineOf = ({ directive, host, type }: FenceLine): string =>
   directive === 'stonith' ? `stonith ${type}` : `stonith_host ${host} ${type}`;
 
+/** Returns true if this node can fence its peer with this line. A line for another node has no `parameters`. */
 function isUsable({ type, parameters }: FenceLine, self: NodeName, peer: NodeName | undefined): boolean {
   if (noProofReason(type) !== undefined) return false;
   return parameters !== undefined && peer !== undefined && servesPeer(parameters, self, peer);

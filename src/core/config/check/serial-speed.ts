@@ -16,11 +16,13 @@ const bitsPerByte = 10;
  * The maximum size of a keepalive without its signature and groups. `test/core/config/parse/links.test.ts` measures it.
  */
 const fixedBytes = 480;
+/** The size of the signature or authentication tag as text, by method. */
 const macBytes = { crc: 8, md5: 32, sha1: 40, sha256: 64, sha512: 128, aes256gcm: 80, chacha20poly1305: 80 } as const;
 
 /** Returns the maximum size of a keepalive on a serial line, in bytes. */
 export function keepaliveBytes(groups: readonly GroupConfiguration[], authentication: Authentication): number {
   const longestMac = Math.max(...authentication.keys.map(({ method }) => macBytes[method]));
+  // A keepalive lists each group with its name and preferred node. The 5 bytes are for its state and the separators.
   const bytes = groups.reduce((sum, { key, owner }) => sum + key.length + owner.length + 5, fixedBytes + longestMac);
   // An encrypted packet is sent as base64.
   const isEncrypted = authentication.keys.some(({ method }) => method === 'aes256gcm' || method === 'chacha20poly1305');

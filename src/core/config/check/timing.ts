@@ -2,8 +2,9 @@
  * Computes and checks the five times in ha.cf: `keepalive`, `deadtime`, `warntime`, `initdead` and `deadping`. Some of
  * their defaults depend on each other, and some combinations cannot work.
  *
- * It also checks `guardian_margin`. The guardian is the part of the agent host that stops this node's resources when
- * the daemon has died or hangs; it acts that margin before the peer would take over.
+ * It also checks `guardian_margin`. Resource agents run in a separate process that outlives the daemon. The guardian is
+ * the part of that process that stops this node's resources when the daemon has died or hangs; it acts that margin
+ * before the peer would take over. A margin of 0 stands for `auto`.
  */
 
 import type { Timing } from '../configuration.ts';

@@ -1,6 +1,9 @@
 /**
  * The entries of the directive table (`../directives.ts`) for failback, fence devices, the watchdog, respawn programs
  * and client access in ha.cf.
+ *
+ * `nodeLocal` means that the value may differ between the nodes, and `once` that a second line is an error. A
+ * `no-effect` directive gets a note, unless its value is listed as `harmless`. The shape `line` has its own parser.
  */
 import type { Directive } from '../directives.ts';
 

@@ -1,6 +1,8 @@
 /**
  * The entries of the directive table (`../directives.ts`) for alerts in pairbeat.conf: who receives them, and how they
  * are sent.
+ *
+ * `nodeLocal` means that the value may differ between the nodes. The shape `line` has its own parser.
  */
 import type { Directive } from '../directives.ts';
 

@@ -1,10 +1,13 @@
 /**
  * The entries of the directive table (`../directives.ts`) for crm mode in ha.cf. Only `crm` and its alias `pacemaker`
  * have an effect; the others configured daemons of Heartbeat 2.
+ *
+ * `nodeLocal: false` means that both nodes need the same value, and `once` that a second line is an error.
  */
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'ha.cf', chapter: 'crm mode', nodeLocal: false } as const;
+/** The values that Heartbeat accepts. The first five selected which of its daemons ran; here they all mean `on`. */
 const modes = [
   'manual',
   'minimal',

@@ -1,6 +1,8 @@
 /**
  * The entries of the directive table (`../directives.ts`) for the daemon's priority, logging and message compression in
  * ha.cf.
+ *
+ * `nodeLocal` means that the value may differ between the nodes, and `needsRestart` that a reload cannot change it.
  */
 import type { Directive } from '../directives.ts';
 

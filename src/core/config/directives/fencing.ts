@@ -1,6 +1,9 @@
 /**
  * The entries of the directive table (`../directives.ts`) for fencing in pairbeat.conf. The devices themselves are
  * defined in ha.cf or in the CIB. `tuning.ts` includes these entries in its list.
+ *
+ * `setting` names the property of `Configuration.tuning` that receives the value, and `passedTo` the parts of the
+ * daemon that get a copy. `nodeLocal` means that the nodes do not compare their values.
  */
 import type { Directive } from '../directives.ts';
 

@@ -1,6 +1,9 @@
 /**
  * The entries of the directive table (`../directives.ts`) for the links between the nodes and for ping nodes in ha.cf,
  * and the limits that the parsers of those lines apply.
+ *
+ * `nodeLocal` means that the value may differ between the nodes, and `once` that a second line is an error. With the
+ * shape `list`, each word adds an item; the shape `line` has its own parser.
  */
 import type { Directive } from '../directives.ts';
 

@@ -1,6 +1,9 @@
 /**
  * The entries of the directive table (`../directives.ts`) for the cluster's nodes, its timeouts and its packet format
  * in ha.cf.
+ *
+ * `nodeLocal: false` means that both nodes need the same value. A `refused` directive is an error and a `no-effect` one
+ * gets a note, unless its value is listed as `harmless`.
  */
 import type { Directive } from '../directives.ts';
 

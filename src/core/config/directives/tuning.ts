@@ -2,6 +2,9 @@
  * The entries of the directive table (`../directives.ts`) for pairbeat.conf, except those for alerts. That file holds
  * the settings that Heartbeat does not have; Heartbeat never reads it, so a user can still return to Heartbeat. An
  * entry with a `setting` becomes a typed property of `Configuration.tuning` (`../tuning.ts`).
+ *
+ * `passedTo` lists the parts that get a copy of the value: `node` is the daemon's state machine, and `agentHost` the
+ * separate process that runs resource agents. `nodeLocal` means that the value may differ between the nodes.
  */
 
 import type { Directive } from '../directives.ts';

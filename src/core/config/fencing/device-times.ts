@@ -11,14 +11,15 @@ export interface DeviceTimes {
   readonly longestSeconds: number;
   /** The time that the agent needs at least, or is usually allowed. `fence_delay` should be longer. */
   readonly usualSeconds: number;
+  /** The source of `usualSeconds`: the agent's `power_wait` plus `delay`, or its `power_timeout`. */
   readonly usualBy: 'waits' | 'power_timeout';
 }
 
 type Timing = 'login_timeout' | 'power_timeout' | 'power_wait' | 'delay';
 
-const library: Readonly<Record<Timing, number>> = { login_timeout: 5, power_timeout: 20, power_wait: 0, delay: 0 };
+const commonDefaults: Readonly<Record<Timing, number>> = { login_timeout: 5, power_timeout: 20, power_wait: 0, delay: 0 };
 
-const agents: Readonly<Record<string, Partial<Record<Timing, number>>>> = {
+const agentDefaults: Readonly<Record<string, Partial<Record<Timing, number>>>> = {
   fence_aliyun: { power_timeout: 60 },
   fence_aws: { power_timeout: 60 },
   fence_azure_arm: { power_timeout: 150 },
@@ -62,9 +63,9 @@ const agents: Readonly<Record<string, Partial<Record<Timing, number>>>> = {
 export function deviceTimes(type: string, parameters: FenceParameters | undefined): DeviceTimes | undefined {
   if (fenceKindOf(type) !== 'agent' || parameters?.form !== 'named') return undefined;
   const program = fenceProgramOf(type);
-  const own = Object.hasOwn(agents, program) ? agents[program]! : {};
+  const own = Object.hasOwn(agentDefaults, program) ? agentDefaults[program]! : {};
   const seconds = (name: Timing): number => {
-    const fallback = own[name] ?? library[name];
+    const fallback = own[name] ?? commonDefaults[name];
     const written = Number(parameters.values[name] ?? fallback);
     return Number.isFinite(written) && written >= 0 ? written : fallback;
   };

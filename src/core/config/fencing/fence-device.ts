@@ -7,8 +7,8 @@
  *  - `external/NAME`: a script of cluster-glue, with parameters in the order of its getconfignames, or as `name=value`.
  *  - Any other name: a plugin of cluster-glue, which is run through its `stonith` command.
  *
- * Parameters contain passwords. They are passed to the agent host, and never appear in events, effects, the journal,
- * the log or the status.
+ * Parameters contain passwords. They are passed only to the process that runs the agents, and never appear in the
+ * events and effects of the daemon's state machines, the journal, the log or the status.
  */
 import type { NodeName } from '../../base/types.ts';
 

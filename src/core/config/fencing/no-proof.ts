@@ -1,8 +1,8 @@
 /**
  * Lists the fence device types whose success does not prove that the peer is off: it may still be running with its
  * addresses and disks. The configuration check warns about such a device and leaves it out, so no takeover ever relies
- * on it. The types here are recognised by name. In addition, the agent host detects fabric fencing from an agent's
- * metadata.
+ * on it. The types here are recognised by name. In addition, the process that runs the agents detects fabric fencing
+ * from an agent's metadata.
  */
 import { fenceKindOf, fenceProgramOf } from './fence-device.ts';
 

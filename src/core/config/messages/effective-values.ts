@@ -66,6 +66,7 @@ function linkLines({ links, udpport, parameters }: Configuration): string[] {
       port = link.port;
       lines.push(`udpport ${port}`);
     }
+    // `baud` may be given only once, so a link with another speed can only get a comment.
     if (link.kind === 'serial' && String(link.baud) !== baud) lines.push(`# at ${link.baud} baud, not ${baud}:`);
     lines.push(describeLink(link));
   }

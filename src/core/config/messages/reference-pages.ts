@@ -89,6 +89,7 @@ export function findingsReference(): string {
   return `${lines.join('\n')}\n`;
 }
 
+/** Stands in for the fields of any finding: reading `device` gives `<device>`. */
 const placeholders = new Proxy({}, { get: (_target, name) => (typeof name === 'string' ? `<${name}>` : undefined) });
 
 /** Returns a text of a finding as a table cell, with the names of its fields in place of their values. */

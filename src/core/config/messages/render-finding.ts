@@ -44,6 +44,7 @@ function caretLines({ line, column, length, source }: Finding): string[] {
   // Tabs are kept in the padding, so that it is as wide as the text above it.
   const padding = `${before}${window}`.slice(0, before.length + column - 1 - start).replace(/[^\t]/g, ' ');
   const width = Math.max(1, Math.min(length, window.length - (column - 1 - start)));
+  // The position of a missing argument lies beyond the end of the line.
   const missing = ' '.repeat(Math.max(0, before.length + column - 1 - start - padding.length));
   return [`${gutter} | ${before}${window}${after}`, `${' '.repeat(6)} | ${padding}${missing}${'^'.repeat(width)}`];
 }

@@ -1,6 +1,8 @@
 /**
  * Parses a `respawn` line of ha.cf that names ipfail, pingd or dopd. The daemon has these programs of Heartbeat built
  * in, so the line only enables the built-in version and sets its options.
+ *
+ * Fields and finding codes call such a program a `helper`.
  */
 import type { PingdConfiguration } from '../configuration.ts';
 import { readBuiltInProgram } from '../runtime/built-in-programs.ts';
@@ -25,6 +27,7 @@ export function parseBuiltInProgram(context: ParserContext, words: readonly Word
   if (host.userExists?.(user.text) === false) reporter.report('helper-user', user, { ...fields, user: user.text });
   const first = args.find((word) => ignored.includes(word.text));
   if (ignored.length > 0) reporter.report('helper-option', first ?? program, { ...fields, options: ignored.join(' ') });
+  // Only pingd may appear several times, because each line can set another attribute.
   if (result.builtInPrograms.some((other) => other.helper.kind === helper.kind && helper.kind !== 'pingd'))
     reporter.report('helper-twice', program, fields);
   else {

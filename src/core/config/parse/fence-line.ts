@@ -27,21 +27,22 @@ export const fenceLinesMax = 16;
 
 export function parseFenceLine(context: ParserContext, directive: Directive, words: readonly Word[]): void {
   const { host, reporter, result } = context;
-  const named = directive.name === 'stonith_host';
-  const [hostWord, type, ...rest] = named ? words : words.slice(0, 1).concat(words);
+  const hasHost = directive.name === 'stonith_host';
+  // A `stonith` line has no host, so its first word is doubled to stand in for the host's position.
+  const [hostWord, type, ...rest] = hasHost ? words : words.slice(0, 1).concat(words);
   if (hostWord === undefined || type === undefined) return;
   if (result.fenceLines.length >= fenceLinesMax) {
     reporter.report('fence-too-many', type, { limit: fenceLinesMax });
     return;
   }
-  const hostName = named ? hostWord.text.toLowerCase() : '*';
+  const hostName = hasHost ? hostWord.text.toLowerCase() : '*';
   const isForThisNode = hostName === '*' || hostName === host.nodeName;
   const known = fenceKindOf(type.text) !== undefined && (!isForThisNode || isInstalled(context, type));
   if (fenceKindOf(type.text) === undefined) reporter.report('fence-type', type, { type: type.text.slice(0, 80) });
-  const parameters = isForThisNode && known ? parametersOf(context, named, type, rest) : undefined;
+  const parameters = isForThisNode && known ? parametersOf(context, hasHost, type, rest) : undefined;
   const line: FenceLine = {
     host: hostName,
-    directive: named ? 'stonith_host' : 'stonith',
+    directive: hasHost ? 'stonith_host' : 'stonith',
     type: type.text,
     place: type,
     hostPlace: hostWord,

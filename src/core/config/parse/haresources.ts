@@ -132,7 +132,8 @@ function parseGroup(
 }
 
 /**
- * Replaces the group of a `CLUSTERIP` address by one group for each of its parts. Other groups are returned unchanged.
+ * Replaces the group of a `CLUSTERIP` address, which both nodes serve at once, by one group for each of its parts: the
+ * shares of the clients, and the role of answering ARP. Other groups are returned unchanged.
  */
 function splitClusterAddress(
   parsed: ParsedGroup,

@@ -39,6 +39,7 @@ function parseUnicast(context: ParserContext, words: readonly Word[]): void {
     result.linkErrors += 1;
     return;
   }
+  // For `ucast`, a missing device is only a warning: the link is down until the device appears.
   checkDevice(context, device, 'device-missing-later');
   addUnicast(context, 'ucast', device, target, address);
 }
@@ -47,6 +48,7 @@ function parseUnicast6(context: ParserContext, words: readonly Word[]): void {
   const { reporter, result } = context;
   const [device, target] = [words[0]!, words[1]!];
   const address = readAddress6(context, device, target);
+  // This excludes multicast groups, and addresses such as `::` and `::1`, whose first seven groups are zero.
   const isHost = address !== undefined && !isMulticast6(address) && !address.slice(0, 7).every((group) => group === 0);
   if (address !== undefined && !isHost) reporter.report('link6-address', target, { address: target.text });
   const validDevice = checkDevice(context, device, 'device-missing');
@@ -121,6 +123,7 @@ function readAddress6({ reporter }: ParserContext, device: Word, word: Word): re
   return undefined;
 }
 
+/** Parses the three numbers of a multicast line. `reach` is the `ttl` of IPv4 or the `hops` of IPv6. */
 function readNumbers(
   context: ParserContext,
   words: readonly Word[],

@@ -1,6 +1,7 @@
 /**
- * Parses the directives of ha.cf that take a list, to which every line adds: `node`, `bcast`, `serial`, `env` and
- * `ping`. It also has the functions that all link parsers use to check a device and add a link.
+ * Parses the directives of ha.cf that take a list, to which every line adds: `node`, `bcast` (formerly `udp`),
+ * `serial`, `env`, `ping` and `ping6`. It also has the functions that all link parsers use to check a device and add a
+ * link.
  */
 
 import { linkId, nodeName } from '../../base/types.ts';
@@ -66,7 +67,10 @@ export function addLink({ result, reporter }: ParserContext, link: LinkConfigura
   }
 }
 
-/** Reports a device that this machine does not have. Returns false if that is an error, so that the link is dropped. */
+/**
+ * Reports a device that this machine does not have. Returns false if that is an error, so that the link is dropped.
+ * @param code - `device-missing-later` if this type of link may always wait for its device to appear.
+ */
 export function checkDevice(
   context: ParserContext,
   word: Word,

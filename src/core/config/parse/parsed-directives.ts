@@ -40,6 +40,7 @@ export interface ParsedDirectives {
   readonly pingNodes: PingNodeConfiguration[];
   /** The positions of the ping nodes in the file. */
   readonly pingPlaces: { readonly place: Place; readonly targets: readonly PingTarget[] }[];
+  /** The `respawn` lines for ipfail, pingd and dopd, which the daemon implements itself. */
   readonly builtInPrograms: { readonly helper: BuiltInProgramConfiguration; readonly place: Place }[];
   readonly respawnPrograms: RespawnConfiguration[];
   readonly clients: ClientRule[];

@@ -50,6 +50,8 @@ function checkScript(word: Word, resource: ResourceConfiguration, host: HostFact
     return;
   }
   if (host.scriptExists?.(type) === false) {
+    // An OCF agent or systemd unit may stand in for the missing script. `runs` describes it, `lacks` is a program that
+    // it needs but that is not installed, and `refusal` is why it would reject the arguments.
     const found = host.fallbackAgent?.(resource);
     if (found !== undefined) {
       const { runs, refusal, lacks } = found;
@@ -81,8 +83,8 @@ function checkUnit(word: Word, args: readonly string[], host: HostFacts, reporte
 }
 
 /**
- * Returns true for a unit name that systemctl cannot mistake for an option or a path. The agent host applies the same
- * rule.
+ * Returns true for a unit name that systemctl cannot mistake for an option or a path. The code that starts units
+ * applies the same rule.
  */
 export const isUnitName = (name: string): boolean => /^[A-Za-z0-9_][A-Za-z0-9:_.@\\-]{0,240}$/.test(name);
 
@@ -121,6 +123,10 @@ function checkAddress(word: Word, args: readonly string[], host: HostFacts, repo
   if (refusal !== undefined) reporter.report('address-cannot-start', word, { reason: refusal });
 }
 
+/**
+ * Checks a `CLUSTERIP` address, which both nodes serve at once. `place` is its `address/prefix/device`. A `part`, such
+ * as `share=3`, may appear only in the groups that are generated from the line.
+ */
 function checkClusterAddress(word: Word, args: readonly string[], host: HostFacts, reporter: Reporter): void {
   const address = readClusterAddress(args);
   const part = address.ok ? address.value.part : undefined;

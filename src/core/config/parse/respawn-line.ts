@@ -24,6 +24,8 @@ export function parseRespawnLine(context: ParserContext, directive: Directive, w
     parseBuiltInProgram(context, words);
     return;
   }
+  // Programs such as ccm work only with the original daemon and are not started. A missing file is still noted, because
+  // Heartbeat would refuse the line.
   if (absolute && isHeartbeatProgram(program.text)) {
     reporter.report('program-not-needed', program, { path: program.text });
     if (host.fileKind !== undefined && host.fileKind(program.text) !== 'executable')

@@ -30,7 +30,7 @@ export interface ClusterAddress {
   readonly mac?: string;
   /** The part that this resource stands for. Present only in the groups that were generated from the line. */
   readonly part?: ClusterAddressPart;
-  /** Present on a share whose node is also the director. */
+  /** Present on a share written `share=N+director`: the node that has this share is also the director. */
   readonly leads?: true;
 }
 

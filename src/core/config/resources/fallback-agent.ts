@@ -1,7 +1,8 @@
 /**
  * Chooses a fallback for a resource in haresources whose script is not installed, so that old files keep working.
  * Heartbeat shipped wrapper scripts that each called an OCF agent, and distributions have replaced init scripts with
- * systemd units. The fallback is that OCF agent or that unit. The agent host runs it, and `pairbeat check` reports it.
+ * systemd units. The fallback is that OCF agent or that unit. It is run instead of the script, and `pairbeat check`
+ * reports it.
  */
 import type { ResourceConfiguration } from '../configuration.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The monitoring settings from pairbeat.conf: how often the node machine checks the status of running resources, and
- * after how many failures a group moves to the peer.
+ * The monitoring settings from pairbeat.conf: how often the daemon checks the status of running resources, and after
+ * how many failures a group (a line of haresources) moves to the peer.
  */
 export interface MonitoringOptions {
   /** The default monitor interval. With 0, a resource is checked only by `pairbeat manage`. */

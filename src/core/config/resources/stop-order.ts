@@ -1,7 +1,8 @@
 /**
- * The order in which the resources of crm mode are stopped when there is no plan from the scheduler: by the guardian
- * after the daemon has died, and by a node that shuts down alone. The planner derives the table from the CIB's groups
- * and mandatory orders. Resources that do not depend on each other stop in parallel.
+ * The order in which the resources of crm mode are stopped when there is no plan from the scheduler: by the guardian (a
+ * part of the separate process that runs the agents) after the daemon has died, and by a node that shuts down alone.
+ * The table is derived from the CIB's groups and mandatory orders. Resources that do not depend on each other stop in
+ * parallel.
  */
 export interface StopOrderEntry {
   /** The resources that must stop before this one. */
@@ -39,8 +40,8 @@ export function withRemovedResources(
 }
 
 /**
- * Returns the resources in `held` that must stop before `key`. A dependency also counts if it leads through resources
- * that are not held.
+ * Returns the resources in `held`, those that this node has started, that must stop before `key`. A dependency also
+ * counts if it leads through resources that are not held.
  */
 export function heldStoppingBefore(
   key: string,

@@ -1,6 +1,6 @@
 /**
- * Applies the `apiauth` rules of ha.cf, which decide whether a user may send requests under a client name. The daemon
- * and the planner call it for each request on their sockets. A command sends its own name (`cl_status`, `hb_standby`,
+ * Applies the `apiauth` rules of ha.cf, which decide whether a user may send requests under a client name. It is called
+ * for each request on the control sockets and on cib.sock. A command sends its own name (`cl_status`, `hb_standby`,
  * `pairbeat`), a client without a name is `anon`, and the kernel identifies the user.
  *
  * The rules can only restrict access, because the file modes of the sockets are checked first. A rule in ha.cf applies

@@ -1,6 +1,7 @@
 /**
- * Computes the default of `guardian_margin`. When the daemon has died or hangs, the guardian in the agent host releases
- * this node's resources that long before the peer's deadtime for this node expires.
+ * Computes the default of `guardian_margin`. The guardian is part of the separate process that runs the resource
+ * agents. When the daemon has died or hangs, it releases this node's resources that long before the peer's deadtime for
+ * this node expires.
  */
 
 const smallestMs = 2;

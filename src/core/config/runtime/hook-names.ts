@@ -5,7 +5,7 @@
 
 /**
  * The scripts that Heartbeat 3.0.6 installs as part of its resource manager. They are never run, because they would
- * start resources without passing Pairbeat's ownership gate.
+ * start resources without Pairbeat's check that the peer does not run them.
  */
 export const builtInHooks: readonly string[] = [
   'ask_resources',

@@ -1,6 +1,7 @@
 /**
  * The settings and the status of the hardware watchdog that the `watchdog` line of ha.cf names. The daemon sends the
- * settings to the agent host, which feeds the device and reports its state for `pairbeat status`.
+ * settings to the agent host, the separate process that runs resource agents. That process feeds the device and reports
+ * its state for `pairbeat status`.
  */
 
 export interface WatchdogSettings {

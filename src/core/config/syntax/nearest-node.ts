@@ -19,4 +19,5 @@ export function nearestNode(written: string, names: readonly string[]): string |
 
 const hostOf = (name: string): string => (/^[\d.]+$/.test(name) ? name : name.split('.')[0]!);
 
+/** Replaces numbers and a final letter by `#`, so that `node1` and `node2`, or `db-a` and `db-b`, become equal. */
 const seriesOf = (name: string): string => name.replace(/\d+|[a-z]$/g, '#');

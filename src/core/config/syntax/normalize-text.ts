@@ -26,12 +26,14 @@ const control = /[\u0000-\u0008\u000e-\u001f\u007f-\u009f\ufffd]/g;
 
 export function normalizeText(file: ConfigurationFile, saved: string, reporter: Reporter): NormalizedText {
   const plain = saved.startsWith(byteOrderMark) ? saved.slice(1) : saved;
+  // A file without any line feed has the line endings of classic Mac OS.
   const text = plain.includes('\n') ? plain : plain.replace(/\r(?!$)/g, '\n');
   if (/^[\t\n\r\x20-\x7e]*$/.test(text)) return { text, heartbeatText: saved };
   const lines = text.split('\n').map((line, index) => normalizeLine(file, line, index + 1, reporter));
   const written = lines.map(([, line]) => line).join('\n');
   return {
     text: lines.map(([line]) => line).join('\n'),
+    // Heartbeat would also see the byte-order mark, and unconverted line endings.
     heartbeatText: text === plain ? saved.slice(0, saved.length - plain.length) + written : saved,
   };
 }

@@ -1,6 +1,9 @@
 /**
  * The texts of the findings about authkeys, which are part of the table in `../finding-texts.ts`. No text ever contains
  * a key.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file; `misreads` means that it starts but behaves differently.
+ * A finding with `onlyAsHeartbeat` is shown only by `pairbeat check --as-heartbeat`.
  */
 import type { FindingText } from '../finding-texts.ts';
 

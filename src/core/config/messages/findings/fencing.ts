@@ -1,6 +1,10 @@
 /**
  * The texts of the findings about fence devices, which are part of the table in `../finding-texts.ts`. No text contains
  * a device's parameters, because they may be passwords.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file; `misreads` means that it starts but behaves differently.
+ * A finding with `onlyAsHeartbeat` is shown only by `pairbeat check --as-heartbeat`. The field `agent` is true for a
+ * fence agent, as opposed to a device of cluster-glue, and `alone` if the node has no reliable device.
  */
 import type { FindingText } from '../finding-texts.ts';
 

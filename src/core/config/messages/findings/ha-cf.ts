@@ -1,6 +1,10 @@
 /**
  * The texts of the findings about directives in general, nodes, timeouts, failback and logging in ha.cf. They are part
  * of the table in `../finding-texts.ts`.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file; `misreads` means that it starts but behaves differently.
+ * A finding with `onlyAsHeartbeat` is shown only by `pairbeat check --as-heartbeat`. The guardian is part of the agent
+ * host, the separate process that runs resource agents. It stops the resources if the daemon dies or hangs.
  */
 import type { FindingText } from '../finding-texts.ts';
 

@@ -1,6 +1,11 @@
 /**
  * The texts of the findings about groups and resources in haresources, which are part of the table in
  * `../finding-texts.ts`.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file; `misreads` means that it starts but behaves differently.
+ * A finding with `onlyAsHeartbeat` is shown only by `pairbeat check --as-heartbeat`. A stand-in is the OCF agent or
+ * systemd unit that runs instead of a missing script, and the field `runs` describes it. `nearest` and `meant` are
+ * spelling suggestions.
  */
 import type { FindingText } from '../finding-texts.ts';
 

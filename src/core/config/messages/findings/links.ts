@@ -1,6 +1,8 @@
 /**
  * The texts of the findings about the links in ha.cf (`bcast`, `ucast`, `mcast`, `serial` and related directives). They
  * are part of the table in `../finding-texts.ts`.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file; `misreads` means that it starts but behaves differently.
  */
 import type { FindingText } from '../finding-texts.ts';
 

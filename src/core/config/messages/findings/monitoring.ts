@@ -1,6 +1,8 @@
 /**
  * The texts of the findings about monitor intervals and alert recipients in pairbeat.conf. They are part of the table
  * in `../finding-texts.ts`.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts. It is always `ignores`, because Heartbeat never reads pairbeat.conf.
  */
 import type { FindingText } from '../finding-texts.ts';
 

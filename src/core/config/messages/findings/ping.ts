@@ -1,6 +1,9 @@
 /**
  * The texts of the findings about ping nodes and about the built-in versions of ipfail, pingd and dopd, which the codes
  * call helpers. They are part of the table in `../finding-texts.ts`.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file. A finding with `onlyAsHeartbeat` is shown only by
+ * `pairbeat check --as-heartbeat`.
  */
 import type { FindingText } from '../finding-texts.ts';
 

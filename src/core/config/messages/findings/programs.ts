@@ -1,6 +1,9 @@
 /**
  * The texts of the findings about respawn programs, `apiauth`, the watchdog and crm mode in ha.cf. They are part of the
  * table in `../finding-texts.ts`.
+ *
+ * `heartbeat` is how Heartbeat 3.0.6 reacts to the same file; `misreads` means that it starts but behaves differently.
+ * A finding with `onlyAsHeartbeat` is shown only by `pairbeat check --as-heartbeat`.
  */
 import type { FindingText } from '../finding-texts.ts';
 
