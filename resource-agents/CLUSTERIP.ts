@@ -3,13 +3,15 @@
  *
  * Clients are hashed into shares, and one node is the director, which answers ARP and neighbour requests for the
  * address. Each share, and the director role, is a separate resource (a "part") that runs on exactly one node.
- * haresources names the address once, and `src/core/config/cluster-address.ts` expands that line into the parts.
+ * haresources names the address once, and `src/core/config/resources/cluster-address.ts` expands it into the parts.
  *
  * The director receives every packet and forwards the packets of shares that it does not run to the peer. A share is
  * therefore answered even between its stop on one node and its start on the other, if that node already has the
  * address.
  *
- * After a node has stopped its last part, it keeps serving its established connections until they end.
+ * After a node has stopped its last part, it keeps serving its established connections until they end. That is
+ * called lingering. With the option `mac`, both nodes receive every packet at one hardware address, and there is no
+ * director.
  */
 
 import { success } from '../src/core/base/result.ts';
@@ -97,6 +99,7 @@ const start: PartAction = async (request, memory, context) => {
 const stop: PartAction = async (request, memory, context) => {
   const isLast = (): boolean => partsHeld(context, request).length === 0;
   // This process never loaded the rules, and may be a one-shot executable that cannot wait for connections to end.
+  // (`urgent` means that the peer may already run the resource, so that nothing may be waited for.)
   if (isLast() && !context.urgent && memory.loaded === undefined)
     return removeAddressAndRules(request, memory, context, isLast);
   if (isLast() && (context.urgent || request.mac !== undefined)) {
@@ -106,6 +109,7 @@ const stop: PartAction = async (request, memory, context) => {
     const isCleanUpWanted = (): boolean => isLast() && endOfLingering(context, request.address.address) === cleanUp;
     const cleanUp = async (): Promise<void> =>
       void (await removeAddressAndRules(request, memory, context, isCleanUpWanted));
+    // A start in the meantime clears this registration, which cancels the clean-up.
     setLingerEnd(cleanUp, request, context);
     context.background(0, cleanUp);
     return { exitCode: ocf.success };

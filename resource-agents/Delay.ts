@@ -1,6 +1,7 @@
 /**
  * The built-in Delay agent, which only waits during its start and its stop. It is a fallback for hosts without the
- * stock `Delay` script, and runs inside the agent host. A state note records whether it is started.
+ * stock `Delay` script. Whether it is started is recorded in `machine.note`, a text that is stored for each resource
+ * until the next reboot.
  */
 import { defineAgent, done, notRunning } from './define-agent.ts';
 
@@ -27,6 +28,7 @@ export const Delay = defineAgent({
   },
   async stop({ startdelay, stopdelay }, { machine, sleep, urgent }) {
     if (machine.note.read() === undefined) return done;
+    // `urgent` means that the peer may already run the resources, so the stop must not wait.
     if (!urgent) await sleep(Number(stopdelay || startdelay) * 1000);
     machine.note.erase();
     return done;

@@ -1,6 +1,7 @@
 /**
- * The built-in Dummy agent, which runs nothing and only records in a state note whether it is started. It is a fallback
- * for hosts without the stock `Dummy` agent, and runs inside the agent host.
+ * The built-in Dummy agent, which runs nothing and only records whether it is started. It is a fallback for hosts
+ * without the stock `Dummy` agent. The record is `machine.note`, a text that is stored for each resource until the next
+ * reboot.
  */
 import { defineAgent, done, notRunning } from './define-agent.ts';
 

@@ -1,6 +1,6 @@
 /**
  * The built-in IPaddr agent (also named IPaddr2 and IPv6addr): an IPv4 or IPv6 service address that moves between the
- * nodes. It runs inside the agent host and changes addresses through netlink.
+ * nodes. It is called as a function, without a script, and changes addresses through netlink.
  *
  * On a takeover, the agent sends one conflict probe, adds and announces the address at once, and then watches for
  * replies for 200 ms. Waiting first would lengthen every outage, and the previous owner is probably dead. A reply
@@ -138,6 +138,7 @@ async function remove(context: AgentContext, request: AddressRequest): Promise<A
 async function monitor(context: AgentContext): Promise<AgentResult> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
+  // A stopped CLUSTERIP resource may still keep this address for its open connections. Remove that first.
   await endOfLingering(context, request.value.address)?.();
   const links = await context.net.links();
   if (!links.ok) return refusal(links.problem);
@@ -238,6 +239,7 @@ async function announceAgain(context: AgentContext, placement: Placement): Promi
   await announceOnce(context, placement);
 }
 
+/** Probes for the address, and returns the hardware address of another machine that answers for it. */
 async function waitForOwner(
   context: AgentContext,
   link: NetworkLink,

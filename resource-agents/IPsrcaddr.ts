@@ -50,6 +50,7 @@ interface RoutePlan {
    * IPv6 address is removed.
    */
   readonly mine: readonly NetworkRoute[];
+  /** Another service address that already has some of the routes. */
   readonly takenBy?: Uint8Array;
 }
 
@@ -158,6 +159,10 @@ async function planRoutes(context: AgentContext, request: SourceRequest): Promis
   });
 }
 
+/**
+ * Returns whether a source route belongs to this address. A `spared` route is the host route that lets the peer or a
+ * ping node see the node's own address, and belongs to every service address of its family.
+ */
 const isOf = ({ source, spared: exempt, family }: NetworkRoute, request: SourceRequest): boolean =>
   source === undefined || (exempt === true && family === request.family) || isSame(source, request.address);
 
@@ -181,6 +186,7 @@ async function applyPlan(context: AgentContext, { wanted, mine }: RoutePlan): Pr
 async function remove(context: AgentContext, request: SourceRequest): Promise<Result<void>> {
   const present = await context.net.sourceRoutes(request.family);
   if (!present.ok) return present;
+  // While another service address has routes, it still needs the `spared` host routes.
   const isShared = present.value.some((route) => !isOf(route, request));
   const mine = present.value.filter((route) => isOf(route, request) && !(isShared && route.spared === true));
   return applyPlan(context, { wanted: [], mine });

@@ -1,6 +1,9 @@
 /**
  * The built-in MailTo agent, which sends a mail through `sendmail` when it starts and when it stops. It is a fallback
- * for hosts without the stock `MailTo` script, and runs inside the agent host.
+ * for hosts without the stock `MailTo` script.
+ *
+ * Whether it is started is recorded in `machine.note`, a text that is stored for each resource until the next reboot.
+ * `detach` sends the mail in the background, so that it does not delay a failover.
  */
 import type { Problem } from '../src/core/base/result.ts';
 import type { MachineTools } from './context.ts';

@@ -1,6 +1,8 @@
 /**
  * The built-in Route agent, which adds a network route on start and deletes it on stop. It is a fallback for hosts
- * without the stock `Route` agent, and runs inside the agent host. A state note records whether the agent added the
+ * without the stock `Route` agent.
+ *
+ * `machine.note`, a text that is stored for each resource until the next reboot, records whether the agent added the
  * route or found it, so that it never deletes an administrator's route.
  */
 import type { Problem } from '../src/core/base/result.ts';

@@ -1,7 +1,7 @@
 /**
  * The built-in SendArp agent, which announces an address that another program has added (gratuitous ARP, or a neighbour
- * advertisement for IPv6). It is a fallback for hosts without the stock `SendArp` script, and runs inside the agent
- * host.
+ * advertisement for IPv6). It is a fallback for hosts without the stock `SendArp` script. Whether it is started is
+ * recorded in `machine.note`, a text that is stored for each resource until the next reboot.
  */
 
 import { defineAgent, done, failed, notRunning } from './define-agent.ts';

@@ -1,6 +1,7 @@
 /**
- * The built-in Stateful agent, which runs nothing and only records in a state note whether it is started or promoted.
- * It lets users test promotable clones on hosts without the stock `Stateful` agent, and runs inside the agent host.
+ * The built-in Stateful agent, which runs nothing and only records whether it is started or promoted. It lets users
+ * test promotable clones on hosts without the stock `Stateful` agent. The record is `machine.note`, a text that is
+ * stored for each resource until the next reboot.
  */
 import { type AgentResult, ocf } from './context.ts';
 import { defineAgent, done, failed, notRunning } from './define-agent.ts';

@@ -1,5 +1,6 @@
 /**
- * Defines the interface between a built-in resource agent (such as IPaddr) and the program that runs it.
+ * Defines the interface between a built-in resource agent (such as IPaddr) and the program that runs it. That is
+ * normally the agent host, the separate process that runs resource agents and outlives the daemon.
  *
  * Agents have no side effects of their own: they reach the network, processes, timers and the log only through
  * `AgentContext`. The agent host, the stand-alone OCF executable, the simulator and the unit tests therefore run the
@@ -105,7 +106,7 @@ export interface PacketFilter {
   /** Returns the listing of these tables (`ip NAME`). A table that does not exist contributes nothing. */
   show(tables: readonly string[]): Promise<Result<string>>;
   /** Makes the device receive, or stop receiving, frames for an additional hardware address. */
-  setReceiveAddress(link: NetworkLink, hardware: string, hears: boolean): Promise<Result<void>>;
+  setReceiveAddress(link: NetworkLink, hardware: string, isReceiving: boolean): Promise<Result<void>>;
   /** Returns the number of this host's TCP connections that use the given local address. */
   connections(address: Uint8Array): number;
 }
@@ -167,6 +168,7 @@ export interface AgentContext {
    * fails if it finds one.
    */
   readonly careful: boolean;
+  /** The setting `conflict_check`. If false, the agent never probes whether another machine has the address. */
   readonly conflictCheck: boolean;
   /**
    * Whether this process started the resource and has not stopped it. `refresh` is then called at every network change.
@@ -235,7 +237,9 @@ export interface AgentResult {
   readonly exitCode: OcfExitCode;
   /** The reason for the administrator. The executable prints it after `ocf-exit-reason:`. */
   readonly reason?: string;
+  /** When the address was announced, for the failover timeline. */
   readonly announcedUs?: number;
+  /** The hardware address of another machine that answers for the address. */
   readonly conflictWith?: string;
 }
 
@@ -279,6 +283,7 @@ export interface BuiltInAgent {
   start(context: AgentContext): Promise<AgentResult>;
   stop(context: AgentContext): Promise<AgentResult>;
   monitor(context: AgentContext): Promise<AgentResult>;
+  /** Announces the resource's address to the network again. An agent without an address just succeeds. */
   announce(context: AgentContext): Promise<AgentResult>;
   /** Repairs the resource after a change of this node's network, such as a new gateway. */
   refresh?(context: AgentContext): Promise<void>;

@@ -22,6 +22,7 @@ export interface ParameterDefinition {
   /** The value that applies if the parameter is not set. */
   readonly defaultValue?: string;
   readonly oneOf?: readonly string[];
+  /** Set for a parameter that is accepted but ignored: the reason, for the user. */
   readonly noEffect?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
  * The built-in drbddisk agent, which makes this node the DRBD primary on start and secondary on stop, by running
- * `drbdadm`. It is a fallback for hosts without DRBD's own `drbddisk` script, and runs inside the agent host.
+ * `drbdadm`. It is a fallback for hosts without DRBD's own `drbddisk` script.
  */
 import type { Result } from '../src/core/base/result.ts';
 import type { AgentResult, CommandResult } from './context.ts';

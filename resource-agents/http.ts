@@ -1,7 +1,7 @@
 /**
  * The built-in http agent, a health check that starts no program. Its start waits until a URL gives the expected
- * response, and its monitor fails when the response is wrong. It runs inside the agent host, and a state note records
- * whether it is started.
+ * response, and its monitor fails when the response is wrong. Whether it is started is recorded in `machine.note`, a
+ * text that is stored for each resource until the next reboot.
  */
 import type { MachineTools } from './context.ts';
 import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';

@@ -2,6 +2,8 @@
  * The built-in pingd agent for crm mode. At its start and at each monitor it pings a list of hosts, and sets a
  * transient node attribute to the number that answered times a multiplier. Location rules use the attribute to prefer
  * the better connected node. It is a fallback for hosts without the stock agent.
+ *
+ * Whether it is started is recorded in `machine.note`, a text that is stored for each resource until the next reboot.
  */
 import type { AgentResult, MachineTools } from './context.ts';
 import { defineAgent, done, failed, notInstalled, notRunning, type ParameterValues } from './define-agent.ts';

@@ -1,7 +1,9 @@
 /**
  * The built-in portblock agent, which drops packets for a TCP or UDP port with an nftables rule. A group uses it twice:
  * `block` as its first resource and `unblock` as its last, so that clients wait instead of being refused while the
- * service starts or stops. It is a fallback for hosts without the stock agent, and runs inside the agent host.
+ * service starts or stops. It is a fallback for hosts without the stock agent.
+ *
+ * Whether it is started is recorded in `machine.note`, a text that is stored for each resource until the next reboot.
  */
 import type { PacketFilter } from './context.ts';
 import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';
@@ -92,6 +94,7 @@ const tableOf = ({ protocol, portno, ip, direction }: ParameterValues<Name>): st
 function setBlocked(filter: PacketFilter, values: ParameterValues<Name>, isBlocked: boolean) {
   const { protocol, portno, ip, direction } = values;
   const table = tableOf(values);
+  // Declare the table first, so that deleting it succeeds even if it did not exist.
   const none = `table ${table} {}\ndelete table ${table}\n`;
   if (!isBlocked) return filter.load(none);
   const isEverywhere = ip === '0.0.0.0/0';

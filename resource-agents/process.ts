@@ -1,7 +1,9 @@
 /**
  * The built-in process agent, which runs any foreground program as a resource, without an init script or a systemd
- * unit. It runs inside the agent host, and keeps the program's process handle in a state note. It can restart the
- * program a few times a minute before it reports a failure.
+ * unit. It can restart the program a few times a minute before it reports a failure.
+ *
+ * `machine.launch` stores a handle of the program's process in `machine.note`, a text that is kept for each resource
+ * until the next reboot.
  */
 import type { AgentContext } from './context.ts';
 import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';
@@ -73,6 +75,7 @@ export const process = defineAgent<Name>({
   // The stop takes the same lock as an automatic restart, so that the program cannot be restarted after the stop.
   stop: ({ command, stop_seconds }, { machine, urgent, withLock }) =>
     withLock(command, async () => {
+      // `urgent` means that the peer may already run the program, so it is killed at once.
       const running = machine.note.read() ?? '';
       if (!(await machine.terminate(running, urgent ? 0 : Number(stop_seconds) * 1000)))
         return failed('The program does not exit, even after SIGKILL.');
@@ -106,6 +109,7 @@ async function launch(
       if (recentUs.length > Number(values.restarts)) return;
       background(0, () =>
         withLock(values.command, async () => {
+          // The note has another handle, or none, if the resource was stopped or started again meanwhile.
           if (machine.note.read() === name) await launch(values, context, recentUs);
         }),
       );

@@ -1,7 +1,7 @@
 /**
- * Maps resource types to built-in agents, which run inside the agent host instead of as scripts. The address agents
- * always serve their types, and Heartbeat's three names for the address agent all select IPaddr. The other agents are
- * fallbacks.
+ * Maps resource types to built-in agents, which are called as functions instead of being run as scripts. The address
+ * agents always serve their types, and Heartbeat's three names for the address agent all select IPaddr. The other
+ * agents are fallbacks.
  */
 import { CLUSTERIP } from './CLUSTERIP.ts';
 import type { BuiltInAgent } from './context.ts';

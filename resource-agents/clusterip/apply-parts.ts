@@ -1,6 +1,7 @@
 /**
  * Configures this node for the CLUSTERIP parts that it runs (see `../CLUSTERIP.ts`): the address, the packet filter
- * rules, and whether the node answers ARP for the address.
+ * rules, and whether the node answers ARP for the address. Both nodes serve the address. A part is either a share of
+ * its clients, or the role of director, the node that answers ARP and forwards the other shares to the peer.
  *
  * All parts of an address call `applyParts` one after another. The first call does the work for all parts that are
  * being started, which makes a takeover fast.
@@ -35,6 +36,7 @@ export interface ClusterPlacement {
   readonly address: NetworkAddress;
   /** The node's own address in the same network. */
   readonly own: NetworkAddress;
+  /** The existing instances of the cluster address on this node's devices. */
   readonly held: readonly NetworkAddress[];
   readonly links: readonly NetworkLink[];
 }
@@ -101,6 +103,7 @@ export async function applyParts(
     held: parts.filter((part) => part !== 'director'),
     hash: request.hash,
     ...(memory.peer === undefined ? {} : { peer: memory.peer }),
+    // `silent` suppresses ARP replies. For IPv6, `putAddress` has the same effect.
     ...(isDirector || family === 'ipv6' ? {} : { silent: { ownIp: textOfAddress(own.address) } }),
     ...(request.mac === undefined ? {} : { mac: request.mac }),
   });
@@ -108,7 +111,8 @@ export async function applyParts(
     const loaded = await load(context, request, memory, link, rules);
     if (!loaded.ok) return loaded;
   }
-  // An urgent stop does not wait for this lock, and the address that it removed must not be added again.
+  // An urgent stop (the peer may already have taken over) does not wait for the caller's lock, and the address that it
+  // removed must not be added again.
   const isReleased = (): boolean => wasHeld && partsHeld(context, request).length === 0;
   const put = await context.exclusive(async () =>
     isReleased() ? success('present' as const) : putAddress(context, address, isDirector, held, links),

@@ -1,7 +1,7 @@
 /**
- * Parses the parameters of one part of a CLUSTERIP address: a share of the clients, or the director role (see
- * `../CLUSTERIP.ts`). It converts haresources arguments into OCF parameters, and OCF parameters into a validated
- * request.
+ * Parses the parameters of one part of a CLUSTERIP address, which both nodes serve (see `../CLUSTERIP.ts`). A part is a
+ * share of the clients, or the role of director, the node that answers ARP. `leads` marks a share that is also the
+ * director. This file converts haresources arguments into OCF parameters, and OCF parameters into a validated request.
  */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import {

@@ -1,6 +1,7 @@
 /**
- * Finds the peer's IP and hardware address on the network of a CLUSTERIP address, by ARP or neighbour probes. The
- * director needs them to forward the packets of the peer's shares (see `rules.ts`).
+ * Finds the peer's IP and hardware address on the network of a CLUSTERIP address, by ARP or neighbour probes. Each node
+ * serves some shares of that address's clients. The director, the node that answers ARP and so receives all packets,
+ * needs the peer's addresses to forward the packets of its shares (see `rules.ts`).
  */
 import type { AgentContext, NetworkAddress, NetworkLink } from '../context.ts';
 import { bytesOfAddress, isInSubnet, textOfAddress } from '../ipaddr/address-text.ts';

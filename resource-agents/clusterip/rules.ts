@@ -2,9 +2,10 @@
  * Generates the nftables rules for a CLUSTERIP address (an address that both nodes answer), as input for `nft -f`. nft
  * loads them in one transaction, so no packet sees half of them. The functions are pure.
  *
- * With a director, both nodes have the same kind of rules. A packet of a share that does not run here is forwarded to
- * the peer, which answers the client directly. A packet from the peer is never forwarded again. An established
- * connection stays on the node that has it, whatever share it belongs to.
+ * A hash divides the clients into shares, and each share runs on one node. Normally one node, the director, answers ARP
+ * for the address, and both have the same kind of rules. A packet of a share that does not run here is forwarded to the
+ * peer, which answers the client directly. A packet from the peer is never forwarded again. An established connection
+ * stays on the node that has it, whatever share it belongs to.
  *
  * With a shared hardware address there is no director: both nodes receive every packet, and each drops the packets of
  * the other's shares.
@@ -17,6 +18,7 @@ export interface ClusterRules {
   readonly ip: string;
   readonly device: string;
   readonly shares: number;
+  /** The shares that run on this node, counted from 1. */
   readonly held: readonly number[];
   readonly hash: ClusterAddressHash;
   /** The peer's addresses, while it answers on this network. */
@@ -70,6 +72,8 @@ type Tables = Partial<Record<'ip' | 'ip6' | 'arp' | 'netdev', readonly string[]>
 function directorTables(rules: ClusterRules): Tables {
   const { family, device, peer, silent, ip } = rules;
   const elsewhere = sharesOf(rules).filter((share) => !rules.held.includes(share));
+  // These come after the rules that accept known connections. So a TCP packet that opens no connection, or an ICMP
+  // error, must concern a connection of the peer.
   const forward =
     peer === undefined
       ? []
@@ -100,6 +104,7 @@ const acceptKnownConnections = [
   'ct direction reply accept',
 ];
 
+/** The chain `heard` filters incoming ARP packets, and `said` outgoing ones. */
 function suppressArp(ip: string, ownIp: string): string[] {
   return [
     'chain heard {',

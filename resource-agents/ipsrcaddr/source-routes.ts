@@ -58,7 +58,7 @@ export function planSourceRoutes(
   return success([...exempt.flatMap((address) => exemptHost(request, network, planned, address)), ...planned]);
 }
 
-/** Returns a host route that exempts `address`, if one of the planned routes would otherwise cover it. */
+/** Returns a host route, marked `spared`, that exempts `address`, if one of the planned routes would otherwise cover it. */
 function exemptHost(
   request: SourceRequest,
   { addresses, routes }: Network,
@@ -140,6 +140,7 @@ function partsOf(route: NetworkRoute): readonly Destination[] {
   return [network, upper].map((half) => ({ network: half, prefixLength: prefixLength + 1 }));
 }
 
+/** Returns the prefixes for a configured destination. It is split only if a route has exactly that prefix. */
 function partsTowards(
   wanted: Destination,
   routes: readonly NetworkRoute[],

@@ -1,8 +1,8 @@
 #!/usr/bin/env node
 /**
- * Runs a built-in agent as a stand-alone OCF executable, for example `agent-face.js IPaddr start`. It serves callers
- * outside the agent host, which itself runs these agents in-process. The parameters come from the `OCF_RESKEY_*`
- * variables.
+ * Runs a built-in agent as a stand-alone OCF executable, for example `agent-face.js IPaddr start`. It is for other
+ * cluster managers and for tests by hand; Pairbeat itself calls these agents as functions. The parameters come from the
+ * `OCF_RESKEY_*` variables.
  */
 
 import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
@@ -11,6 +11,7 @@ import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
+// Finish the command even if its output cannot be written, as after a closed pipe.
 handleOutputErrors('go on');
 const [type = '', action = ''] = process.argv.slice(2);
 const agent = builtInAgent(type) ?? fallbackAgent(type);

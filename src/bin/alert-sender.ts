@@ -1,7 +1,7 @@
 /**
- * Sends one alert by mail or webhook, and exits. The daemon has the agent host run it like a hook, with the alert as
- * JSON in `PAIRBEAT_ALERT`. On failure it prints the reason without the webhook's URL, which may contain a token, and
- * exits with 1.
+ * Sends one alert by mail or webhook, and exits. The daemon has it started for each alert, with the alert as JSON in
+ * `PAIRBEAT_ALERT`. On failure it prints the reason without the webhook's URL, which may contain a token, and exits
+ * with 1.
  */
 
 import { parseAlertMessage } from '../cli/pairbeat/alerts/alert-message.ts';
@@ -18,6 +18,7 @@ try {
   const { message: errorText, cause } = error as Error;
   // `fetch` only reports "fetch failed". The real reason is in `cause`.
   const reason = cause instanceof Error && cause.message !== '' ? cause.message : errorText;
+  // A mail has no secret address, and `\0` matches nothing.
   console.error(reason.replaceAll(to.kind === 'webhook' ? to.url : '\0', 'the address'));
   process.exitCode = 1;
 }

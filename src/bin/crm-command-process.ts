@@ -11,7 +11,9 @@ import { handleOutputErrors } from './output-errors.ts';
 const agents = async () =>
   (await import('./installed-agents.ts')).agentsOfThisMachine(process.env['OCF_ROOT'] || undefined);
 
+// Exit if the output cannot be written, as after a closed pipe.
 handleOutputErrors('end');
+/** cached-bundle.ts awaits this when it runs the bundle. */
 export const finished = runAsProcess(([name = '', ...argv], terminal) =>
   runCrmCommand(name, crmCommands[name]!, argv, { ...terminal, agents }),
 );

@@ -22,6 +22,7 @@ import { ownPrograms } from './own-programs.ts';
 
 const directories = directoriesFrom({}, process.env);
 const terminal = processTerminal();
+// Aborting cancels the running command. The prompt's `interrupt` then makes a new controller for the next one.
 let interruption = new AbortController();
 terminal.interrupted.addEventListener('abort', () => interruption.abort());
 
@@ -110,6 +111,7 @@ const environment: SystemAccess = {
   hasSystemd: existsSync('/run/systemd/system'),
   interfaces: () =>
     Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) => {
+      // Only devices with an IPv4 address count, and not those of containers, bridges for guests, or tunnels.
       const isOutside = addresses.some(({ family, internal }) => family === 'IPv4' && !internal);
       return isOutside && !/^(docker|veth|virbr|br-|tun|tap|wg)/.test(name) ? [name] : [];
     }),
@@ -127,7 +129,9 @@ const environment: SystemAccess = {
   spawnDetached: (argv) => spawn(...commandFor('crm', argv), { detached: true, stdio: 'ignore' }).unref(),
 };
 
+// Exit if the output cannot be written, as after a closed pipe.
 handleOutputErrors('end');
+/** cached-bundle.ts awaits this when it runs the bundle. */
 export const finished = runCrm(process.argv.slice(2), environment).then((code) => {
   process.exitCode = code;
 });

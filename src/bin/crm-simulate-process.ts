@@ -5,5 +5,7 @@ import { runCrmSimulate } from '../cli/pacemaker/crm-simulate/crm-simulate.ts';
 import { productVersion } from '../daemon/version.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
+// Exit if the output cannot be written, as after a closed pipe.
 handleOutputErrors('end');
+/** cached-bundle.ts awaits this when it runs the bundle. */
 export const finished = runAsProcess((argv, terminal) => runCrmSimulate(argv, terminal, productVersion));

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The entry point of the Pacemaker-compatible `crmadmin`, which prints the coordinator and the nodes. The command is
- * implemented in src/cli/pacemaker.
+ * The entry point of the Pacemaker-compatible `crmadmin`, which prints the DC and the nodes. The command is implemented
+ * in src/cli/pacemaker.
  */
 import { runPacemakerCommand } from './crm-command.ts';
 

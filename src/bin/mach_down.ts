@@ -8,5 +8,6 @@ import { runAsProcess } from '../cli/common/terminal.ts';
 import { runMachDown } from '../cli/heartbeat/resource-manager.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
+// Finish the command even if its output cannot be written, as after a closed pipe.
 handleOutputErrors('go on');
 await runAsProcess(runMachDown);

@@ -2,6 +2,8 @@
  * The main program of `pairbeat`. It supplies the subcommands with `PairbeatServices`: the work that needs the daemon's
  * code or system adapters, which src/cli does not import. Each service is imported on first use, so that `pairbeat
  * status` does not load the configuration parsers.
+ *
+ * `awaitedDevices: 'any'` loads the configuration even if the network device of a link is missing.
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +13,7 @@ import { productVersion } from '../daemon/version.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
+// Exit if the output cannot be written, as after a closed pipe.
 handleOutputErrors('end');
 await runAsProcess((argv, terminal) =>
   runPairbeat(argv, terminal, {
@@ -37,6 +40,7 @@ await runAsProcess((argv, terminal) =>
         const agent = findAgent(name, defaultAgentSearch);
         return agent.ok ? fetchMetadata(agent.value) : agent;
       },
+      // `pairbeat ra test`: runs the agent through the conformance test.
       async walk(name, parameters) {
         const { findAgent, defaultAgentSearch } = await import('../io/agent-kit/callable-agents.ts');
         const { runConformanceTest } = await import('../io/agent-kit/conformance-test.ts');
@@ -55,6 +59,7 @@ await runAsProcess((argv, terminal) =>
       const errors = findings.filter(({ severity }) => severity === 'error').length;
       return { ok: false, problem: { code: 'observe-configuration-invalid', fields: { directory: haDir, errors } } };
     },
+    // `pairbeat link-test` while no daemon runs.
     async testLinksAlone(haDir, options) {
       const { loadConfiguration } = await import('../daemon/configuration/load-configuration.ts');
       const { testLinksAlone } = await import('../admin/local/standalone-link-test.ts');

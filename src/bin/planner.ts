@@ -8,6 +8,7 @@ import { answerFromDisk } from '../planner/offline-request.ts';
 import { runPlanner } from '../planner/planner-process.ts';
 
 const [directory, node, peer] = process.argv.slice(2);
+// In this form the second argument is the directory.
 if (directory === '--stored' && node !== undefined) {
   await answerFromDisk(node, hostname());
   process.exit(0);

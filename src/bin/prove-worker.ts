@@ -1,4 +1,7 @@
-/** A thread of `pairbeat prove`: runs one trial for each message (src/prove/worker-pool.ts). */
+/**
+ * A worker thread of `pairbeat prove`, which tests the user's configuration (`UserPair`) in a simulated cluster. Each
+ * message from src/prove/worker-pool.ts names one failure to simulate, and is answered with the result.
+ */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { UserPair } from '../prove/user-pair.ts';
 import { type Job, runJob } from '../prove/worker-pool.ts';

@@ -9,5 +9,6 @@ import { runReqResource } from '../cli/heartbeat/resource-manager.ts';
 import { handleOutputErrors } from './output-errors.ts';
 import { resourceServices } from './resource-services.ts';
 
+// Finish the command even if its output cannot be written, as after a closed pipe.
 handleOutputErrors('go on');
 await runAsProcess(async (argv, terminal) => runReqResource(argv, terminal, await resourceServices()));

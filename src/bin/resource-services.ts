@@ -14,6 +14,7 @@ export async function resourceServices(): Promise<ResourceServices> {
   return {
     resourceNamed,
     async loadGroups({ haDir }) {
+      // `awaitedDevices: 'any'` loads the configuration even if the network device of a link is missing.
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined)
         return {

@@ -1,7 +1,8 @@
 /**
- * The client side of the planner's CIB protocol. Each request (read, commit or confirm) uses a connection of its own,
- * and is one line of JSON that is answered with one line of JSON. `cluster-cib.ts` supplies the connections: the socket
- * of a running planner, or the pipes of one that it starts for the request.
+ * The client side of the CIB protocol of the planner, the process that stores the CIB and runs the scheduler. Each
+ * request (read, commit or confirm) uses a connection of its own, and is one line of JSON that is answered with one
+ * line of JSON. `cluster-cib.ts` supplies the connections: the socket of a running planner, or the pipes of one that it
+ * starts for the request.
  */
 import type { Readable, Writable } from 'node:stream';
 import { failure, type Problem, type Result } from '../core/base/result.ts';
@@ -41,6 +42,7 @@ export function sendCibRequest(
       () => end(failure('answer-timeout', { verb: request.ask, timeoutMs: answerTimeoutMs })),
       answerTimeoutMs,
     );
+    // A commit may have been stored before the connection ended, so its outcome is unknown.
     const lost = (): void => end(failure(request.ask === 'read' ? 'planner-gone' : 'configuration-outcome-unknown'));
     input.on('error', lost).on('close', lost).on('end', lost);
     output.on('error', () => {});
@@ -97,8 +99,9 @@ function toCommitted(answer: Result<CibCommit>): Result<CibCommitted> {
 }
 
 /**
- * Returns whether the cluster waits for the peer to receive a commit before it acts on it. It does not wait if this
- * node is alone, or if the peer could not write the version to disk, because the peer then uses it from memory.
+ * Returns whether the cluster waits for the peer to receive a commit before it acts on it. It does not wait if the peer
+ * was absent (`alone`) or left (`gone`), or if it could not write the version to disk (`refused`), because it then uses
+ * the version from memory.
  */
 const isWaitingForPeer = ({ code, fields }: Problem): boolean =>
   code === 'configuration-committed-here' && !['alone', 'gone', 'refused'].includes(String(fields['why']));

@@ -1,7 +1,7 @@
 /**
- * Derives the name under which this process identifies itself to the daemon and the planner: the name of its command,
- * such as `cl_status`. The daemon uses it for `apiauth` lines in ha.cf and for the audit log. A name with unusual
- * characters is not sent.
+ * Derives the name under which this process identifies itself on the control sockets and on cib.sock: the name of its
+ * command, such as `cl_status`. The daemon uses it for `apiauth` lines in ha.cf and for the audit log. A name with
+ * unusual characters is not sent.
  */
 import { basename } from 'node:path';
 

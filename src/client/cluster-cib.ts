@@ -1,7 +1,7 @@
 /**
- * Opens the CIB of this node's cluster for a command. While the cluster runs, requests go to the planner's socket
- * (`liveCib`). Otherwise each request starts a planner process that works on the versions stored on this node's disk
- * (`storedCib`).
+ * Opens the CIB of this node's cluster for a command. The CIB is served by the planner, the process that stores it and
+ * runs the scheduler. While the cluster runs, requests go to the planner's socket (`liveCib`). Otherwise each request
+ * starts a planner process that works on the versions stored on this node's disk (`storedCib`).
  */
 // The planner is a co-process that is talked to over pipes, not awaited, so execa is not used.
 import { spawn } from 'node:child_process';
@@ -39,7 +39,7 @@ export async function liveCib(runDir: string): Promise<Result<CibSource | undefi
  */
 async function connectWithin(runDir: string, timeoutMs: number): Promise<Result<PlannerConnection>> {
   for (let waitedMs = 0; ; waitedMs += pollMs) {
-    const { line: connection, isRefused } = await connectOnce(runDir);
+    const { connection, isRefused } = await connectOnce(runDir);
     if (connection.ok || !isRefused || waitedMs >= timeoutMs) return connection;
     await delay(pollMs);
   }
@@ -47,10 +47,10 @@ async function connectWithin(runDir: string, timeoutMs: number): Promise<Result<
 
 async function connectOnce(
   runDir: string,
-): Promise<{ readonly line: Result<PlannerConnection>; readonly isRefused: boolean }> {
+): Promise<{ readonly connection: Result<PlannerConnection>; readonly isRefused: boolean }> {
   const path = join(runDir, cibSocket.name);
   const trusted = checkRunDirectory(runDir, path, 'operate');
-  if (!trusted.ok) return { line: trusted, isRefused: false };
+  if (!trusted.ok) return { connection: trusted, isRefused: false };
   const socket = createConnection({ path });
   return new Promise((resolve) => {
     socket.once('connect', () => {
@@ -58,10 +58,13 @@ async function connectOnce(
       // An idle connection must not keep the command from exiting. During a request, its timeout keeps the process
       // alive.
       socket.unref();
-      resolve({ line: success({ input: socket, output: socket, close: () => socket.destroy() }), isRefused: false });
+      resolve({
+        connection: success({ input: socket, output: socket, close: () => socket.destroy() }),
+        isRefused: false,
+      });
     });
     socket.once('error', (error: NodeJS.ErrnoException) =>
-      resolve({ line: connectProblem(error, runDir, path, 'operate'), isRefused: error.code === 'ECONNREFUSED' }),
+      resolve({ connection: connectProblem(error, runDir, path, 'operate'), isRefused: error.code === 'ECONNREFUSED' }),
     );
   });
 }

@@ -1,7 +1,7 @@
 /**
  * Reads transient node attributes from the files that the daemon publishes in `known/reboot/NODE/NAME` under its run
  * directory. This is much faster than reading the CIB, which matters to agents that query an attribute in every
- * monitor.
+ * monitor. `reboot` is Pacemaker's lifetime for such attributes, and the file `known/self` has the local node's name.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,6 +25,7 @@ export function readPublishedAttributes(runDir: string, name: string, of?: strin
       return undefined;
     }
   };
+  // An attribute's name is escaped so that it is a plain file name: no slash, and no leading dot.
   const file = name.replace(/[%/]/g, encodeURIComponent).replace(/^\./, '%2E');
   const nodes = of === 'all' ? nodesIn(directory) : [of ?? read('self') ?? ''];
   return nodes.flatMap((node) => {

@@ -51,6 +51,7 @@ export interface GroupAlert extends Common {
   readonly group: string;
 }
 
+/** Reports the beginning or end of an alarm: a lasting problem that `pairbeat status` shows, such as a full disk. */
 export interface AlarmAlert extends Common {
   readonly kind: 'alarm';
   readonly code: string;
@@ -89,6 +90,7 @@ export interface Message {
   readonly subject: string;
   readonly text: string;
   readonly alert: Alert;
+  /** The node that sends the alert. */
   readonly reportedBy: string;
   readonly sequence: number;
   /** The time of the event, in ISO 8601. */

@@ -45,6 +45,7 @@ export interface PendingCib {
 
 export interface CibCommit {
   readonly version: string;
+  /** Present if only one node has stored the commit. It gives the reason. */
   readonly notice?: Problem;
 }
 

@@ -1,6 +1,9 @@
 /**
  * Implements the search of `pairbeat explain`: finds the catalogue entry for a problem code, a log line or some
  * keywords. Log lines omit the advice and JSON output has only the code, so this is how a user gets the full text.
+ *
+ * An entry has the templates `what`, `meaning` and `advice`, in which `{name}` is a placeholder and `[...]` is omitted
+ * if its placeholder has no value. Findings, the messages about configuration files, are searched too.
  */
 import { type FindingCode, findingCodes, findingText } from '../core/config/messages/finding-texts.ts';
 import { catalogue, type Description, describe, templateOf } from '../messages/catalogue.ts';
@@ -33,6 +36,7 @@ function explainCode(code: string, known: Fields): Explanation | undefined {
     const { what, meaning = '', advice = '' } = entry;
     const template = `${what} ${meaning} ${advice}`;
     const isFilled = Object.keys(known).length > 0;
+    // With values from a log line, placeholders in optional parts get no value, so that those parts are omitted.
     const shown = isFilled ? template.replace(/\[[^[\]]*\]/g, '') : template;
     const braces = [...shown.matchAll(/\{(\w+)\}/g)].map(([whole, name = '']) => [name, whole]);
     return { code, ...describe({ code, fields: { ...Object.fromEntries(braces), ...known } }) };
@@ -92,12 +96,12 @@ function matchLine(line: string, template: string): { fields: Fields; score: num
   return { fields, score };
 }
 
-function searchByKeywords(entry: readonly string[]): readonly Explanation[] {
+function searchByKeywords(keywords: readonly string[]): readonly Explanation[] {
   const codes = [...Object.values(catalogue).flatMap((area) => Object.keys(area)), ...findingCodes];
   return codes
     .map((code) => explainCode(code, {})!)
     .filter(({ code, what, meaning, advice }) => {
       const text = `${code} ${what} ${meaning} ${advice}`.toLowerCase();
-      return entry.every((word) => text.includes(word));
+      return keywords.every((word) => text.includes(word));
     });
 }

@@ -18,6 +18,7 @@ export interface Health {
 const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
 
 export function healthOf(status: StatusReport): Health {
+  // In crm mode a resource may be stopped on purpose, so stopped groups count only in haresources mode.
   const served = status.resourceManager === 'crm' ? [] : status.groups;
   const down = [
     ...served.filter((group) => !isServed(group)).map((group) => `${group.key} is not running on any node`),

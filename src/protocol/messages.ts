@@ -5,6 +5,7 @@
 import type { Problem } from '../core/base/result.ts';
 import { protocolVersion, type RightsClass, type Verb } from './verbs.ts';
 
+/** The daemon's first frame on a connection. `min` and `max` are the protocol versions that it supports. */
 export interface Hello {
   readonly min: number;
   readonly max: number;
@@ -16,6 +17,7 @@ export interface Hello {
 }
 
 export interface Request {
+  /** The protocol version. */
   readonly v: number;
   /** The request ID. The client chooses it, and every answer repeats it. */
   readonly id: number;
@@ -25,6 +27,7 @@ export interface Request {
   readonly client?: string;
 }
 
+/** `more` means that further answers to the same request follow. */
 export type Answer =
   | { readonly v: number; readonly id: number; readonly ok: true; readonly more?: true; readonly result: unknown }
   | { readonly v: number; readonly id: number; readonly ok: false; readonly problem: Problem };

@@ -1,6 +1,6 @@
 /**
- * Generates docs/reference/cluster-options.md from the tables of CIB options in `src/core/cib/vocabulary`. A test
- * compares the page with this output. No program uses this file at run time.
+ * Generates docs/reference/cluster-options.md from the tables of CIB options in `src/core/cib/options`. A test compares
+ * the page with this output. No program uses this file at run time.
  */
 
 import type { OptionDefinition } from '../core/cib/options/option.ts';

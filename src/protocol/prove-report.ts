@@ -16,6 +16,7 @@ export interface ProveReport {
     readonly reason: string;
     readonly advice: string;
   };
+  /** Each simulated failure has a seed, from which it can be repeated. `failures` is their number. */
   readonly firstSeed: number;
   readonly failures: number;
   readonly kinds: readonly ProvedKind[];
@@ -28,6 +29,7 @@ export interface ProveReport {
   readonly faults: readonly { readonly seed: number; readonly text: string }[];
 }
 
+/** The totals for one kind of failure. `ranTwice` counts the runs in which a resource ran on both nodes. */
 export interface ProvedKind {
   readonly kind: string;
   /** A description of the failure that completes the phrase "after ...". */
@@ -39,6 +41,7 @@ export interface ProvedKind {
   readonly longestOutageSeconds: number;
 }
 
+/** A kind of failure after which a resource ran on both nodes, in `times` of `tried` runs. */
 export interface RanTwice {
   readonly kind: string;
   readonly title: string;
@@ -80,6 +83,7 @@ export interface LongestOutage {
   readonly shorterWith?: ConfigurationLine & { readonly seconds: number; readonly triedAgain: number };
 }
 
+/** A kind of failure after which a group did not come back by itself, in `times` of `tried` runs. */
 export interface StayedDown {
   readonly kind: string;
   readonly title: string;
@@ -113,7 +117,7 @@ export interface ProveQuestion {
 /** The peer's active configuration, as the peer reported it to the local daemon. */
 export interface PeerConfiguration {
   readonly node: string;
-  /** The peer's normalized configuration lines (`Configuration.meaning`). */
+  /** The settings that must be equal on both nodes, as the peer's normalized lines (`Configuration.digestLines`). */
   readonly meaning: readonly string[];
 }
 

@@ -31,6 +31,7 @@ function groupText(plan: GroupPlanReport, dryRun: boolean): string {
   const name = plainText(group);
   const verb = (done: string, planned: string): string => (dryRun ? planned : done);
   if (change === 'new') return `Group ${name} is new: it starts when both nodes have it in haresources.\n`;
+  // A group is named after its first resource. `goesOn` marks a removed group that continues under another name.
   if (plan.goesOn)
     return `Group ${name} was renamed, because its first resource changed: it keeps running until the peer is reloaded too, and is then restarted.\n`;
   if (change === 'removed')

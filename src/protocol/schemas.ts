@@ -22,6 +22,7 @@ const oneGroup = {
 const handover = {
   type: 'object',
   properties: {
+    // As in hb_standby: `local` groups are those that prefer this node, and `foreign` ones prefer the peer.
     scope: { enum: ['all', 'local', 'foreign'] },
     groups: { type: 'array', items: { type: 'string', minLength: 1, maxLength: 256 }, minItems: 1, maxItems: 512 },
     wait: { type: 'boolean' },
@@ -104,7 +105,9 @@ export const argumentSchemas = {
       name: { type: 'string', minLength: 1, maxLength: 128 },
       value: { type: 'string', maxLength: 8192 },
       delayMs: { type: 'integer', minimum: 0, maximum: 86_400_000 },
+      // Makes `delayMs`, the dampening, the attribute's default delay.
       keepsDelay: { type: 'boolean' },
+      // Makes the attribute private: it is returned only when queried by name.
       isHidden: { type: 'boolean' },
     },
     required: ['name'],
@@ -127,6 +130,7 @@ export const argumentSchemas = {
     type: 'object',
     properties: {
       node: { type: 'string', minLength: 1, maxLength: 100 },
+      // The administrator's reason for overriding a fence device that reports the node as on.
       force: { type: 'string', minLength: 1, maxLength: 200 },
     },
     required: ['node'],

@@ -17,9 +17,11 @@ export interface StatusReport {
   readonly apiVersion: '1';
   readonly product: { readonly name: 'pairbeat'; readonly version: string };
   readonly node: string;
+  /** The number of this run of the daemon. It is stored on disk, and increases with every run. */
   readonly generation: number;
   readonly uptimeMs: number;
   readonly pid: number;
+  /** The process ID of the agent host, the separate process that runs resource agents. */
   readonly hostPid: number;
   readonly configuration: {
     readonly directory: string;
@@ -51,6 +53,7 @@ export interface StatusReport {
   readonly peerWait?: PeerWaitReport;
   /** The watchdog device. It is absent if ha.cf has no `watchdog` line. */
   readonly watchdog?: WatchdogReport;
+  /** The weaknesses of the keys in authkeys, as texts. */
   readonly weakAuthentication: readonly string[];
   /** Present after a split brain in which a resource ran on both nodes, until an operator acknowledges it. */
   readonly split?: { readonly sinceMs: number; readonly groups: readonly string[]; readonly text: string };
@@ -97,8 +100,9 @@ export interface FencingReport {
     readonly detail?: string;
   }[];
   /**
-   * Whether the peer can fence this node, according to its last report. It is absent while the peer is out of contact
-   * or does not report it.
+   * Whether the peer can fence this node, according to its last keepalive. It is absent while the peer is out of
+   * contact or does not report it. `unasked`: its device has not been checked yet. `lied`: the device confirmed that a
+   * live node was off. `none`: it has no device for this node. `unconfigured`: it has no fencing at all.
    */
   readonly peer?: {
     readonly state: 'works' | 'unasked' | 'failing' | 'lied' | 'none' | 'unconfigured';
@@ -110,7 +114,10 @@ export interface FencingReport {
   readonly timeoutMs: number;
   readonly delayMs: number;
   readonly waitForAll: boolean;
-  /** The state of the current request to fence the peer. `confirmed` means that the peer is known to be off. */
+  /**
+   * The state of the current request to fence the peer. `recording` means that a device has confirmed it, and that is
+   * being written to disk. `confirmed` means that the peer is known to be off.
+   */
   readonly request: 'idle' | 'waiting' | 'attempting' | 'recording' | 'confirmed';
   /** The number of attempts of the current or the last request. */
   readonly attempts: number;
@@ -213,6 +220,7 @@ export interface PingNodeReport {
 
 export interface GroupReport {
   readonly key: string;
+  /** The preferred node. */
   readonly owner: string;
   readonly resources: readonly string[];
   /**
@@ -220,9 +228,11 @@ export interface GroupReport {
    * or unknown.
    */
   readonly holdings: Readonly<Record<string, string>>;
-  /** The age of the peer's report. */
+  /** The age of the peer's last keepalive with its group states. */
   readonly peerStatementMs?: number;
-  /** The evidence that allowed the last start on this node, as text. */
+  /**
+   * Why the last start on this node was safe, as text: for example, that the peer had stopped the group or was fenced.
+   */
   readonly because?: string;
   /** The last failed operation on this node, as text. */
   readonly lastFailure?: string;
@@ -258,7 +268,10 @@ export interface MonitoringReport {
   readonly restarts: number;
   readonly resources: readonly {
     readonly resource: string;
-    /** The result of the last status check. `unasked` means that there has been none. */
+    /**
+     * The result of the last status check. `unasked` means that there has been none, and `unreliable` that the script's
+     * status cannot be trusted.
+     */
     readonly status: 'running' | 'stopped' | 'failed' | 'unknown' | 'unreliable' | 'unasked';
     readonly ageMs?: number;
   }[];

@@ -8,7 +8,10 @@ export interface RespawnReport {
   readonly user: string;
   /** The program's path and arguments. */
   readonly program: string;
-  /** One of running, pausing, stopping, finished (exit code 100), given-up and reboot-failed. */
+  /**
+   * One of running, pausing (before a restart), stopping, finished (exit code 100), given-up (it kept exiting soon
+   * after its start) and reboot-failed (a `failfast` program failed, but the machine could not be rebooted).
+   */
   readonly phase: string;
 }
 

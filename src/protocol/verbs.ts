@@ -6,6 +6,8 @@
  *
  * `status.sock` (mode 0666) serves the class `read`. `oper.sock` (0660, group haclient if it exists) also serves
  * `operate`, and `admin.sock` (0600) also serves `admin`.
+ *
+ * schemas.ts defines and explains the arguments.
  */
 export type RightsClass = 'read' | 'operate' | 'admin';
 

@@ -20,6 +20,7 @@ export interface ConformanceStep {
 export interface StepResult {
   /** The exit code. It is `undefined` if the action timed out or was killed. */
   readonly exitCode: number | undefined;
+  /** The agent's message, for the report, or an empty string. */
   readonly said: string;
   readonly tookMs: number;
 }
@@ -63,11 +64,11 @@ export function conformanceSteps(metaData: AgentMetaData): readonly ConformanceS
 }
 
 export function problemOfStep(step: ConformanceStep, result: StepResult): Problem | undefined {
-  const { action, expected: right, problemCode: fault } = step;
-  if (result.exitCode !== undefined && right.includes(result.exitCode)) return undefined;
+  const { action, expected, problemCode } = step;
+  if (result.exitCode !== undefined && expected.includes(result.exitCode)) return undefined;
   const said = result.said === '' ? {} : { said: result.said };
   if (result.exitCode === undefined) return { code: 'ra-does-not-end', fields: { action, ...said } };
-  return { code: fault, fields: { exitCode: result.exitCode, meaning: meaningOf(result.exitCode), ...said } };
+  return { code: problemCode, fields: { exitCode: result.exitCode, meaning: meaningOf(result.exitCode), ...said } };
 }
 
 const meanings: Readonly<Record<number, string>> = {
@@ -106,6 +107,7 @@ export function unknownParameters(metaData: AgentMetaData, names: readonly strin
 
 /** Returns the problems that the meta-data show without running the agent. */
 export function problemsOfMetaData(metaData: AgentMetaData, name: string): readonly Problem[] {
+  // In the codes below, `untold` means that the meta-data do not list the action or do not describe the parameter.
   const missing = ['start', 'stop', 'monitor', 'meta-data'].filter(
     (action) => !metaData.actions.some((known) => known.name === action),
   );

@@ -19,6 +19,7 @@ export interface MetaDataParameter {
   readonly usual?: string;
   /** The allowed values, if the parameter is a choice. */
   readonly values: readonly string[];
+  /** The description: the long one, or else the short one. */
   readonly about: string;
 }
 

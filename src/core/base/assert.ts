@@ -1,7 +1,7 @@
 /**
- * Assertions for the core's invariants. They stay on in production: a violation ends the daemon, the guardian releases
- * this node's resources, and the peer takes over. That is S19 (defined failure). Use them for programming errors only;
- * invalid user input is a `Result` (result.ts).
+ * Assertions for the core's invariants. They stay on in production: a violation ends the daemon, the separate process
+ * that runs the agents releases this node's resources, and the peer takes over. That is invariant S19 (defined failure)
+ * in docs/internals/invariants.md. Use them for programming errors only; invalid user input is a `Result` (result.ts).
  */
 export class BrokenInvariant extends Error {
   override readonly name = 'BrokenInvariant';

@@ -1,7 +1,7 @@
 /**
  * Memoizes values that are computed from an immutable object, such as an index of a list. `derived(f)` calls `f` once
- * for each object, and the cached value is freed with the object. The core uses it for lookups that hundreds of groups
- * repeat in every step.
+ * for each object, and the cached value is freed with the object. The daemon uses it for lookups that it repeats for
+ * hundreds of resources at every event.
  */
 export function derived<From extends object, Value extends NonNullable<unknown>>(
   derive: (from: From) => Value,

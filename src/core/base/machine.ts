@@ -38,16 +38,16 @@ export function advance<Context, Machine extends AnyStateMachine>(
   event: EventFromLogic<Machine>,
 ): Advance<Context> {
   const known = advancesOf(machine);
-  const question = `${textOf(stored)} ${JSON.stringify(event)}`;
-  const answer = (known.get(question) as Advance<Context> | undefined) ?? transit(machine, stored, event);
+  const key = `${textOf(stored)} ${JSON.stringify(event)}`;
+  const answer = (known.get(key) as Advance<Context> | undefined) ?? transit(machine, stored, event);
   if (known.size >= advancesMax) known.clear();
-  known.set(question, answer);
+  known.set(key, answer);
   return answer;
 }
 
 /**
- * A cache of transitions, which depend only on the immutable snapshot and event. Hundreds of groups make the same few
- * transitions, and the warm-up fills the cache before a failover.
+ * A cache of transitions, which depend only on the immutable snapshot and event. Hundreds of resource groups make the
+ * same few transitions, and the daemon's warm-up at startup fills the cache before a failover needs it.
  */
 const advancesOf = derived((_: AnyStateMachine) => new Map<string, Advance<unknown>>());
 const advancesMax = 512;

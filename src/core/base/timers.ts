@@ -1,7 +1,7 @@
 /**
- * Named timers as plain data in the node machine's state. A rule arms a timer by name, which replaces any earlier one
- * of that name. The driver sleeps until the earliest and then sends a `timer` event, so the core needs no clock. The
- * names are stored in journal checkpoints.
+ * Named timers as plain data, for the daemon's pure state machine, which has no clock. A rule arms a timer by name,
+ * which replaces any earlier one of that name. The daemon's event loop sleeps until the earliest and then sends the
+ * machine a `timer` event. The names are stored in the journal's snapshots of the state, so they must stay stable.
  */
 import type { Microseconds } from './types.ts';
 import { compareText } from './types.ts';

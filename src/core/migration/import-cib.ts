@@ -51,6 +51,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
   const notes: ImportNote[] = [];
   const taken = new Set<string>();
   const uniqueId = (base: string): string => {
+    // `newId` only makes the text a valid ID here, because it would number duplicates from 0.
     const id = numbered(taken, newId(new Set(), base));
     taken.add(id);
     return id;
@@ -61,7 +62,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
   for (const group of cluster.groups) {
     const shared = group.resources.find(({ type }) => type === clusterAddressType);
     if (shared !== undefined) {
-      // The parser has split a cluster address into several groups. They get one note, and are not converted.
+      // A CLUSTERIP address was split into several groups by the parser. They get one note, and are not converted.
       clusterAddresses.add(shared.args[0] ?? '');
       continue;
     }
@@ -135,8 +136,8 @@ function idBaseOf({ kind, args, type }: ResourceConfiguration, agent: Agent): st
   return agent.class === 'systemd' ? agent.type : type;
 }
 
-const agentText = ({ class: agentFields, provider, type }: Agent): string =>
-  [agentFields, provider, type].filter((part) => part !== undefined).join(':');
+const agentText = ({ class: agentClass, provider, type }: Agent): string =>
+  [agentClass, provider, type].filter((part) => part !== undefined).join(':');
 
 /**
  * Returns the operations with the timeouts of haresources mode, so that a slow start that succeeded there does not time
@@ -148,8 +149,8 @@ function operationsOf(
   { startTimeoutMs, stopTimeoutMs, statusTimeoutMs, monitoring }: HaresourcesCluster['tuning'],
   isAddress: boolean,
 ): Operation[] {
-  const operation = (uniqueId: string, intervalMs: number, timeoutMs: number): Operation => ({
-    name: uniqueId,
+  const operation = (name: string, intervalMs: number, timeoutMs: number): Operation => ({
+    name,
     interval: intervalMs === 0 ? '0' : seconds(intervalMs),
     attributes: { timeout: seconds(timeoutMs) },
     meta: [],

@@ -50,13 +50,14 @@ export function translateResource(resource: ResourceConfiguration, installed: In
   return translateScript(resource, installed);
 }
 
-/** Searches in the same order as the agent host: resource.d, init.d, and then the fallback for a missing script. */
+/** Searches in the same order as haresources mode: resource.d, init.d, and then the fallback for a missing script. */
 function translateScript(resource: ResourceConfiguration, installed: InstalledScripts): TranslatedResource {
   const { type, args } = resource;
   const script = installed.resourceScript(type);
   const wrapped = wrappedParameters(resource);
   if (wrapped !== undefined && script === 'wrapper') return { agent: ocf(type, wrapped) };
   if (script !== undefined) {
+    // The class `heartbeat` passes its parameters to the script as arguments, in the order of their names 1, 2, ...
     const parameters = Object.fromEntries(args.map((argument, at) => [String(at + 1), argument]));
     return { agent: { class: 'heartbeat', type, parameters }, remark: 'import-script' };
   }

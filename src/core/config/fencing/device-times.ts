@@ -17,7 +17,12 @@ export interface DeviceTimes {
 
 type Timing = 'login_timeout' | 'power_timeout' | 'power_wait' | 'delay';
 
-const commonDefaults: Readonly<Record<Timing, number>> = { login_timeout: 5, power_timeout: 20, power_wait: 0, delay: 0 };
+const commonDefaults: Readonly<Record<Timing, number>> = {
+  login_timeout: 5,
+  power_timeout: 20,
+  power_wait: 0,
+  delay: 0,
+};
 
 const agentDefaults: Readonly<Record<string, Partial<Record<Timing, number>>>> = {
   fence_aliyun: { power_timeout: 60 },
