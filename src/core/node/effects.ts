@@ -4,11 +4,13 @@
  * emitted only after the `recordPersisted` event; stops and releases never wait. Effects are recorded in the journal,
  * so their names must stay.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. The agent host is the
- * separate process that runs resource agents; its inventory lists what it has started. The guardian is the part of the
- * agent host that stops the resources if the daemon dies or hangs. The planner is the process that stores the CIB and
- * runs the scheduler. An incarnation is one run of a daemon, and its generation is the increasing number of that run.
- * The transport is the state machine that sends and receives packets.
+ * Terms:
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The transport is the state machine that sends and receives packets.
  */
 
 import type { LogEffect } from '../base/log-level.ts';

@@ -3,11 +3,13 @@
  * Events come from the transport, the agent host, the planner and the daemon. `nowUs` is the boot-time clock, since the
  * core reads no clock itself. Events are recorded in the journal, so their names must stay.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. The agent host is the
- * separate process that runs resource agents; its inventory lists what it has started. The guardian is the part of the
- * agent host that stops the resources if the daemon dies or hangs. The planner is the process that stores the CIB and
- * runs the scheduler. A group is a line of haresources, or one resource or Promoted role in crm mode. An incarnation is
- * one run of a daemon, and its generation is the increasing number of that run.
+ * Terms:
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  */
 
 import type { Microseconds } from '../base/types.ts';

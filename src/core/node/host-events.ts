@@ -5,13 +5,15 @@
  *
  * One rule applies throughout: a resource that may be running counts as running until a stop has succeeded.
  *
- * The agent host is the separate process that runs resource agents; its inventory lists what it has started. The
- * guardian is the part of the agent host that stops the resources if the daemon dies or hangs. An incarnation is one
- * run of a daemon, and its generation is the increasing number of that run. A group is a line of haresources, or one
- * resource or Promoted role in crm mode. The gate is the check that every start passes; it demands evidence that the
- * peer does not run the group. The event `suspect` marks a group as possibly running, so that it gets stopped. The
- * `hello` is the agent host's greeting to a daemon. The functions named `adopt...` restore what a previous daemon
- * saved.
+ * Terms:
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - The event `suspect` marks a group as possibly running, so that it gets stopped.
+ * - The `hello` is the agent host's greeting to a daemon.
+ * - The functions named `adopt...` restore what a previous daemon saved.
  */
 
 import type { Problem } from '../base/result.ts';

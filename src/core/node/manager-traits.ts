@@ -6,10 +6,12 @@
  * The traits are declared apart from the rest of `Manager` because they call no shared rule. So any shared rule can import them without
  * an import cycle.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
- * mode, haresources or crm. A report holds the group states that a node sends in every keepalive. An offer is a
- * reported state that lets the peer start the group. The agent host is the separate process that runs resource agents;
- * its inventory lists what it has started.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A manager holds the rules of one mode, haresources or crm.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
  */
 import type { InventoryEntry } from './agents.ts';
 import type { GroupState } from './groups/group-state.ts';

@@ -4,10 +4,12 @@
  * shared code (groups/), and the ownership gate judges every start. A manager is a set of plain functions that keep
  * their data in `NodeState`, and managers.ts selects it.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
- * haresources, or one resource or Promoted role in crm mode. The gate is the check that every start passes; it demands
- * evidence that the peer does not run the group. The planner is the process that stores the CIB and runs the scheduler.
- * The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * Terms:
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import type { Problem } from '../base/result.ts';

@@ -3,10 +3,12 @@
  * its guardian's last report. membership/membership.ts updates it from the transport's events, and the ownership gate
  * reads it. The transport keeps its own record of the peer (`TransportPeer`).
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. A report holds the group
- * states that a node sends in every keepalive. An incarnation is one run of a daemon, and its generation is the
- * increasing number of that run. A node's guardian is a separate process that stops its resources if its daemon dies or
- * hangs. The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * Terms:
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  */
 import type { Microseconds } from '../base/types.ts';
 import type { GuardianHold } from '../transport/liveness/guardian-state.ts';

@@ -3,10 +3,13 @@
  * effect. The transport sends the new report at once and repeats it in every keepalive. Heartbeat's `resource` message
  * is also sent whenever the held classes change.
  *
- * A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the
- * current run of this daemon. An offer is a reported state that lets the peer start the group. A step is the handling
- * of one event. The held classes say whether this node runs its own groups, the peer's, both or none. A field
- * `...AtVersion` is `unpublished` until `takeNewVersion` gives it the version that first shows the change.
+ * Terms:
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - An offer is a reported state that lets the peer start the group.
+ * - A step is the handling of one event.
+ * - The held classes say whether this node runs its own groups, the peer's, both or none.
+ * - A field `...AtVersion` is `unpublished` until `takeNewVersion` gives it the version that first shows the change.
  */
 
 import type { Unfinished } from '../base/types.ts';

@@ -5,9 +5,12 @@
  * The state is plain data, because the journal stores it in checkpoints. A renamed field needs a line in
  * journal/recording/former-names.ts.
  *
- * A report holds the group states that a node sends in every keepalive. The agent host is the separate process that
- * runs resource agents and outlives the daemon. A stall means that the daemon did not run for longer than the deadtime.
- * The node machine takes events and returns effects. An incarnation is one run of a daemon, until it exits or stalls.
+ * Terms:
+ * - A report holds the group states that a node sends in every keepalive.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - The node machine takes events and returns effects.
+ * - An incarnation is one run of a daemon, until it exits or stalls.
  */
 
 import { begin, type StoredSnapshot } from '../base/machine.ts';

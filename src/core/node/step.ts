@@ -6,9 +6,11 @@
  * result is published to the peer and written to disk. The rules depend only on the state, never on the event, so a
  * lost message or a restart cannot leave a decision unmade.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
- * mode, haresources or crm. The agent host is the separate process that runs resource agents and outlives the daemon. A
- * node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A manager holds the rules of one mode, haresources or crm.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
 
 import { assert, unreachable } from '../base/assert.ts';

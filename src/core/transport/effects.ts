@@ -3,10 +3,12 @@
  * `toNode` effects to the node machine, and the daemon's driver executes the rest in order. Effects other than packets
  * are recorded in the journal, so their names must stay.
  *
- * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. An incarnation is one
- * run of a daemon, and its generation is the increasing number of that run. The detour is a route to the peer's other
- * addresses, used when the heartbeat links fail. The node machine decides on membership and resources. Both are pure
- * state machines that take events and return effects.
+ * Terms:
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The detour is a route to the peer's other addresses, used when the heartbeat links fail.
+ * - The node machine decides on membership and resources.
+ * - Both are pure state machines that take events and return effects.
  */
 import type { LogEffect } from '../base/log-level.ts';
 import type { LinkId, NodeName } from '../base/types.ts';

@@ -4,10 +4,13 @@
  * the boot-time clock, since the core reads no clock itself. Events are recorded in the journal, so their names must
  * stay.
  *
- * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A stall means that
- * the daemon did not run for longer than the deadtime. A node's guardian is a separate process that stops its resources
- * if its daemon dies or hangs. The node machine decides on membership and resources. A status is a keepalive message.
- * `linkViewVersion` grows whenever the peer or a link goes up or down, so that an outdated event can be ignored.
+ * Terms:
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - The node machine decides on membership and resources.
+ * - A status is a keepalive message.
+ * - `linkViewVersion` grows whenever the peer or a link goes up or down, so that an outdated event can be ignored.
  */
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
 import type { Authentication } from '../config/configuration.ts';

@@ -3,10 +3,12 @@
  * limit, MAC, header, sender, our incarnation, the sender's incarnation, and sequence number. A packet that passes all
  * of them goes to the node machine as a `message` event. One that fails is counted and is not delivered.
  *
- * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The detour is a route
- * to the peer's other addresses, used when the heartbeat links fail. The node machine decides on membership and
- * resources. A status is a keepalive, and a short status is one without the report of the resource states. A part is
- * one datagram of a message that was split.
+ * Terms:
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The detour is a route to the peer's other addresses, used when the heartbeat links fail.
+ * - The node machine decides on membership and resources.
+ * - A status is a keepalive, and a short status is one without the report of the resource states.
+ * - A part is one datagram of a message that was split.
  */
 import { type LinkId, usPerMs, usPerSecond } from '../base/types.ts';
 import { count, logLimited, refuse } from './accounts.ts';

@@ -4,9 +4,11 @@
  * `transmit` effects for every link. Large messages are split into parts. docs/internals/wire-protocol.md has the order
  * of the fields.
  *
- * A generation is the increasing number of one run of a daemon. The detour is a route to the peer's other addresses,
- * used when the heartbeat links fail. The node machine decides on membership and resources. A status is a keepalive; it
- * carries the report of the resource states, unless it is a short status.
+ * Terms:
+ * - A generation is the increasing number of one run of a daemon.
+ * - The detour is a route to the peer's other addresses, used when the heartbeat links fail.
+ * - The node machine decides on membership and resources.
+ * - A status is a keepalive; it carries the report of the resource states, unless it is a short status.
  */
 
 import { success } from '../base/result.ts';

@@ -4,10 +4,13 @@
  * its last stall, and is numbered by its generation. An unauthenticated packet may change only `accounts`: S15
  * (authenticate first).
  *
- * A stall means that the daemon did not run for longer than the deadtime. A node's guardian is a separate process that
- * stops its resources if its daemon dies or hangs. The detour is a route to the peer's other addresses, used when the
- * heartbeat links fail. A status is a keepalive. Names that begin with `pb` are Pairbeat's fields in it
- * (docs/internals/wire-protocol.md). The node machine decides on membership and resources.
+ * Terms:
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - The detour is a route to the peer's other addresses, used when the heartbeat links fail.
+ * - A status is a keepalive.
+ * - Names that begin with `pb` are Pairbeat's fields in it (docs/internals/wire-protocol.md).
+ * - The node machine decides on membership and resources.
  */
 
 import { createRandom, nextUint32, type RandomState } from '../base/random.ts';

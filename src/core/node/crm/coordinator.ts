@@ -6,9 +6,11 @@
  *
  * The coordinator is the owner of every group, so the other node starts a group only when it is offered.
  *
- * The planner is the process that stores the CIB and runs the scheduler. A report holds the group states that a node
- * sends in every keepalive. An offer is a reported state that lets the peer start the group. In crm mode, a group is
- * one resource or Promoted role.
+ * Terms:
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - In crm mode, a group is one resource or Promoted role.
  */
 
 import { compareText, type NodeName } from '../../base/types.ts';

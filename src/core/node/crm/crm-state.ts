@@ -4,9 +4,11 @@
  * guardian and probes work as in haresources mode. Only placement is decided elsewhere, by the scheduler in the planner
  * process.
  *
- * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A node's guardian is a separate process
- * that stops its resources if its daemon dies or hangs. A generation is the increasing number of one run of a daemon. A
- * question is the cluster state that the daemon sends to the planner, which answers with a plan.
+ * Terms:
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - A generation is the increasing number of one run of a daemon.
+ * - A question is the cluster state that the daemon sends to the planner, which answers with a plan.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';

@@ -4,10 +4,12 @@
  * be promoted, these roles exclude each other, and the configuration lists the others as `rivals`. A node may then
  * start a role only if it is equally sure that none of the others runs, and the peer is offered only one at a time.
  *
- * In crm mode, a group is one resource or Promoted role. The gate is the check that every start passes; it demands
- * evidence that the peer does not run the group. An offer is a reported state that lets the peer start the group. A
- * node holds a group that runs or may run there. The coordinator is the node that runs the scheduler's plan
- * (Pacemaker's DC).
+ * Terms:
+ * - In crm mode, a group is one resource or Promoted role.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - An offer is a reported state that lets the peer start the group.
+ * - A node holds a group that runs or may run there.
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
  */
 import type { GroupState } from '../groups/group-state.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';

@@ -4,12 +4,15 @@
  * nothing is in progress, and executes it (plan-runner.ts). The other node follows the orders in the coordinator's
  * report. Every start on either node still passes that node's ownership gate.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. The coordinator is the
- * node that runs the scheduler's plan (Pacemaker's DC). The planner is the process that stores the CIB and runs the
- * scheduler. A report holds the group states that a node sends in every keepalive. In crm mode, a group is one resource
- * or Promoted role. The gate is the check that every start passes; it demands evidence that the peer does not run the
- * group. A question describes the cluster to the planner. Its basis is its text form, by which two questions are
- * compared; its situation is the basis without the resource states, which a running plan changes itself.
+ * Terms:
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - In crm mode, a group is one resource or Promoted role.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A question describes the cluster to the planner. Its basis is its text form, by which two questions are compared;
+ *   its situation is the basis without the resource states, which a running plan changes itself.
  */
 
 import { setOf } from '../../base/derived.ts';

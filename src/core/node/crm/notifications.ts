@@ -4,9 +4,11 @@
  * a repeated call runs only once. The variables that describe the other instances (`OCF_RESKEY_CRM_meta_notify_*`) go
  * with each notification, and with every other action on the clone except monitors.
  *
- * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A report holds the group states that a
- * node sends in every keepalive. An incarnation is one run of a daemon, and its generation is the increasing number of
- * that run. In crm mode, a group is one resource or Promoted role.
+ * Terms:
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - In crm mode, a group is one resource or Promoted role.
  */
 
 import { compareText } from '../../base/types.ts';

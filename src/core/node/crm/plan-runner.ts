@@ -5,11 +5,14 @@
  *
  * Any other change aborts the plan (manager.ts): the tasks in progress finish, and then the planner is asked again.
  *
- * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). The planner is the process that stores
- * the CIB and runs the scheduler. In crm mode, a group is one resource or Promoted role. A report holds the group
- * states that a node sends in every keepalive. An offer is a reported state that lets the peer start the group. The
- * gate is the check that every start passes; it demands evidence that the peer does not run the group. A shared group
- * is a clone instance, which may run on both nodes.
+ * Terms:
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - In crm mode, a group is one resource or Promoted role.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A shared group is a clone instance, which may run on both nodes.
  */
 
 import type { CrmTask } from '../crm-plan.ts';

@@ -3,9 +3,11 @@
  * membership, resource states, failures and attributes. The coordinator sends it when it needs a plan, and compares its
  * text forms to see whether a plan is still current. Status tools get the same data.
  *
- * The planner is the process that stores the CIB and runs the scheduler. The coordinator is the node that runs the
- * scheduler's plan (Pacemaker's DC). In crm mode, a group is one resource or Promoted role. A node's guardian is a
- * separate process that stops its resources if its daemon dies or hangs.
+ * Terms:
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - In crm mode, a group is one resource or Promoted role.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
 
 import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';

@@ -4,9 +4,11 @@
  * `state.crm` exists for the whole life of a node in this mode. `state.options.crm` is the configuration derived from the CIB, and is
  * absent until the node has received one.
  *
- * In crm mode, a group is one resource or Promoted role. The agent host is the separate process that runs resource
- * agents and outlives the daemon. The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A trait
- * is a named difference between the two modes.
+ * Terms:
+ * - In crm mode, a group is one resource or Promoted role.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - A trait is a named difference between the two modes.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';

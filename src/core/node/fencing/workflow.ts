@@ -7,10 +7,11 @@
  * resources. A request goes through the phases idle, waiting, attempting, recording (the proof is written to disk) and
  * confirmed.
  *
- * The daemon settles after each event: it applies its rules in rounds until nothing changes. A node's guardian is a
- * separate process that stops its resources if its daemon dies or hangs. An incarnation is one run of a daemon, and its
- * generation is the increasing number of that run. The agent host is the separate process that runs resource agents and
- * outlives the daemon.
+ * Terms:
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 
 import { assert } from '../../base/assert.ts';

@@ -4,10 +4,12 @@
  * start operation is built by the ownership gate (`authorizeStart`), which demands evidence that the peer does not run
  * the group.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. The agent host is the separate
- * process that runs resource agents; its inventory lists what it has started. A manager holds the rules of one mode,
- * haresources or crm. An offer is a reported state that lets the peer start the group. The event `suspect` marks a
- * group as possibly running, so that it gets stopped.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - A manager holds the rules of one mode, haresources or crm.
+ * - An offer is a reported state that lets the peer start the group.
+ * - The event `suspect` marks a group as possibly running, so that it gets stopped.
  */
 
 import { assert } from '../../base/assert.ts';

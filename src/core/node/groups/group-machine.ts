@@ -7,9 +7,11 @@
  * The event `change` stops and starts part of a running group, after a reload or a failed monitor: first all stops from
  * the right, then all starts from the left. Throughout, the group reports itself as `starting`, so it stays held.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. The agent host is the separate
- * process that runs resource agents and outlives the daemon. A node holds a group that runs or may run there. The
- * actions are only names here; group-driver.ts performs them.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - A node holds a group that runs or may run there.
+ * - The actions are only names here; group-driver.ts performs them.
  */
 import { assign, setup } from 'xstate';
 import type { OwnershipState } from '../ownership/ownership-state.ts';

@@ -3,9 +3,11 @@
  * the unit that is started, stopped and owned: a line of haresources, or in crm mode a single primitive, clone instance
  * or Promoted role. The other files of this folder hold the rules that change this state.
  *
- * The agent host is the separate process that runs resource agents; its inventory lists what it has started. A report
- * holds the group states that a node sends in every keepalive. An offer is a reported state that lets the peer start
- * the group. `OwnershipRecord` adds the fields that decide which node may run the group.
+ * Terms:
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - `OwnershipRecord` adds the fields that decide which node may run the group.
  */
 
 import type { StoredSnapshot } from '../../base/machine.ts';

@@ -3,10 +3,12 @@
  * running. The configuration may have changed in between. The rules for reloads (reconfigure.ts) then bring each group
  * to its configured form.
  *
- * The agent host is the separate process that runs resource agents; its inventory lists what it has started. A group is
- * a line of haresources, or one resource or Promoted role in crm mode. A group's `wanted` is its latest configuration,
- * and is `undefined` once it has been removed. `written` is a resource as the configuration spells it. A resource of
- * the kind `call` is a crm resource.
+ * Terms:
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - `written` is a resource as the configuration spells it.
+ * - A resource of the kind `call` is a crm resource.
  */
 
 import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';

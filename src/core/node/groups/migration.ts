@@ -12,12 +12,14 @@
  * Until that is settled the target treats the resource as its own: it keeps its parameters, and does not leave the
  * cluster.
  *
- * A report holds the group states that a node sends in every keepalive. A report holds the group states that a node
- * sends in every keepalive; the peer's is `fresh` if it was written for the current run of this daemon. The gate is the
- * check that every start passes; it demands evidence that the peer does not run the group. The agent host is the
- * separate process that runs resource agents; its inventory lists what it has started. The guardian is the part of the
- * agent host that stops the resources if the daemon dies or hangs. The event `suspect` marks a group as possibly
- * running, so that it gets stopped.
+ * Terms:
+ * - A report holds the group states that a node sends in every keepalive.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
+ * - The event `suspect` marks a group as possibly running, so that it gets stopped.
  */
 import { derived } from '../../base/derived.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';

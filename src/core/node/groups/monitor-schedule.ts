@@ -2,10 +2,11 @@
  * Schedules the recurring status checks (monitor operations) of running resources: each one when it is due, and only a
  * few at a time. monitor.ts calls this in every round of the rules, and acts on the results.
  *
- * The daemon settles after each event: it applies its rules in rounds until nothing changes. The node machine is the
- * daemon's pure state machine, which takes events and returns effects. The agent host is the separate process that runs
- * resource agents and outlives the daemon. A `Watch` holds the schedule and the last result of one resource. It is
- * `proven` once its "stopped" can be trusted.
+ * Terms:
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - A `Watch` holds the schedule and the last result of one resource. It is `proven` once its "stopped" can be trusted.
  */
 
 import { arm, disarm } from '../../base/timers.ts';

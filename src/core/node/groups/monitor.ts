@@ -8,17 +8,18 @@
  * - Only a clear result counts. A lost or meaningless result is not a failure, and in haresources mode neither is a
  *   timeout.
  * - A "stopped" or failed first result after a start is only rechecked, as a service may need time. A script whose
- * status has never
- *   reported "running" is unreliable: that is shown and logged once, and its "stopped" is ignored.
+ *   status has never reported "running" is unreliable: that is shown and logged once, and its "stopped" is ignored.
  * - An address that was removed from its device is restored, and nothing else is touched.
  * - Before a restart, the resources to the left are checked again, and the restart begins with the leftmost one that is
  *   down. The same check precedes a start that a reload adds.
  * - A restart in place keeps the group held, so the peer cannot start it (`evidenceForPart` in ownership/gate.ts).
  * - A group under `pairbeat unmanage` is neither checked nor restarted.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
- * mode, haresources or crm. The daemon settles after each event: it applies its rules in rounds until nothing changes.
- * A `Watch` holds the schedule and the last result of one resource. It is `proven` once its "stopped" can be trusted.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A manager holds the rules of one mode, haresources or crm.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A `Watch` holds the schedule and the last result of one resource. It is `proven` once its "stopped" can be trusted.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';

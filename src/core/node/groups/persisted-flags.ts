@@ -3,7 +3,7 @@
  * at boot, and saves changes at the end of each step.
  *
  * - `takenUnfenced` (taken-on-silence.json): the group was taken over without fencing. A daemon that restarts during a
- * split brain must still know that it is the one to yield.
+ *   split brain must still know that it is the one to yield.
  * - `stopFailedAtPeer` (stuck-at-peer.json), for S9 (a failed stop blocks every start).
  *
  * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of

@@ -17,14 +17,18 @@
  * Keeping a group is a start like any other: the ownership gate decides, and an agent's start leaves a running resource
  * as it is.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. The agent host is the separate
- * process that runs resource agents; its inventory lists what it has started. The guardian is the part of the agent
- * host that stops the resources if the daemon dies or hangs. A report holds the group states that a node sends in every
- * keepalive; the peer's is `fresh` if it was written for the current run of this daemon. The gate is the check that
- * every start passes; it demands evidence that the peer does not run the group. A group's `wanted` is its latest
- * configuration, and is `undefined` once it has been removed. The event `suspect` marks a group as possibly running, so
- * that it gets stopped. To release a group means to stop it. In the report, a probe result is `probing`, `nothing`,
- * `address` (the group's address runs there) or `service` (only other resources do).
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - The event `suspect` marks a group as possibly running, so that it gets stopped.
+ * - To release a group means to stop it.
+ * - In the report, a probe result is `probing`, `nothing`, `address` (the group's address runs there) or `service`
+ *   (only other resources do).
  */
 
 import { arm } from '../../base/timers.ts';

@@ -14,10 +14,13 @@
  * So nothing runs twice while only one node has reloaded, and everything that both configurations agree on runs once
  * both have. The managers decide where whole groups start.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
- * mode, haresources or crm. A report holds the group states that a node sends in every keepalive. An offer is a
- * reported state that lets the peer start the group. A node holds a group that runs or may run there. The daemon
- * settles after each event: it applies its rules in rounds until nothing changes.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A manager holds the rules of one mode, haresources or crm.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - A node holds a group that runs or may run there.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';

@@ -3,10 +3,11 @@
  * every round of the rules. A group that only changes its name is not stopped (renaming/). In crm mode, removed
  * resources stop in the order of the last configuration that named them, across both nodes.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A group's `wanted` is its latest
- * configuration, and is `undefined` once it has been removed. The daemon settles after each event: it applies its rules
- * in rounds until nothing changes. The agent host is the separate process that runs resource agents and outlives the
- * daemon.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 
 import type { StopOrderTable } from '../../config/resources/stop-order.ts';

@@ -7,10 +7,13 @@
  * These questions are asked in every step, possibly for hundreds of groups, so a `ListContext` caches what applies to
  * all of them.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
- * a node sends in every keepalive. A node holds a group that runs or may run there. A group's `wanted` is its latest
- * configuration, and is `undefined` once it has been removed. A node's guardian is a separate process that stops its
- * resources if its daemon dies or hangs. A group's list is settled once all its configured resources are active.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - A node holds a group that runs or may run there.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - A group's list is settled once all its configured resources are active.
  */
 
 import { derived } from '../../base/derived.ts';

@@ -3,11 +3,14 @@
  * group that may run without permission is stopped, probes and migrations advance, and the flag of an unfenced takeover
  * is cleared once the peer agrees. The file also handles the peer's disappearance and return.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. The node machine is the daemon's pure
- * state machine, which takes events and returns effects. The daemon settles after each event: it applies its rules in
- * rounds until nothing changes. A manager holds the rules of one mode, haresources or crm. A report holds the group
- * states that a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this
- * daemon. A node holds a group that runs or may run there.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A manager holds the rules of one mode, haresources or crm.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - A node holds a group that runs or may run there.
  */
 
 import type { Manager } from '../manager.ts';

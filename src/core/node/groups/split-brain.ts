@@ -11,11 +11,14 @@
  * If we receive the peer but it does not receive us (a one-way link), we yield after a grace period whoever was first,
  * because only we can end the split brain.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
- * a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this daemon. A node
- * holds a group that runs or may run there. The event `suspect` marks a group as possibly running, so that it gets
- * stopped. A dispute is a split brain over one group, and a statement is what a report says about one group.
- * `freezeReach` fixes this node's count of ping nodes during a dispute, so that both nodes compare the same numbers.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - A node holds a group that runs or may run there.
+ * - The event `suspect` marks a group as possibly running, so that it gets stopped.
+ * - A dispute is a split brain over one group, and a statement is what a report says about one group.
+ * - `freezeReach` fixes this node's count of ping nodes during a dispute, so that both nodes compare the same numbers.
  */
 
 import { compareText, usPerMs } from '../../base/types.ts';

@@ -4,9 +4,11 @@
  * resources that they depend on, and a role before its instance. It comes from the table `lettingGo` of the
  * configuration. In haresources mode groups are independent, and nothing here applies.
  *
- * In crm mode, a group is one resource or Promoted role. A node's guardian is a separate process that stops its
- * resources if its daemon dies or hangs. A stall means that the daemon did not run for longer than the deadtime. The
- * event `suspect` marks a group as possibly running, so that it gets stopped.
+ * Terms:
+ * - In crm mode, a group is one resource or Promoted role.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - The event `suspect` marks a group as possibly running, so that it gets stopped.
  */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';

@@ -3,10 +3,12 @@
  * and the peer has reported for as long that it could serve the group, this node hands it over. The peer never takes it
  * on its own, so a mistake on one side moves nothing. failback.ts decides when it returns.
  *
- * The carrier is the link signal of a network device. The daemon settles after each event: it applies its rules in
- * rounds until nothing changes. A report holds the group states that a node sends in every keepalive; the peer's is
- * `fresh` if it was written for the current run of this daemon. In a report, `served` says whether clients could reach
- * a group's address on the sender.
+ * Terms:
+ * - The carrier is the link signal of a network device.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - In a report, `served` says whether clients could reach a group's address on the sender.
  */
 
 import { arm, disarm } from '../../base/timers.ts';

@@ -6,11 +6,13 @@
  * A Pairbeat peer starts a group when the report shows it as offered, so a lost `done` does no harm. For a Heartbeat 3
  * peer, `done` is the permission (heartbeat3/handover.ts).
  *
- * A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the
- * current run of this daemon. An offer is a reported state that lets the peer start the group. The daemon settles after
- * each event: it applies its rules in rounds until nothing changes. The giver sends `me`, and the taker replies
- * `other`, or `no` to refuse. The giver stops the groups (phase `releasing`) and sends `done` (phase `handing`). The
- * taker starts them (phase `taking`) and sends `done` too.
+ * Terms:
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - An offer is a reported state that lets the peer start the group.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - The giver sends `me`, and the taker replies `other`, or `no` to refuse. The giver stops the groups (phase
+ *   `releasing`) and sends `done` (phase `handing`). The taker starts them (phase `taking`) and sends `done` too.
  */
 
 import { advance } from '../../base/machine.ts';

@@ -3,10 +3,12 @@
  * haresources is a group with a preferred owner. A node starts a stopped group whenever the ownership gate has evidence
  * for it, and running groups move only by a handover (handover.ts). There is no scheduler.
  *
- * The gate is the check that every start passes; it demands evidence that the peer does not run the group. A report
- * holds the group states that a node sends in every keepalive. An offer is a reported state that lets the peer start
- * the group. `settle` and `settleGroup` run in rounds after each event, until nothing changes. The empty members matter
- * only in crm mode.
+ * Terms:
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - `settle` and `settleGroup` run in rounds after each event, until nothing changes. The empty members matter only in
+ *   crm mode.
  */
 
 import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';

@@ -3,13 +3,15 @@
  * stores the peer's ownership reports, and decides when this node becomes a member. step.ts and peer-messages.ts call
  * it. Silence is never proof that the peer is off: the ownership gate decides what may be started.
  *
- * A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the
- * current run of this daemon. An incarnation is one run of a daemon, and its generation is the increasing number of
- * that run. A stall means that the daemon did not run for longer than the deadtime. The gate is the check that every
- * start passes; it demands evidence that the peer does not run the group. A node's guardian is a separate process that
- * stops its resources if its daemon dies or hangs. The detour is a route to the peer's other addresses, used when the
- * heartbeat links fail. `linkViewVersion` counts the transport's changes in the peer's liveness, so that an outdated
- * event can be ignored.
+ * Terms:
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - The detour is a route to the peer's other addresses, used when the heartbeat links fail.
+ * - `linkViewVersion` counts the transport's changes in the peer's liveness, so that an outdated event can be ignored.
  */
 
 import { arm } from '../../base/timers.ts';

@@ -4,9 +4,11 @@
  * part on both sides: alarms, blocking takeovers, and adopting the newer generation that the peer proposes.
  * transport/liveness/stale-incarnation.ts detects the situation.
  *
- * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The node machine is
- * the daemon's pure state machine, which takes events and returns effects. A stall means that the daemon did not run
- * for longer than the deadtime. The proposal is called an invitation.
+ * Terms:
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - The proposal is called an invitation.
  */
 
 import type { Problem } from '../../base/result.ts';

@@ -3,12 +3,14 @@
  * what the peer has reported about a group. The facts are derived again for every decision and never stored, so they
  * cannot be stale.
  *
- * The gate is the check that every start passes; it demands evidence that the peer does not run the group. A report
- * holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for the current
- * run of this daemon. An incarnation is one run of a daemon, and its generation is the increasing number of that run. A
- * node's guardian is a separate process that stops its resources if its daemon dies or hangs. A stall means that the
- * daemon did not run for longer than the deadtime. A statement is what a report says about one group. gate.ts explains
- * the fields.
+ * Terms:
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - A stall means that the daemon did not run for longer than the deadtime.
+ * - A statement is what a report says about one group. gate.ts explains the fields.
  */
 
 import { byKey, derived } from '../../base/derived.ts';

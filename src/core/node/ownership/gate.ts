@@ -13,11 +13,14 @@
  * A group that may run on both nodes, such as a clone instance, needs none of this while both nodes have the same
  * configuration. If a new configuration ends the sharing, rule 3 covers that like a withdrawn offer.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
- * a node sends in every keepalive. An offer is a reported state that lets the peer start the group. A node holds a
- * group that runs or may run there. A node's guardian is a separate process that stops its resources if its daemon dies
- * or hangs. An incarnation is one run of a daemon, and its generation is the increasing number of that run. A stall
- * means that the daemon did not run for longer than the deadtime.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - A node holds a group that runs or may run there.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A stall means that the daemon did not run for longer than the deadtime.
  */
 
 import { assert } from '../../base/assert.ts';

@@ -6,10 +6,12 @@
  * Each change of our report has a version, and the peer acknowledges versions. A field named `...AtVersion` holds the
  * version that first published a change, so the peer knows of the change once its acknowledgement reaches that number.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
- * a node sends in every keepalive. An offer is a reported state that lets the peer start the group. The gate is the
- * check that every start passes; it demands evidence that the peer does not run the group. A node's guardian is a
- * separate process that stops its resources if its daemon dies or hangs.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - An offer is a reported state that lets the peer start the group.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { StartEvidence } from '../evidence.ts';

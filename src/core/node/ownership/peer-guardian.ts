@@ -10,10 +10,11 @@
  * A report is `certain` if it comes from the peer incarnation that we know, and is addressed to ours. Any other may be
  * a replay, and can only make this node wait.
  *
- * The gate is the check that every start passes; it demands evidence that the peer does not run the group. An
- * incarnation is one run of a daemon, and its generation is the increasing number of that run. The daemon settles after
- * each event: it applies its rules in rounds until nothing changes. The key `anyGroup` stands for all groups, and is
- * sent by a guardian that has lost its record of what runs.
+ * Terms:
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - The key `anyGroup` stands for all groups, and is sent by a guardian that has lost its record of what runs.
  */
 
 import { arm } from '../../base/timers.ts';

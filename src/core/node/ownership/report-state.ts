@@ -3,10 +3,12 @@
  * keepalive carries it to the peer. report.ts has the wire format. In crm mode the report also carries the
  * coordinator's orders (`CrmReport`).
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. The coordinator is the node that runs
- * the scheduler's plan (Pacemaker's DC). The planner is the process that stores the CIB and runs the scheduler. An
- * incarnation is one run of a daemon, and its generation is the increasing number of that run. An offer is a reported
- * state that lets the peer start the group.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - The planner is the process that stores the CIB and runs the scheduler.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - An offer is a reported state that lets the peer start the group.
  */
 import type { NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmNotification, CrmNotify } from '../crm-plan.ts';

@@ -11,9 +11,11 @@
  *   pbcfg   the digest of the resource lists          pbres   the lists themselves
  *   pbping  the number of live ping nodes             pbfen   the generation that the sender has fenced
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. An offer is a reported state that
- * lets the peer start the group. A generation is the increasing number of one run of a daemon. The report holds a
- * node's membership stage and the state of each of its groups.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - An offer is a reported state that lets the peer start the group.
+ * - A generation is the increasing number of one run of a daemon.
+ * - The report holds a node's membership stage and the state of each of its groups.
  */
 
 import type { Unfinished } from '../../base/types.ts';

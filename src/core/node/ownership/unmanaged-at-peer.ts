@@ -4,10 +4,11 @@
  * evidence that they have stopped (S2, evidence). The record is kept on disk, and does not depend on the configuration
  * of this node. Only a newer report of the peer, fencing, or the administrator's confirmation ends it.
  *
- * The gate is the check that every start passes; it demands evidence that the peer does not run the group. A node's
- * guardian is a separate process that stops its resources if its daemon dies or hangs. A report holds the group states
- * that a node sends in every keepalive. In the record, `groups` are those resources, and `others` all the rest that the
- * peer listed.
+ * Terms:
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - In the record, `groups` are those resources, and `others` all the rest that the peer listed.
  */
 
 import { derived } from '../../base/derived.ts';

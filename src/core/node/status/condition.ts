@@ -3,10 +3,13 @@
  * and the exit code of `pairbeat status`, and for monitoring. It reports failures that have happened; protection.ts
  * reports whether the next one would be survived.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A report holds the group states that
- * a node sends in every keepalive; the peer's is `fresh` if it was written for the current run of this daemon. The
- * coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A statement is what the peer's report says
- * about one group; `served` there means that clients could reach its address.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
+ *   the current run of this daemon.
+ * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ * - A statement is what the peer's report says about one group; `served` there means that clients could reach its
+ *   address.
  */
 
 import type { Problem } from '../../base/result.ts';

@@ -12,9 +12,11 @@
  * a node that was in contact with that daemon can trust it. For a node that has restarted since, it may be a replay,
  * which can only make it wait: S16 (no replay).
  *
- * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A group is a line of
- * haresources, or one resource or Promoted role in crm mode. The agent host is the separate process that runs resource
- * agents and outlives the daemon. `pbto` is the generation of the receiver that a report is meant for.
+ * Terms:
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - `pbto` is the generation of the receiver that a report is meant for.
  */
 
 import type { Microseconds } from '../../base/types.ts';

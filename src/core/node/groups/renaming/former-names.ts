@@ -7,11 +7,13 @@
  * peer still holds it under the former name. A peer that died before it read the new configuration has never reported
  * what that name consists of, so only this table shows the connection.
  *
- * A group is a line of haresources, or one resource or Promoted role in crm mode. A node's guardian is a separate
- * process that stops its resources if its daemon dies or hangs. A report holds the group states that a node sends in
- * every keepalive. A group's `wanted` is its latest configuration, and is `undefined` once it has been removed. A
- * statement is what a report says about one group, and a hold is a group that the guardian has not stopped yet. A
- * resource ID is a hash of a resource's definition without its name.
+ * Terms:
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - A statement is what a report says about one group, and a hold is a group that the guardian has not stopped yet.
+ * - A resource ID is a hash of a resource's definition without its name.
  */
 
 import type { GroupConfiguration } from '../../../config/configuration.ts';

@@ -3,10 +3,11 @@
  * new group, and neither node starts that before both know it. The old group keeps running under its name until the
  * peer has reloaded too. So a typing error in the file of one node stops nothing.
  *
- * A report holds the group states that a node sends in every keepalive. The gate is the check that every start passes;
- * it demands evidence that the peer does not run the group. A group's `wanted` is its latest configuration, and is
- * `undefined` once it has been removed. A successor is a newly configured group that shares a resource with the old
- * one.
+ * Terms:
+ * - A report holds the group states that a node sends in every keepalive.
+ * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - A successor is a newly configured group that shares a resource with the old one.
  */
 
 import type { GroupConfiguration } from '../../../config/configuration.ts';

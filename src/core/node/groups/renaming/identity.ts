@@ -5,10 +5,11 @@
  * A resource whose name alone changes keeps running. For a while the peer, the peer's guardian, the agent host or the resource's own agent
  * may still use the former name. The functions here translate wherever a name crosses one of those boundaries.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
- * haresources, or one resource or Promoted role in crm mode. The agent host is the separate process that runs resource
- * agents; its inventory lists what it has started. The guardian is the part of the agent host that stops the resources
- * if the daemon dies or hangs.
+ * Terms:
+ * - The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * - A group is a line of haresources, or one resource or Promoted role in crm mode.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
  */
 
 // Outgoing names: an agent receives the same resource name from a start until the next stop.

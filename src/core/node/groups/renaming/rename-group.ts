@@ -6,9 +6,11 @@
  * The agent keeps receiving the former name until the resource stops (agent-names.ts). At boot, this file also renames
  * entries in the agent host's inventory.
  *
- * In crm mode, a group is one resource or Promoted role. A report holds the group states that a node sends in every
- * keepalive. The agent host is the separate process that runs resource agents; its inventory lists what it has started.
- * A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * Terms:
+ * - In crm mode, a group is one resource or Promoted role.
+ * - A report holds the group states that a node sends in every keepalive.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
  */
 
 import { mapNonEmpty } from '../../../base/non-empty.ts';

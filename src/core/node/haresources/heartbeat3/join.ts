@@ -3,10 +3,11 @@
  * the reply proves that the peer receives our current incarnation. Then a joining node sends `starting`, and the other
  * replies with the classes of groups that it holds. step.ts runs these rules in every settle round.
  *
- * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The daemon settles
- * after each event: it applies its rules in rounds until nothing changes. A class is all groups of one preferred owner,
- * and a claim is the message that names the held classes. `knowsUsSince` is the sequence number of the peer's reply to
- * `reqnodes`.
+ * Terms:
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A class is all groups of one preferred owner, and a claim is the message that names the held classes.
+ * - `knowsUsSince` is the sequence number of the peer's reply to `reqnodes`.
  */
 
 import { arm } from '../../../base/timers.ts';

@@ -3,10 +3,12 @@
  * expects. peer-messages.ts calls it for each message. Heartbeat claims whole classes, which are all groups of one
  * owner. If two messages disagree, the higher sequence number wins, whichever arrived first.
  *
- * A claim is the `resource` message in which a node names the classes that it holds. An incarnation is one run of a
- * daemon, and its generation is the increasing number of that run. `ours` are the groups that haresources assigns to
- * this node, and `theirs` the peer's. `done` ends each side's part of a handover; `handed` are the classes given to the
- * peer, and `offered` those given to this node.
+ * Terms:
+ * - A claim is the `resource` message in which a node names the classes that it holds.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - `ours` are the groups that haresources assigns to this node, and `theirs` the peer's.
+ * - `done` ends each side's part of a handover; `handed` are the classes given to the peer, and `offered` those given
+ *   to this node.
  */
 
 import { messageOf, textOf } from '../../../transport/codec/message.ts';

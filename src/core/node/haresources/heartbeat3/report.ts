@@ -3,12 +3,14 @@
  * handover and the failback read the same structure for either kind of peer. Heartbeat claims classes (all groups of
  * one owner), so all groups of a class get the same state.
  *
- * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
- * claim is the `resource` message in which a node names the classes that it holds. An incarnation is one run of a
- * daemon, and its generation is the increasing number of that run. The daemon settles after each event: it applies its
- * rules in rounds until nothing changes. A report holds the group states that a Pairbeat node sends in every keepalive,
- * and the gate checks them before every start. `knowsUsSince` is the sequence number of the peer's first reply to this
- * incarnation.
+ * Terms:
+ * - Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's.
+ * - A claim is the `resource` message in which a node names the classes that it holds.
+ * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A report holds the group states that a Pairbeat node sends in every keepalive, and the gate checks them before
+ *   every start.
+ * - `knowsUsSince` is the sequence number of the peer's first reply to this incarnation.
  */
 
 import { usPerMs } from '../../../base/types.ts';
