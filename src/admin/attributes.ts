@@ -24,6 +24,10 @@ export interface AttributeChange {
   readonly pairId?: string | undefined;
 }
 
+/**
+ * The table of known options against which a value in each section is checked. That of clones includes all resources'
+ * meta attributes.
+ */
 const valueScopes: Readonly<Record<Scope, ValueScope | undefined>> = {
   crm_config: 'cluster',
   rsc_defaults: 'clone',

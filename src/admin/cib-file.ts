@@ -45,4 +45,5 @@ export function cibFile(path: string): CibSource {
   };
 }
 
+/** The `base` identifies the version that was read. For a file it is a hash of the text. */
 const baseOf = (text: string): string => createHash('sha256').update(text).digest('hex');

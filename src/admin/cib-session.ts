@@ -35,6 +35,7 @@ export interface CibSnapshot extends CibReading {
 export interface OpenTree {
   readonly cib: Cib;
   readonly root: MutableElement;
+  /** Identifies the version that was read, so that the commit can detect a change by someone else. */
   readonly base: string;
   readonly source: CibSource;
 }

@@ -22,6 +22,7 @@ export async function readCluster(source: CibSource): Promise<Result<ClusterView
   const tree = await readTree(source);
   if (!tree.ok) return tree;
   const facts = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  // The scheduler needs `md5` to compare the digests of resource parameters.
   return success({ tree: tree.value, facts, view: statusView(facts) });
 }
 

@@ -43,6 +43,7 @@ export function replaceFile(path: string, text: string, mode: number): Result<vo
   }
 }
 
+/** Returns the owner of an existing file. It does not follow a symbolic link, or block on a FIFO. */
 function ownerOf(path: string): Pick<Stats, 'uid' | 'gid'> | undefined {
   try {
     const file = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);

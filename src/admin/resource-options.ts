@@ -59,6 +59,7 @@ export interface StoredPair {
  * A meta attribute is found under any of its names, such as `master-max` for `promoted-max`.
  */
 export function findOption(cib: Cib, address: OptionAddress): readonly StoredPair[] {
+  // The table of clone options includes the meta attributes of all resources.
   const definition = address.kind === 'meta' ? optionNamed('clone', address.name) : undefined;
   const names = definition === undefined ? [address.name] : namesOf(definition);
   const all = setsOf(cib, address).flatMap((set) =>

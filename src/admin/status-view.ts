@@ -33,6 +33,7 @@ export interface NodeView {
   readonly shutdown: boolean;
   readonly expectedUp: boolean;
   readonly isDc: boolean;
+  /** The number of resources that are active on the node. */
   readonly running: number;
   /** The permanent and transient attributes, without internal ones such as fail counts. */
   readonly attributes: readonly (readonly [string, string])[];
@@ -75,6 +76,7 @@ export interface GroupView extends Common {
 
 export interface CloneView extends Common {
   readonly kind: 'clone';
+  /** The ID of the cloned primitive or group. */
   readonly child: string;
   readonly promotable: boolean;
   readonly unique: boolean;
@@ -131,6 +133,7 @@ function nodeView(cluster: ClusterState, node: Node): NodeView {
     pending: node.pending,
     unclean: isLost(node),
     health: nodeHealth(cluster, node),
+    // Pacemaker has recorded `#feature-set` since 3.15.1, and shows this text for a node without it.
     featureSet: node.online ? (node.attributes.get('#feature-set') ?? '<3.15.1') : undefined,
     shutdown: node.leaving,
     expectedUp: state?.attributes['expected'] === 'member',
@@ -156,6 +159,7 @@ function common(resource: Resource): Common {
   const { id, options } = resource;
   const { targetRole, unmanaged, meta } = options;
   const isClone = resource.kind === 'clone' ? resource.promotable : enclosingClone(resource)?.promotable === true;
+  // Roles are numbers in ascending order, and 0 is Stopped. A promotable clone that may not be promoted also counts.
   const disabled =
     targetRole === 0 ||
     (targetRole === started && isClone && /^(slave|unpromoted)$/i.test(meta.get('target-role') ?? ''));
@@ -164,6 +168,7 @@ function common(resource: Resource): Common {
 
 function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
   const { class: standard, provider, type, active, blocked } = resource;
+  // Roles are numbers in ascending order: 0 (stopped), `started` and `promoted`.
   const highestRole = Math.max(0, ...active.map((activity) => activity.role));
   return {
     ...common(resource),

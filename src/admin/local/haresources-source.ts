@@ -43,10 +43,12 @@ export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource>
   if (haCf === undefined || haresources === undefined)
     return failure('import-file-missing', { path: join(haDir, missing) });
 
+  // The files may be another machine's, so no local node is named. No digest is needed either.
   const facts: HostFacts = { nodeName: '', directory: haDir, sha256: () => '', fenceFile: readFenceFile };
   const parsedHaCf = parseHaCf(haCf, facts, reporter);
   const nodes = parsedHaCf.nodes.map(({ name }) => nodeName(name));
   if (nodes.length !== 2) return failure('import-nodes', { count: nodes.length });
+  // A separate reporter, because errors in haresources fail the import and those in ha.cf do not.
   const ofLines = createReporter();
   const groups = parseHaresources(haresources, nodes, facts, ofLines).map(({ group }) => group);
   if (hasErrors(ofLines.findings)) return failure('import-haresources-invalid', { findings: errorsIn(ofLines) });
@@ -77,6 +79,7 @@ const errorsIn = ({ findings }: Reporter): string =>
     .map((finding) => findingSentence(finding))
     .join(' ');
 
+/** Returns the queries with which the import finds out which scripts and agents are installed here. */
 function placesOf(haDir: string): InstalledScripts {
   return {
     ...installedSoftware('/usr/lib/ocf'),

@@ -58,6 +58,7 @@ export async function collectReport({
 }: ReportOptions): Promise<Result<ReportArchive>> {
   const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-report-'));
   try {
+    // `awaitedDevices: 'any'` keeps a missing network device from failing the load.
     const { configuration, node } = await loadConfiguration(directories, { awaitedDevices: 'any' });
     const folder = `pairbeat-${node}`;
     const inside = join(scratch, folder);
@@ -74,6 +75,7 @@ export async function collectReport({
     put('check.txt', check);
     for (const name of ['ha.cf', 'haresources', 'pairbeat.conf', 'nodeinfo'])
       put(name, readTail(join(directories.haDir, name)));
+    // guardian.log is written by the process that stops the resources if the daemon dies or hangs.
     const { logfile, debugfile } = configuration?.logging ?? {};
     for (const path of new Set([logfile, debugfile, join(directories.runDir, 'guardian.log')]))
       if (path !== undefined) put(`${path.slice(path.lastIndexOf('/') + 1)}.txt`, readTail(path));
@@ -112,6 +114,7 @@ export async function collectReport({
 /** Returns the secrets with the longest first, so that masking a short one leaves no part of a longer one. */
 function secretsOf(configuration: Configuration | undefined): string[] {
   if (configuration === undefined) return [];
+  // A device may combine several (`parts`). Of positional parameters, all words but the first count as secret.
   const all = (configuration.fencing?.devices ?? []).flatMap((device) => device.parts ?? [device]);
   const devices = all.flatMap(({ parameters }) =>
     parameters.form === 'named'
@@ -139,6 +142,8 @@ const isClean = (path: string, secrets: readonly string[]): boolean => {
  * this is the only protection.
  */
 function maskLikelySecrets(text: string): string {
+  // In order: the URL of `alert_webhook`, the value of `env` (also as `pairbeat check` quotes it, after `12 |`), the
+  // parameters of `stonith` lines, and the value of any name such as `password`.
   return text
     .replace(/^(\s*alert_webhook\s+\w+:\/\/)\S*/gim, `$1${mask}`)
     .replace(/^((?:\s*\d+ \|)?\s*env\s+\w+[=\s]\s*)\S.*$/gim, `$1${mask}`)

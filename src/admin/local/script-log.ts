@@ -19,6 +19,7 @@ export interface ScriptLine {
 const fallbackLogging: LoggingConfiguration = { facility: 'daemon', debug: 0, syslogFormat: true, badPackets: true };
 
 export async function writeScriptLog(haDir: string, { tag, debug, message }: ScriptLine): Promise<Result<void>> {
+  // `awaitedDevices: 'any'` keeps a missing network device from failing the load.
   const { configuration } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
   const { logfile, debugfile, ...logging } = configuration?.logging ?? fallbackLogging;
   // A debug message goes only to the debug file. If there is none, it goes to the log file, so that it is not lost.
@@ -44,6 +45,7 @@ export async function writeScriptLog(haDir: string, { tag, debug, message }: Scr
   return success(undefined);
 }
 
+/** Returns the errno code, or undefined if the file is writable. For a missing file, its directory is tested. */
 function whyNotWritable(path: string): string | undefined {
   for (const candidate of [path, dirname(path)]) {
     try {

@@ -2,6 +2,9 @@
  * Runs `pairbeat link-test` without a daemon. It drives the transport state machine alone, with the configured keys and
  * links but on another UDP port, so that no running daemon is disturbed. The command must run on both nodes at the same
  * time, and they find each other as two daemons would. No resource is started, and no file is written.
+ *
+ * The transport is the daemon's pure state machine for packets and liveness: it takes events and returns effects. The
+ * node state machine, which manages the resources, is not run.
  */
 import { randomBytes } from 'node:crypto';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -28,7 +31,9 @@ export interface LinkTestAloneOptions {
 }
 
 const testDeadtimeMs = 30_000;
+/** After this long without a probe, the peer's test counts as finished. */
 const quietMs = 1500;
+/** The limit for answering the peer's probes. It is a little more than the longest test. */
 const longestAnswerMs = 130_000;
 
 export async function testLinksAlone(
@@ -43,6 +48,7 @@ export async function testLinksAlone(
     { ...configuration, links, timing: withLongDeadtime(configuration.timing) },
     {
       uuid: randomBytes(16).toString('hex'),
+      // A generation must increase with each run. Nothing is stored here, so the clock supplies it.
       generation: clock.wallSeconds(),
       persistedPeers: [],
       seed: randomBytes(4).readUInt32LE(),
@@ -149,6 +155,7 @@ class TransportLoop {
     // The reply is deferred, because the transport is still inside the step that asked for it.
     if (effect.type === 'persistPeerGeneration')
       queueMicrotask(() => this.dispatch({ type: 'peerGenerationPersisted', nowUs, requestId: effect.requestId }));
+    // Before it declares the peer silent, the transport has all waiting datagrams read.
     if (effect.type === 'drainSockets')
       this.#network.drain(() =>
         this.dispatch({ type: 'socketsDrained', nowUs: this.#clock.nowUs(), token: effect.token }),

@@ -14,6 +14,7 @@ export interface OrderCycle {
 export function orderCyclesIn({ cycles, dependencies }: Decision): OrderCycle[] {
   return cycles.map((actions) => {
     const members = new Set(actions);
+    // The dependencies within the cycle that come from an order constraint. `why.by` is the constraint's ID.
     const closing = dependencies.filter(
       ({ action, others, why }) =>
         why.rule === 'order' &&

@@ -30,7 +30,9 @@ export interface SimulationRequest {
   readonly nodesDown: readonly string[];
   readonly nodesFailed: readonly string[];
   readonly quorum?: boolean;
+  /** The operation results to begin with, such as `web_monitor_10000@node1=7`. */
   readonly operations: readonly string[];
+  /** The operations that fail during the transition, in the same syntax. */
   readonly failures: readonly string[];
   /** Also validates the CIB against the schema. */
   readonly validated?: boolean;
@@ -44,6 +46,7 @@ export interface PreparedSimulation {
   readonly original: Cib;
   /** The scheduler's input: the original with the requested changes and events. */
   readonly cib: Cib;
+  /** What the scheduler needs from outside: the time, and the hash function for parameter digests. */
   readonly environment: Environment;
   readonly failures: readonly OperationSpec[];
   /** The validation findings for the original, with line and column. Empty unless `validated` is set. */

@@ -17,6 +17,7 @@ export interface Preview {
   readonly assumesNodesUp: boolean;
 }
 
+/** `injections` happen before the scheduler runs, such as a failed node. `failures` happen during the transition. */
 export interface PreviewEvents {
   readonly injections?: readonly Injection[];
   readonly failures?: readonly OperationSpec[];

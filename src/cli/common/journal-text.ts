@@ -2,6 +2,9 @@
  * Describes the events, effects and evidence recorded in a journal, one line each, for `pairbeat replay` and `pairbeat
  * timeline`. An event is an input of the node's state machine, an effect is its output, and evidence is the reason why
  * a start was safe.
+ *
+ * A generation is the increasing number of one run of a daemon. The field `t` is the type of a message. The agent host
+ * is the separate process that runs resource agents and can outlive the daemon.
  */
 import type { NodeEffect } from '../../core/node/effects.ts';
 import type { NodeEvent } from '../../core/node/events.ts';

@@ -16,7 +16,10 @@ export interface Terminal {
   readonly interrupted: AbortSignal;
   /** Loads the list of resource agents on demand, because few commands need it. */
   readonly agents?: () => Promise<InstalledAgents>;
-  /** The CIB, if the command runs inside the planner. Otherwise the command connects to the cluster itself. */
+  /**
+   * The CIB, if the command runs inside the planner, the process that stores it. Otherwise the command connects to the
+   * cluster itself.
+   */
   readonly cluster?: CibSource;
 }
 

@@ -20,6 +20,7 @@ complete -o default -F _pairbeat ${commands.map(({ command }) => command).join('
 `;
 }
 
+/** Returns the `case` branch of a command. `valued` are its options whose value is a name, such as `--node`. */
 function branch({ command, subcommands, valued = [], ...others }: CompletedCommand): string {
   if (valued.length > 0)
     return `    ${command})
@@ -35,5 +36,9 @@ ${subcommands.map((subcommand) => `        ${subcommand.word}) words="${listed(s
       esac fi ;;`;
 }
 
+/**
+ * Joins the fixed `words` with a call for each kind of `names`, which asks the running pair for nodes, resources and so
+ * on.
+ */
 const listed = ({ words, names }: Choices): string =>
   [...words.map(({ word }) => word), ...names.map((kind) => `$(_pairbeat_names ${kind})`)].join(' ');

@@ -17,6 +17,7 @@ ${commands.flatMap(linesOf).join('\n')}
 `;
 }
 
+/** Returns the lines for a command. `valued` are its options whose value is a name, such as `--node`. */
 function linesOf({ command, subcommands, valued = [], ...others }: CompletedCommand): string[] {
   if (subcommands.length === 0)
     return [
@@ -31,6 +32,9 @@ function linesOf({ command, subcommands, valued = [], ...others }: CompletedComm
   ];
 }
 
+/**
+ * Offers the fixed `words`, and for each kind of `names` (nodes, resources ...) those that the running pair reports.
+ */
 function offered(command: string, { words, names }: Choices, condition?: string): string[] {
   const start = `complete -c ${command}${condition === undefined ? '' : ` -n '${condition}'`}`;
   return [

@@ -20,6 +20,7 @@ _describe -V word choices || _files
 `;
 }
 
+/** Returns the `case` branch of a command. `valued` are its options whose value is a name, such as `--node`. */
 function branch({ command, subcommands, valued = [], ...others }: CompletedCommand): string {
   if (valued.length > 0)
     return `  ${command})
@@ -35,6 +36,9 @@ ${subcommands.map((subcommand) => `      ${subcommand.word}) ${assigned(subcomma
     esac; fi ;;`;
 }
 
+/**
+ * Sets `choices` to the fixed words, and `names` to the kinds (nodes, resources ...) to look up in the running pair.
+ */
 const assigned = ({ words, names }: Choices): string =>
   `choices=(${words.map(described).join(' ')}) names=(${names.join(' ')})`;
 

@@ -57,6 +57,7 @@ export async function runDrbdPeerOutdater(argv: readonly string[], terminal: Ter
   return codeOf(answer.problem);
 }
 
+/** Maps a problem to DRBD's code. `dopd-answer` is a refusal by the peer's outdate service, with its own code. */
 function codeOf({ code, fields }: Problem): number {
   if (code === 'node-unknown') return unreachable;
   const peerCode = Number(fields['code']);

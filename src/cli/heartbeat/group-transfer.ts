@@ -19,6 +19,7 @@ export interface ResourceServices {
   status(directories: Directories, resource: ResourceConfiguration): Promise<ResourceAnswer>;
   /** Stops the resource. The outcome is `done` on success. */
   stop(directories: Directories, resource: ResourceConfiguration): Promise<ResourceAnswer>;
+  /** Returns the resource that a command-line argument names, written as in haresources. */
   resourceNamed(word: string, groups: readonly GroupConfiguration[]): ResourceConfiguration | undefined;
 }
 
@@ -54,6 +55,9 @@ export function takeGroup(call: Call): Promise<number> {
   );
 }
 
+/**
+ * The states (`holdings`) in which a group is not active here. `offered` means stopped, and free for the peer to start.
+ */
 const notHeld: readonly (string | undefined)[] = ['stopped', 'offered', 'start-failed'];
 
 export function giveGroup(call: Call): Promise<number> {

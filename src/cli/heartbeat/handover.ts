@@ -81,6 +81,7 @@ async function endInCrmMode(
       printProblem(terminal, command, status.problem);
       return 1;
     }
+    // In crm mode each entry of `groups` is one resource. `holdings` is its state on each node.
     const here = status.value.groups.filter(({ holdings }) => !/^(stopped|start-failed)$/.test(holdings[node] ?? ''));
     if (here.length === 0) {
       terminal.out(`Done [all] in ${span(performance.now() - began)}.\n`);

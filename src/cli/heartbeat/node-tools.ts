@@ -13,6 +13,7 @@ import { helpOption, parseToolOptions } from './tool-options.ts';
 
 export type NodeCommandName = 'hb_addnode' | 'hb_delnode' | 'hb_setweight' | 'hb_setsite';
 
+/** One tool: its help, the number of arguments (`words`), its request to the daemon, and its success message. */
 interface NodeCommandForm {
   readonly usage: string;
   readonly summary: string;

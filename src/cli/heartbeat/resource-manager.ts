@@ -98,6 +98,9 @@ export async function runMachDown(argv: readonly string[], terminal: Terminal): 
   return 0;
 }
 
+/**
+ * The verbs of `ResourceManager`. `takes` describes the one argument, if there is one. A key is the name of a group.
+ */
 const verbs = {
   listkeys: {
     takes: 'a node name',

@@ -2,6 +2,8 @@
  * Runs `crm_mon -1` or `cibadmin -Q` inside the planner, which already has the CIB, and returns the output. Resource
  * agents reach this through src/commands/quick.sh, so that their monitors start no Node.js process. The result is
  * undefined for any other command line and after any error, and the script then runs the full program.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 import type { CibReading, CibSource } from '../../client/cib-source.ts';
 import { failure, type Result } from '../../core/base/result.ts';
@@ -18,6 +20,7 @@ const allowedOptions: Readonly<Record<string, RegExp>> = {
 };
 const commands = { crm_mon: crmMon, cibadmin } as const;
 
+/** `read` returns the planner's CIB. `file` is the caller's `CIB_file`, which is read instead if it is set. */
 export async function runInProcess(
   [name = '', ...argv]: readonly string[],
   read: () => Promise<Result<CibReading>>,

@@ -24,10 +24,12 @@ import { effectiveTuning, summarize } from './check-summary.ts';
 export interface CheckOptions {
   /** The configuration directory. Default: `PAIRBEAT_HA_DIR`, or else /etc/ha.d. */
   readonly directory?: string;
+  /** Judges the files as Heartbeat 3.0.6 would. */
   readonly asHeartbeat: boolean;
   readonly json: boolean;
   /** The width at which text is wrapped. Default: 80. */
   readonly columns?: number;
+  /** Checks as if on this node, and skips the checks of this machine's devices, users and scripts. */
   readonly node?: string;
   /** The reason why the daemon that runs with this directory would refuse to reload it. */
   readonly refusal?: Problem;

@@ -80,7 +80,8 @@ function groupsText({ groups, resourceManager }: Configuration): string {
 
 /**
  * Describes a CLUSTERIP address in one line. The parser has split its haresources line into one group per share.
- * Returns undefined for any other group.
+ * Returns undefined for any other group. A share is a part of the address's clients, and the director is the node that
+ * receives the packets and forwards the peer's.
  */
 function sharedText({ key }: GroupConfiguration, groups: readonly GroupConfiguration[]): string | undefined {
   const address = clusterAddressPartOf(key)?.ip;
@@ -143,6 +144,10 @@ function connectivityRows({
   return rows;
 }
 
+/**
+ * Describes the guardian, the process that stops the resources if the daemon dies or hangs. It acts a margin before the
+ * deadtime, so that it is ahead of the peer's takeover.
+ */
 function guardianText(configuration: Configuration): string {
   const { guardianMarginMs: margin } = effectiveTuning(configuration);
   return `nothing stops if it restarts within ${duration(configuration.timing.deadtimeMs - margin)}; otherwise all resources are released before the peer starts them`;

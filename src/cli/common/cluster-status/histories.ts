@@ -16,6 +16,7 @@ export interface NodeHistory {
 
 export interface ResourceOperations {
   readonly id: string;
+  /** The resource has a history, but is no longer configured. */
   readonly orphan: boolean;
   readonly threshold: number;
   readonly failCount: string | undefined;
@@ -24,10 +25,12 @@ export interface ResourceOperations {
 }
 
 export interface ShownOperation {
+  /** The call ID, which orders the operations on a node. */
   readonly call: string;
   readonly task: string;
   readonly rc: number;
   readonly intervalMs: number;
+  /** The time at which the result last changed, formatted for output. */
   readonly changed: string | undefined;
   readonly execMs: string | undefined;
   readonly queueMs: string | undefined;
@@ -35,7 +38,9 @@ export interface ShownOperation {
 
 export interface Failure {
   readonly key: string;
+  /** False if the entry has no `operation_key`, as in old histories. `key` is then its XML ID. */
   readonly hasKey: boolean;
+  /** Tells a missing `exit-reason` from an empty one, which the XML output shows differently. */
   readonly hasReason: boolean;
   readonly resource: string;
   readonly node: string;
@@ -150,6 +155,7 @@ function allFailures(cib: Cib): Failure[] {
   );
 }
 
+/** Extracts the resource from an operation key: `web` from `web_monitor_10000`. */
 const resourceOf = (key: string, operation: string): string | undefined => {
   const at = key.lastIndexOf(`_${operation}_`);
   return at > 0 ? key.slice(0, at) : undefined;
@@ -164,6 +170,7 @@ function isFailure(operation: RecordedOperation): boolean {
   const rc = numberIn(operation, 'rc-code');
   const expected = Number((operation.attributes['transition-key'] ?? '').split(':')[2] ?? '0');
   if (status === -1 || status === 1 || rc === expected || rc === 190 || rc === 191) return false;
+  // A completed probe may find the resource running (0), not installed (5), stopped (7) or promoted (8).
   return !(taskOf(operation) === 'probe' && status === 0 && [0, 5, 7, 8].includes(rc));
 }
 

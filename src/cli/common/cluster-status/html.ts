@@ -23,6 +23,10 @@ export function htmlOfStatus(snapshot: Snapshot, show: TextOptions, refreshS: nu
   return `<!DOCTYPE html>\n<html lang="en">\n<head>\n${head}\n</head>\n<body>\n${body}</body>\n</html>\n`;
 }
 
+/**
+ * Converts one section of the text. Two spaces before a `*` are one level of nesting. Text without a heading becomes a
+ * paragraph.
+ */
 function sectionOf(text: string): string {
   const [title = '', ...lines] = text.split('\n').filter((line) => line.trim() !== '');
   if (!title.endsWith(':')) return `<p>${escaped([title, ...lines].join('\n').trim())}</p>\n`;

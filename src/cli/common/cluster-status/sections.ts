@@ -20,6 +20,7 @@ export interface SelectedSections {
   readonly bansPrefix: string;
 }
 
+/** The options that include or exclude one section, by their long names. */
 const sectionOptions: Readonly<Record<string, readonly [include: boolean, section: string]>> = {
   'neg-locations': [true, 'bans'],
   'show-node-attributes': [true, 'attributes'],
@@ -68,6 +69,10 @@ function namesOf(name: string): readonly string[] | undefined {
   return all.includes(name) ? [name] : undefined;
 }
 
+/**
+ * Applies `--fence-history`: 0 hides all fencing sections, 1 shows failed and pending actions, and otherwise all are
+ * shown.
+ */
 function showFencing(change: (include: boolean, names: readonly string[]) => void, level: string): void {
   if (level === '0') change(false, fencing);
   else change(true, level === '' || level === '2' || level === '3' ? fencing : ['fencing-failed', 'fencing-pending']);

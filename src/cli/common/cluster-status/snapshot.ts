@@ -30,6 +30,7 @@ export interface Snapshot {
   readonly histories: readonly NodeHistory[];
   readonly failures: readonly Failure[];
   readonly bans: readonly Ban[];
+  /** The value that each ping attribute has at full connectivity, by attribute name. */
   readonly pings: ReadonlyMap<string, number>;
   readonly tickets: readonly { readonly id: string; readonly status: string; readonly standby: boolean }[];
 }
@@ -47,6 +48,7 @@ export interface Ban {
  * configuration, as in Pacemaker.
  */
 function bansIn({ locations, cib }: ClusterState): Ban[] {
+  // If a constraint applies to both a resource and its parent, only the entry of the parent is kept.
   const named = locations.filter(
     ({ id, resource }) => !locations.some((other) => other.id === id && other.resource === resource.parent),
   );

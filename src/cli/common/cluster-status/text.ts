@@ -14,9 +14,11 @@ import type { Snapshot } from './snapshot.ts';
 
 export interface TextOptions {
   readonly sections: ReadonlySet<string>;
+  /** Only bans whose IDs begin with this are shown. */
   readonly bansPrefix: string;
   readonly byNode: boolean;
   readonly inactive: boolean;
+  /** `-b`: counts the resources of each agent instead of listing them. */
   readonly brief: boolean;
   readonly detailed: boolean;
   readonly timing: boolean;

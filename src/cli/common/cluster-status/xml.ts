@@ -54,7 +54,8 @@ export function elementsOfStatus(
     ],
     ['bans', () => element('bans', {}, bans.filter(({ id }) => id.startsWith(bansPrefix)).map(banElement))],
   ];
-  const isFull = (name: string): boolean =>
+  // These four sections are omitted when they are empty.
+  const hasContent = (name: string): boolean =>
     (name !== 'failures' || failures.length > 0) &&
     (name !== 'attributes' || attributesOf(snapshot).length > 0) &&
     (name !== 'tickets' || tickets.length > 0) &&
@@ -62,7 +63,7 @@ export function elementsOfStatus(
   const summary = summaryElement(snapshot, sections);
   return [
     ...(summary.children.length === 0 ? [] : [summary]),
-    ...parts.filter(([name]) => sections.has(name) && isFull(name)).map(([, make]) => make()),
+    ...parts.filter(([name]) => sections.has(name) && hasContent(name)).map(([, make]) => make()),
   ];
 }
 
@@ -101,6 +102,7 @@ function summaryElement(snapshot: Snapshot, sections: ReadonlySet<string>): RawE
           'no-quorum-policy': options.noQuorumPolicy,
           'maintenance-mode': options.maintenance,
           'stop-all-resources': options.stopAll,
+          // These two are Pacemaker's defaults. They are not read from the CIB.
           'stonith-timeout-ms': 60_000,
           'priority-fencing-delay-ms': 0,
         }),

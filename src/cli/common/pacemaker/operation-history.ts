@@ -6,6 +6,10 @@ import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model
 import type { ClusterState } from '../../../core/scheduler/model.ts';
 import { historyName } from '../../../core/scheduler/resource-queries.ts';
 
+/**
+ * The fail count of a resource on a node. An `orphan` is no longer configured, and `lastS` is the time of the last
+ * failure in seconds since 1970, or 0.
+ */
 export interface FailcountLine {
   readonly node: string;
   readonly resource: string;
@@ -42,6 +46,7 @@ export const operationsInCallOrder = ({ operations }: ResourceHistory): Recorded
 
 const callOf = ({ attributes }: RecordedOperation): number => Number(attributes['call-id'] ?? '0');
 
+/** The text for each value of `op-status` in the CIB. */
 export const operationStatusNames: Readonly<Record<number, string>> = {
   [-1]: 'pending',
   0: 'complete',

@@ -90,6 +90,7 @@ export function primitiveText(view: PrimitiveView, { withoutNodes = false }: Res
     ...stateLabels(view),
     ...(where === undefined || withoutNodes ? [] : [where.name]),
   ].join(' ');
+  // A stopped resource shows why a probe failed, such as "not installed".
   const probe = where === undefined && !several ? Object.values(view.probeFailures)[0] : undefined;
   const labels = labelsOf(view, where);
   const text = `${view.name}\t(${[provider, ...type].join(':')}):\t ${stateText}`;
@@ -192,6 +193,7 @@ function writeInstance(
   }
 }
 
+/** Lists the nodes that run no instance of the clone, grouped by the reason. */
 function writeStopped(outline: Outline, clone: CloneView, nodes: readonly NodeView[]): void {
   const members = clone.instances.flatMap((instance) => (instance.kind === 'group' ? instance.members : [instance]));
   const busy = new Set(members.flatMap((member) => member.nodes.map(({ name }) => name)));

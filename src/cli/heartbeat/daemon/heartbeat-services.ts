@@ -36,7 +36,9 @@ export const loadDaemon = (): Promise<unknown> =>
 /** How long `heartbeat` without `-f` waits for the background daemon to come up. */
 const backgroundWaitMs = 15_000;
 
+/** `script` is the program file of `heartbeat`, which a start in the background runs again. */
 export function heartbeatServices(script: string, daemon: DaemonRequests): HeartbeatServices {
+  // The warnings of the last `load`, which `startDaemon` passes on to the daemon.
   let warnings: readonly Problem[] = [];
   return {
     daemon,
@@ -80,6 +82,7 @@ async function loadFor(
 ): Promise<LoadedConfiguration> {
   if (purpose === 'start') return (await lazy.lateDevices()).loadForStart(directories, isSupervised());
   const { loadConfiguration } = await lazy.configuration();
+  // A missing link device that is among `awaitedDevices` is a warning instead of an error.
   if (purpose === 'print') return loadConfiguration(directories, { awaitedDevices: 'any' });
   // The daemon already waits for the devices of its links. A missing device of a new link is probably a typing mistake.
   const status = await daemon.status(directories.runDir);

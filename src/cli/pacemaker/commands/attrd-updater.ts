@@ -99,12 +99,14 @@ async function change(call: Call, name: string): Promise<number> {
   const value = options.get('update-both') ?? options.get('update');
   const delay = options.get('delay');
   const delayMs = delay === undefined ? undefined : parseMilliseconds(delay);
+  // `-B` and `-Y` store the delay with the attribute, so that it also applies to later changes.
   const keepsDelay = options.has('update-both', 'update-delay');
   if (keepsDelay && delayMs === undefined) {
     call.printError(`${call.name}: -d/--delay needs a time, such as 5s`);
     return exitCodes.usage;
   }
   const node = options.get('node')?.toLowerCase();
+  // A request without a value deletes the attribute, so `-Y` sends the present value again.
   const kept =
     options.has('update-delay') && value === undefined
       ? readPublishedAttributes(call.runDir, name, node)[0]?.value
@@ -127,6 +129,7 @@ async function change(call: Call, name: string): Promise<number> {
 }
 
 async function query(call: Call, name: string): Promise<number> {
+  // Any cheap request shows whether the daemon runs. Without it, the files would be outdated.
   const running = await ask(call.runDir, 'parameters', {});
   if (!running.ok) {
     call.printError(`${call.name}: Could not connect to attrd: Connection refused`);

@@ -86,6 +86,7 @@ export async function resolveNode(call: Call, cib: Cib, name: string | undefined
 
 export async function runAttributeRequest(call: Call, request: AttributeRequest): Promise<number> {
   const { action, scope, setId, isUtilization = false } = request;
+  // Transient attributes exist only in a running cluster or in a named file, not in a stopped node's stored CIB.
   const source = await (scope === 'status' ? call.openRunning() : call.open());
   const tree = source.ok ? await readTree(source.value) : source;
   if (!tree.ok) return call.failWithProblem(tree.problem);

@@ -7,6 +7,9 @@
 import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
 import { applyIncrement } from '../../../core/base/increment.ts';
 
+/**
+ * Why an edit is refused: the element `exists` already, its target is `missing`, or the new CIB has an `old` version.
+ */
 export type Refusal = 'exists' | 'missing' | 'old';
 
 /** The section into which each kind of element goes if `--scope` is not given. */
@@ -42,6 +45,9 @@ function contentOf(input: MutableElement): readonly MutableElement[] {
   return sectionNames.has(input.name) ? input.children : [input];
 }
 
+/**
+ * Returns the section for a new element: that of `--scope`, the one that encloses it in the input, or its usual one.
+ */
 function sectionFor(
   root: MutableElement,
   section: string | undefined,
@@ -125,6 +131,7 @@ const isSame = (first: MutableElement, other: MutableElement): boolean =>
  * are added.
  */
 export function merge(existing: MutableElement, input: MutableElement): void {
+  // A value such as `value++` or `value+=5` is added to the existing one.
   for (const [name, value] of Object.entries(input.attributes))
     existing.attributes[name] = applyIncrement(name, value, existing.attributes[name]);
   for (const child of input.children) {

@@ -25,6 +25,9 @@ export function applyPatch(root: MutableElement, patch: MutableElement): Refusal
   return undefined;
 }
 
+/**
+ * Applies one `<change>` to the element `at` its path. Returns false if there is none, or if the change is malformed.
+ */
 function applyChange(root: MutableElement, { attributes, children }: MutableElement): boolean {
   const { operation, path = '', position = '' } = attributes;
   const match = firstMatch(root, path);
@@ -66,11 +69,13 @@ const md5 = (text: string): string => createHash('md5').update(text).digest('hex
 /** Serializes without indentation, which must not affect the digest. */
 const inOneLine = (root: RawElement): string => writeXml(root).replace(/\n */g, '');
 
+/** The digest of `cibadmin -5`. It hashes the XML with a leading space and a final newline. */
 export const diskDigest = (root: RawElement): string => md5(` ${inOneLine(root)}\n`);
 
 /** These attributes name the last writer. Since feature set 3.0.1, they are not part of the digest. */
 const origin: ReadonlySet<string> = new Set(['cib-last-written', 'update-origin', 'update-client', 'update-user']);
 
+/** The digest of `cibadmin -6`, which Pacemaker's nodes compare. For old feature sets it equals `diskDigest`. */
 export function wireDigest(root: RawElement): string {
   const { crm_feature_set: featureSet = '' } = root.attributes;
   if (featureSet === '' || featureSet.localeCompare('3.0.0', 'en', { numeric: true }) <= 0) return diskDigest(root);

@@ -33,6 +33,7 @@ interface ParsedCib {
   readonly positions: CibPositions;
 }
 
+/** Shared by `-X`, `-x` and `-p`: they exclude each other, and matter only for the commands that read XML. */
 const inputOption = {
   exclusive: 'input',
   onlyWith: ['create', 'modify', 'replace', 'delete', 'delete-all', 'patch', 'md5-sum', 'md5-sum-versioned'],
@@ -173,11 +174,11 @@ function printEmpty(call: Call): number {
     num_updates: '0',
     admin_epoch: '0',
   };
-  print(call, branch('cib', attributes, [branch('configuration', {}, emptySections()), branch('status')]));
+  print(call, newElement('cib', attributes, [newElement('configuration', {}, emptySections()), newElement('status')]));
   return exitCodes.ok;
 }
 
-const branch = (
+const newElement = (
   name: string,
   attributes: Record<string, string> = {},
   children: MutableElement[] = [],
@@ -188,7 +189,7 @@ const branch = (
 });
 
 const emptySections = (): MutableElement[] =>
-  ['crm_config', 'nodes', 'resources', 'constraints'].map((name) => branch(name));
+  ['crm_config', 'nodes', 'resources', 'constraints'].map((name) => newElement(name));
 
 const print = (call: Call, element: RawElement): void => call.terminal.out(writeXml(element));
 
@@ -214,7 +215,7 @@ function query(call: Call, { root }: OpenTree): number {
   else
     print(
       call,
-      branch(
+      newElement(
         'xpath-query',
         {},
         matches.value.map(({ at }) => shown(at)),
@@ -241,6 +242,7 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
     const done = changeMatches(call, root, xpath, input.value);
     if (done !== undefined) return done;
   } else if (!options.has('upgrade', 'bump')) {
+    // `--upgrade` and `--bump` skip this: they edit nothing, and the commit raises the epoch.
     const element = input.value;
     if (element === undefined) return failed(call, exitCodes.software, 'Invalid argument');
     const refusal = applyChange(options, root, element);
@@ -299,7 +301,7 @@ function refuse(call: Call, refusal: Refusal, element: MutableElement): number {
   if (refusal === 'missing') return failed(call, exitCodes['no-such-object'], 'No such device or address');
   const reason = 'File exists';
   const fields = { id: element.attributes['id'] ?? '', object_type: element.name, operation: 'cib_create', reason };
-  print(call, branch('failed', {}, [branch('failed_update', fields, [element])]));
+  print(call, newElement('failed', {}, [newElement('failed_update', fields, [element])]));
   return failed(call, exitCodes.exists, reason);
 }
 

@@ -54,6 +54,7 @@ export const crmNode: CrmCommand = {
       call.printError('crm_node: Specify one of -n, -i, -l, -p, -q or -N ID. See crm_node --help.');
       return exitCodes.usage;
     }
+    // `controller` is the Pacemaker component that the error message names.
     const status = await statusOf(call, 'controller');
     if (typeof status === 'number') return status;
     const ids = await idsOf(call);

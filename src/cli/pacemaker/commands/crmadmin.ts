@@ -43,6 +43,7 @@ export const crmadmin: CrmCommand = {
       call.printError('error: Must specify a command option');
       return exitCodes.usage;
     }
+    // The second argument is the Pacemaker component that the error message names.
     const status = await statusOf(call, options.has('pacemakerd') ? 'launcher' : 'controller');
     if (typeof status === 'number') {
       call.printError('error: Command failed: Connection refused');

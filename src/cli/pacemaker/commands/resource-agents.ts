@@ -72,14 +72,16 @@ export async function forceOnThisNode(
   id: string,
   action: 'start' | 'promote',
 ): Promise<number> {
-  const installed = await localNode(call);
+  const thisNode = await localNode(call);
   const { facts } = cluster;
   const primitive = facts.primitives.find((each) => each.id === id);
-  const elsewhere = primitive?.active.find(({ node }) => node.name !== installed)?.node.name;
+  const elsewhere = primitive?.active.find(({ node }) => node.name !== thisNode)?.node.name;
   const unknown = facts.nodes.find(
-    ({ name, unclean }) => name !== installed && (unclean || isSilent(cluster, name)),
+    ({ name, unclean }) => name !== thisNode && (unclean || isSilent(cluster, name)),
   )?.name;
+  // Until the probe has finished, it is unknown where the resource runs.
   const isBeingProbed = primitive?.pending === 'monitor';
+  // A clone is meant to run on both nodes, so only its promotion is refused.
   const isClone = cluster.view.resources.some((top) => top.kind === 'clone' && top.child === id);
   if ((elsewhere !== undefined || unknown !== undefined || isBeingProbed) && !(isClone && action === 'start')) {
     let why = 'it is still being probed';

@@ -28,6 +28,7 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
   // The hash depends on the order of the parameters. Without overrides, the scheduler's own digest is therefore used.
   const isAsConfigured = call.options.words.length === 0 && primitive !== undefined;
   const hash = isAsConfigured ? primitive.digestOf(where, 0, 'start') : diskDigest(parameters);
+  // Private parameters, such as passwords, are not told apart here, so both digests are the same.
   const digests = ['all', 'nonprivate'].map((type) => element('digest', { type, hash }, [parameters]));
   call.print(
     `${hash} (all parameters)\n${hash} (non-private parameters)`,

@@ -63,6 +63,7 @@ export function printConfiguration(call: Call, cluster: ClusterView, id: string)
   const outline = new Outline();
   if (found.kind === 'clone') {
     writeResource(outline, found, cluster.view.nodes);
+    // Only the lines under the clone's heading are printed, without their bullets.
     const names = outline.text().split('\n').slice(1, -1);
     call.print(names.map((line) => line.replace(/^\s*\* /, '')).join('\n'));
   } else for (const primitive of primitivesIn(found)) call.print(primitiveText(primitive));
@@ -101,6 +102,7 @@ export function listOperations(call: Call, { tree, view }: ClusterView, id: stri
   return exitCodes.ok;
 }
 
+/** Converts a history entry to the attributes of Pacemaker's `<operation>` element. The text is made from those too. */
 function operationOf({ id, attributes }: RecordedOperation, history: ResourceHistory, node: string) {
   const changedS = Number(attributes['last-rc-change'] ?? '0');
   const agent = [history.class, history.provider, history.type].filter((part) => part !== undefined).join(':');

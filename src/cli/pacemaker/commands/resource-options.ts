@@ -76,6 +76,7 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
 /** Pacemaker stores any parameter, and agents store undeclared ones for themselves, so a likely typo only gets a warning. */
 async function warnOfUnknownParameter(call: Call, cluster: ClusterView, { owner, name }: OptionAddress): Promise<void> {
   const { class: agentClass, provider = '', type = '' } = resourceElement(cluster, owner)?.attributes ?? {};
+  // `trace_ra` turns on tracing in every OCF shell agent, although none declares it.
   if (agentClass !== 'ocf' || name === 'trace_ra') return;
   const metadata = (await call.terminal.agents?.())?.metadata(agentClass, provider, type) ?? '';
   const declared = [...metadata.matchAll(/<parameter\s[^>]*?\bname=["']([^"']+)/g)].map(([, parameter]) => parameter);

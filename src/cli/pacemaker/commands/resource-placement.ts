@@ -33,6 +33,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   if (!request.ok) return call.failWithProblem(request.problem);
   const activeNodes = activeLocations(call, cluster, resource).map((location) => location.node);
   const formerNode = activeNodes.find((name) => name !== node);
+  // The resource already runs on that node, and nowhere else.
   if (activeNodes.length > 0 && formerNode === undefined) return call.fail(exitCodes.exists);
   const moved = moveResource(cluster.tree.cib, { ...request.value, node });
   const ban =

@@ -50,6 +50,7 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
   const steps: RestartSteps = {
     read: () => readSnapshot(source),
     commit: (before, after) => commitCib(source, before, after, { tool: call.name }),
+    // `notice` warns that the commit is on this node only. With `isHeldUp`, nothing happens until the peer has it.
     async wait({ notice, isHeldUp }) {
       if (notice !== undefined) call.terminal.error(`${call.name}: ${notice}\n`);
       return isHeldUp ? exitCodes.error : runWait(call, cluster);

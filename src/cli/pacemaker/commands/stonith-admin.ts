@@ -182,6 +182,7 @@ async function answerFromStatus(call: Call, action: string, value: string): Prom
   return printList(call, 'fence devices', value === node ? others : own, noDevices);
 }
 
+/** For `printList`: the text for an empty list, and the noun for counting. */
 const noDevices = ['No fence devices found', 'fence device'] as const;
 
 const peerIn = ({ nodes }: StatusReport): string => nodes.find(({ self }) => !self)?.name ?? '';

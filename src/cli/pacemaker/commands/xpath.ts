@@ -9,11 +9,13 @@ import type { MutableElement } from '../../../admin/cib-session.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 
 export interface Match {
+  /** The matching element. */
   readonly at: MutableElement;
   /** The enclosing elements, from the root down to the parent. */
   readonly ancestors: readonly MutableElement[];
 }
 
+/** One segment of a path. `isDeep` means `//`, and `conditions` are the texts inside its brackets. */
 interface Step {
   readonly isDeep: boolean;
   readonly name: string;
@@ -27,6 +29,7 @@ export function findByXpath(root: MutableElement, expression: string): Result<re
   for (const path of splitOutside(expression, '|')) {
     const steps = stepsOf(path.trim());
     if (steps === undefined) return failure('usage', { reason: `Invalid or unsupported XPath: ${expression}` });
+    // The search begins at a nameless parent of the root, so that the first step can match `/cib`.
     let current: readonly Match[] = [{ at: { name: '', attributes: {}, children: [root] }, ancestors: [] }];
     for (const step of steps) {
       const next = applyStep(current, step);
@@ -61,6 +64,7 @@ function stepsOf(path: string): readonly Step[] | undefined {
       conditions.push(rest.slice(1, end));
       rest = rest.slice(end + 1);
     }
+    // `/@name` is no step of its own. It becomes the condition `[@name]` on the previous step.
     const [, slashes = '', isAttribute, name = ''] = head;
     if (isAttribute === '') steps.push({ isDeep: slashes === '//', name, conditions });
     else if (steps.length === 0) steps.push({ isDeep: true, name: '*', conditions: [`@${name}`] });
@@ -130,6 +134,7 @@ function evaluateCondition(element: MutableElement, condition: string): boolean 
     const value = element.attributes[called[2]!] ?? '';
     return called[1] === 'contains' ? value.includes(called[4]!) : value.startsWith(called[4]!);
   }
+  // `@name` alone tests that the attribute exists. Both `=` and `!=` are false if it does not.
   const compared = /^@([\w.:-]+)(?:\s*(!?=)\s*(["'])([\s\S]*)\3)?$/.exec(text);
   if (compared !== null) {
     const value = element.attributes[compared[1]!];

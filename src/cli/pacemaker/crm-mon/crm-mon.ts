@@ -64,7 +64,7 @@ export const crmMon: CrmCommand = {
   ],
   async run(call) {
     const { options } = call;
-    // A single status also reports an unknown section.
+    // An unknown section is left to the one-shot command, which reports it as a usage error.
     if (!selectSections(options, false).ok) return statusCommand.run(call);
     if (options.has('daemonize')) return startInBackground(call);
     if (isRepeated(call)) return watch(call);

@@ -17,6 +17,7 @@ export interface Notification {
 /** The last known result of each operation, keyed by node, resource, action and interval. */
 export type SeenOperations = ReadonlyMap<string, string>;
 
+/** Returns the operations whose result differs from `seen` (`fresh`), and the record for the next round (`now`). */
 export function newOperationsSince(
   seen: SeenOperations,
   histories: readonly NodeHistory[],
@@ -37,6 +38,7 @@ export function newOperationsSince(
 
 export function environmentOf({ node, resource, operation }: Notification, recipient: string): Record<string, string> {
   const { task, rc } = operation;
+  // 0 is success, 8 running promoted, and 190 and 191 their degraded forms. Any other code gets status 4 (error).
   const isExpected = rc === 0 || rc === 8 || rc === 190 || rc === 191;
   return {
     CRM_notify_recipient: recipient,

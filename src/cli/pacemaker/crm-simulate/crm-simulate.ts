@@ -103,12 +103,14 @@ function resultOf(
   errors: readonly string[],
 ): SimulationResult {
   const { original, environment, simulation, failures } = prepared;
+  // `played` is the result of carrying out the transition in the simulation, and `after` the state that follows.
   const { report: found, applied: played, after, decision } = simulation;
   return {
     before: readClusterState(original, environment),
     scores: scoresOf(options, prepared),
     actions: inOrderOfPriority(decision.cluster, found.actions),
     transition: underRecordedNames(decision.cluster, found.transition),
+    // The actions that `--op-fail` made fail, numbered from 1 as in the transition graph.
     failed: played.failed.map((step) => ({
       id: decision.transition.indexOf(step) + 1,
       rc: failures.find((candidate) => candidate.task === step.task && candidate.node === step.node?.name)?.rc ?? 1,

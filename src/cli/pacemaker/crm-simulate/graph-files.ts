@@ -8,6 +8,7 @@ import type { Action, Decision } from '../../../core/scheduler/model.ts';
 import { historyName } from '../../../core/scheduler/resource-queries.ts';
 import { element } from '../../common/pacemaker/element.ts';
 
+/** An action (`step`) with its number in the graph, and the actions that it waits for (`inputs`). */
 interface Numbered {
   readonly step: Action;
   readonly id: number;
@@ -50,6 +51,7 @@ const clusterTasks: Partial<Record<Action['task'], string>> = {
   delete: 'lrm_delete',
 };
 
+/** A pseudo action calls no agent. An `implied` one is covered by another action, as a stop is by fencing. */
 const isPseudo = ({ task, implied }: Action): boolean => task === 'pseudo' || implied;
 
 function keyOf({ key, task, resource, node, intervalMs }: Action): string {
@@ -58,6 +60,7 @@ function keyOf({ key, task, resource, node, intervalMs }: Action): string {
   return `${historyName(resource)}_${clusterTasks[task] ?? task}_${intervalMs}`;
 }
 
+/** Builds an action's element: `whole` in its own synapse, and without contents where it is another's trigger. */
 function actionElement({ step, id }: Numbered, whole: boolean): RawElement {
   const { task, node } = step;
   const place = isPseudo(step) ? {} : { on_node: node?.name, on_node_uuid: node?.id };
@@ -76,6 +79,7 @@ function contents({ task, resource, intervalMs }: Action): RawElement[] {
   };
   const { class: standard, provider, type, id } = resource;
   const name = historyName(resource);
+  // The history knows an instance of an anonymous clone as `db`. `long-id` then keeps its full ID, `db:1`.
   const primitive = { id: name, 'long-id': name === id ? undefined : id, class: standard, provider, type };
   return [element('primitive', primitive), element('attributes', attributes)];
 }

@@ -24,7 +24,9 @@ export interface CrmSimulateOptions {
   readonly nodesUp: readonly string[];
   readonly nodesDown: readonly string[];
   readonly nodesFailed: readonly string[];
+  /** The operation results to begin with (`--op-inject`), such as `web_monitor_10000@node1=7`. */
   readonly operations: readonly string[];
+  /** The operations that fail during the transition (`--op-fail`). */
   readonly failures: readonly string[];
   readonly now: string | undefined;
   readonly quorum: string | undefined;
@@ -42,6 +44,7 @@ export interface CrmSimulateOptions {
     readonly dot: string | undefined;
   };
 
+  /** Set if only the help or the version is to be printed. */
   readonly ask: 'help' | 'version' | undefined;
 }
 

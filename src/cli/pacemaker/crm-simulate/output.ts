@@ -25,6 +25,7 @@ export interface SimulationResult {
   readonly scores: readonly ScoreLine[];
   readonly actions: readonly ActionEntry[];
   readonly transition: readonly TransitionEntry[];
+  /** The actions that `--op-fail` made fail, each with its number in the transition and its exit code. */
   readonly failed: readonly { readonly id: number; readonly rc: number }[];
   readonly after: ClusterState;
   /** The error messages that explain a non-zero exit code. */
@@ -32,6 +33,7 @@ export interface SimulationResult {
 }
 
 export function textOf(options: CrmSimulateOptions, result: SimulationResult): string {
+  // With scores or utilization, Pacemaker prints no headings and no bullets.
   const terse = options.show.scores || options.show.utilization;
   const outline = new Outline(terse);
   const view = statusView(result.before);

@@ -7,6 +7,7 @@ import type { Outline } from '../../common/pacemaker/outline.ts';
 
 export function writeActions(outline: Outline, actions: readonly ActionEntry[]): void {
   const rows = actions.filter(({ action }) => action !== 'fence');
+  // The widths are computed so that the columns match Pacemaker's, including the two extra spaces.
   let nameWidth = 5;
   let detailWidth = 5;
   for (const row of rows) {
@@ -44,6 +45,7 @@ function detailOf({ from, to, fromRole, toRole }: ActionEntry): string {
  */
 export const clusterTasks: ReadonlySet<string> = new Set(['do_shutdown', 'clear_failcount', 'lrm_delete']);
 
+/** Formats one executed action. For fencing, `how` is `off`, `reboot` or `on`. */
 export function stepText(entry: TransitionEntry): string {
   if ('pseudo' in entry) return `Pseudo action:   ${entry.pseudo}`;
   const { op, resource = '', instance = resource, node = '', interval, how } = entry;

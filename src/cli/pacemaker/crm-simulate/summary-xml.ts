@@ -36,6 +36,7 @@ function ends({ action, from, to }: ActionEntry): Record<string, string | undefi
   return begin === undefined ? { dest: end } : { source: begin };
 }
 
+/** Converts one executed action. For fencing, `how` is `off`, `reboot` or `on`. `clusterTasks` need no agent. */
 export function stepElement(entry: TransitionEntry): RawElement {
   if ('pseudo' in entry) return element('pseudo_action', { task: entry.pseudo });
   const { op, resource, instance = resource, node, interval, how } = entry;

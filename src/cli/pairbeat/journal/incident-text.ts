@@ -54,7 +54,7 @@ const kinds = {
 
 function incidentText(terminal: Terminal, incident: Incident, nodes: readonly string[]): string {
   const { from, kind, fromWallSeconds, failover, moments } = incident;
-  // `protection` says in a few words what made the takeover safe.
+  // `protection` is UNPROTECTED for a takeover without fencing, and empty if nothing was started.
   const back =
     failover === undefined || failover.groups.length === 0
       ? ''

@@ -29,7 +29,7 @@ const kinds = {
 /** A phase that did not happen, such as fencing in a handover, has no duration and is omitted. */
 const shortestShownMs = 0.001;
 
-/** Formats one failover: a title and its phase bars. `protection` says in a few words what made it safe. */
+/** Formats one failover: a title and its phase bars. `protection` is UNPROTECTED if fencing was missing. */
 function waterfall(terminal: Terminal, failover: FailoverReport): string {
   const { kind, from, agoMs, groups, protection, totalMs } = failover;
   // The node that handed over knows only when it had stopped. The peer alone knows when the resources started.

@@ -120,7 +120,7 @@ function record(track: Track, message: Message, atUs: number): void {
   }
   if (track.sequences.size < maxKeepalives) track.sequences.add(sequence);
   if (textOf(message, 't') !== 'status') return;
-  // Pairbeat may send a short form of a status, with only the essential fields, just before the complete one.
+  // Pairbeat sends a short form of a status just before one that needs several datagrams.
   if (isShortStatus(message)) track.lastShort = sequence;
   else if (track.lastShort === sequence - 1) return;
   if (track.keepalives.size < maxKeepalives && !track.keepalives.has(sequence)) track.keepalives.set(sequence, atUs);
