@@ -1,6 +1,8 @@
 /**
- * Finds the resource agent of a primitive in the CIB. A primitive names its agent itself, or inherits it from a resource template.
- * The planner uses this when it prepares agent calls and fence devices.
+ * Finds the resource agent of a primitive in the CIB. A primitive names its agent itself, or inherits it from a
+ * resource template. The planner uses this when it prepares agent calls and fence devices.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 
 import type { Cib, Primitive, Template } from '../core/cib/model.ts';

@@ -2,6 +2,10 @@
  * Answers the `crm_mon` and `cibadmin` calls of resource agents inside the planner, which already has the CIB. Starting
  * the real command takes about 0.2 s, and a database agent calls it some twenty times during a switchover. The wrapper
  * script (`src/commands/quick.sh`) writes the command line into a FIFO, and waits for a file with the output.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The FIFO is `asked/questions` in
+ * the run directory. The script with process ID 123 finds its reply in `asked/123`; if its `CIB_file` is set, it has
+ * left a copy of that file in `asked/123.cib`.
  */
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,7 +1,7 @@
 /**
  * Reads the `<alerts>` section of a CIB into the list of alert agents that the daemon runs when a node, fencing,
- * resource or attribute event occurs. An alert with several recipients gives one entry for each. The planner sends the
- * list with every new configuration.
+ * resource or attribute event occurs. An alert with several recipients gives one entry for each. The planner, the
+ * process that stores the CIB, sends the list with every new configuration.
  */
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
@@ -41,10 +41,15 @@ function agentFor(alert: RawElement, recipient?: RawElement): AlertAgent | undef
     timeoutMs: parseDurationMs(meta['timeout']) || defaultTimeoutMs,
     ...(format === undefined ? {} : { timestampFormat: format }),
     ...(select === undefined ? {} : eventFilter(select)),
+    // Distinguishes this agent from those that pairbeat.conf configures.
     isOfCluster: true,
   };
 }
 
+/**
+ * Converts `<select>`. `hears` lists the kinds of event that the agent receives, and `attributes` limits attribute
+ * events to those names.
+ */
 function eventFilter(select: RawElement): Pick<AlertAgent, 'hears' | 'attributes'> {
   const [attributes] = childrenOf(select, 'select_attributes');
   const kinds = { select_nodes: 'node', select_fencing: 'fencing', select_resources: 'resource' } as const;

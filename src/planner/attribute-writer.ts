@@ -1,8 +1,8 @@
 /**
  * Commits permanent attributes that resource agents have set, for example with `crm_attribute`. The daemon accepts such
- * a change at once and queues it, so that the agent need not wait. This class, in the planner, writes all queued
- * changes in one commit, and runs one commit at a time. A change that alters nothing costs no commit, and a failed
- * commit is retried.
+ * a change at once and queues it, so that the agent need not wait. This class, in the planner (the process that stores
+ * the CIB), writes all queued changes in one commit, and runs one commit at a time. A change that alters nothing costs
+ * no commit, and a failed commit is retried.
  */
 
 import type { Problem, Result } from '../core/base/result.ts';
@@ -110,15 +110,18 @@ export class AttributeWriter {
     });
     if (committed.ok) return this.#settle(pending);
     const { code } = committed.problem;
+    // Another commit came first. The next round applies the attributes to the new version.
     if (code === 'configuration-stale') return true;
-    // Only an administrator can fix a weak key, and agents are waiting, so the attributes are dropped. The first
-    // attempt keeps them, so that the agents see that they were accepted.
+    // The store refuses every commit while the peer is up and the key in authkeys is too weak to exchange a
+    // configuration. Only an administrator can fix that, and until then agents would read queued values that are never
+    // stored. So the first refusal is reported and retried, and the second drops the attributes.
     if (code === 'configuration-weak-key' && code === this.#lastReportedCode) return this.#settle(pending);
     if (code !== this.#lastReportedCode) this.#options.problem(committed.problem);
     this.#lastReportedCode = code;
     return false;
   }
 
+  /** Reports the attributes as finished, committed or not, so that the daemon removes them from its queue. */
   #settle(pending: readonly PendingAttribute[]): true {
     const ids = pending.map(({ id }) => id);
     for (const id of ids) this.#settled.add(id);

@@ -1,7 +1,9 @@
 /**
- * Computes the names of agent calls in the planner. A name is a digest of an agent and its parameters, so it changes
- * when they do, and is the same on both nodes. Names appear in journals and in packets, where an attacker could try to
- * guess a short password from them. So parameters that look like secrets first pass through scrypt, which is slow.
+ * Computes the names of agent calls in the planner, the process that stores the CIB. A call is an agent with its
+ * parameters; the daemon knows it only by this name. A name is a digest of an agent and its parameters, so it changes
+ * when they do, and is the same on both nodes. Names appear in journals (the daemon's event recordings) and in packets,
+ * where an attacker could try to guess a short password from them. So parameters that look like secrets first pass
+ * through scrypt, which is slow.
  */
 
 import { createHash, scryptSync } from 'node:crypto';

@@ -2,6 +2,10 @@
  * Decides, in the planner, which service addresses leave a node whose network device has lost its carrier. The daemon
  * proposes a ban for each, but does not know whether the peer can take the address with everything that depends on it.
  * So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. A question is the daemon's
+ * description of both nodes, from which a plan is made. Its `noCarrier` marks an address on a node as `avoided` (banned
+ * there) or `lost` (unreachable, but allowed to stay).
  */
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
 import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
@@ -14,7 +18,7 @@ interface Ban {
   readonly runsThere: boolean;
 }
 
-/** Each split costs two runs of the scheduler. */
+/** The limit on how often a list of bans is halved. Each split costs two runs of the scheduler. */
 const splitsMax = 16;
 
 /** Returns the question with only the bans that stop nothing. The others become `lost`, which is only reported. */

@@ -1,7 +1,7 @@
 /**
- * Aligns the `<nodes>` section of a CIB with the nodes of `ha.cf`, which defines the cluster's membership. The planner
- * applies this to its own copies of the CIB, because a stored configuration may not list a node yet, or may still list
- * a former one.
+ * Aligns the `<nodes>` section of a CIB with the nodes of `ha.cf`, which defines the cluster's membership. The planner,
+ * the process that stores the CIB and runs the scheduler, applies this to its own copies of the CIB, because a stored
+ * configuration may not list a node yet, or may still list a former one.
  */
 import type { Cib, NodeDefinition } from '../core/cib/model.ts';
 

@@ -2,6 +2,9 @@
  * Serves `cib.sock`, the planner's socket for `crm`, `cibadmin` and similar tools. Each connection carries one request
  * and one reply, each a line of JSON. The kernel's peer credentials identify the user. A client that sends malformed
  * data, too much data or nothing is disconnected. `cib-service.ts` handles the requests.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. `access` holds the `apiauth` rules
+ * of ha.cf.
  */
 import { renameSync, rmSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
@@ -76,6 +79,7 @@ function admit(client: Socket, access: ClientAccess, request: CibQuestion): Resu
   const admitted = admitClient(access, { client: name, verb, reads: verb === 'read' }, user);
   if (!admitted.ok) return admitted;
   const uid = user?.uid;
+  // The user that the cluster runs as has the same rights as root.
   const isRoot = uid === 0 || uid === access.ownerUid;
   return { ok: true, value: { name: uid === undefined ? 'unknown' : (findUserName(uid) ?? `uid ${uid}`), isRoot } };
 }

@@ -5,6 +5,11 @@
  *
  * Agents run as root, so changing the configuration amounts to root access on both nodes. Operators other than root
  * therefore read it without passwords, and may change only a few settings (`operator-change.ts`).
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. A read returns a `base` that
+ * identifies the version, and a commit passes it back, so that a commit on top of an outdated version fails with
+ * `configuration-stale`. The store's condition is `foreign` if it found a `cib.xml` that it did not write; that file's
+ * contents are `rejected`, and `adopts` lets a commit replace it.
  */
 
 import { createHmac, randomBytes } from 'node:crypto';
@@ -67,6 +72,7 @@ export class CibService {
 
   async read(user: CibUser): Promise<Result<CibRead>> {
     const { state } = this.#options.store;
+    // `unwritten` is a version that is active but not yet on this node's disk.
     if (state.condition === 'unreadable' && state.unwritten === undefined) return failure('configuration-unreadable');
     const situation = await this.#options.situation();
     const fields = { base: this.#baseFor(user), ...this.#pendingConfirmation() };

@@ -1,6 +1,6 @@
 /**
  * Translates a clone of an IP address with `globally-unique=true` into a resource for Pairbeat's built-in agents, while
- * the planner prepares a configuration.
+ * the planner (the process that stores the CIB) prepares a configuration.
  *
  * With `IPaddr2`, such a clone used to mean the kernel's CLUSTERIP: both nodes answer one address, and each instance
  * serves a share of the clients. The built-in cluster address agent does that now. Its first instance is also the
@@ -48,6 +48,8 @@ export function clonedAddress(
     return next === undefined ? undefined : { address: withPrefixAndDevice(next).replace(/\/+$/, '') };
   }
   if (count < 2) return undefined;
+  // Instance 0 of 2 of IPaddr2 gives `ADDRESS/PREFIX/DEVICE::2::sourceip-sourceport::share=1+director`. With `mac`, the
+  // nodes share one MAC address and no instance is the director.
   const options = [
     String(count),
     clusterip_hash ?? (isStock ? 'sourceip-sourceport' : 'sourceip'),

@@ -2,6 +2,8 @@
  * Converts between CIB documents and configurations that the planner can run. Every commit and every file from disk
  * passes `readDocument`, which parses and validates it. An unreadable document is reported as a problem, and is never
  * treated as an empty configuration, which would stop all resources.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 
 import { failure, type Result, success } from '../core/base/result.ts';
@@ -28,12 +30,13 @@ export function readDocument(document: Uint8Array | string): Result<Cib> {
  */
 function checkRunnable(cib: Cib): Result<Cib> {
   try {
+    // This is a dry run, so the digest, the node name and the hash functions are placeholders.
     const { resources } = prepareConfiguration(cib, '', '', {
       nowS: 0,
       md5: () => '',
       nameCall: (definition) => definition,
     }).configuration;
-    // The nodes' reports have no room for more resources.
+    // A node lists all its resources in every keepalive, which has no room for more.
     if (resources.length <= groupsMax) return success(cib);
     return failure('crm-configuration-too-many', { resources: resources.length, limit: groupsMax });
   } catch (error) {

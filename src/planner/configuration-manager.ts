@@ -4,6 +4,10 @@
  *
  * It also imports a `cib.xml` that an administrator has placed in the directory, at startup and on a reload. The import
  * is an ordinary commit, so it can be undone. An invalid file changes nothing, and is kept.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The store keeps numbered versions
+ * on the disks of both nodes. A foreign file is a `cib.xml` that the store did not write; the store hands its contents
+ * over as `rejected`. The key is weak if authkeys is too insecure for accepting a configuration from the peer.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
@@ -79,6 +83,8 @@ export class ConfigurationManager {
   async open(names: NodeNames): Promise<void> {
     const { node, peer } = await this.#resolveNames(names);
     this.#names = peer === undefined ? { node } : { node, peer };
+    // The node whose name sorts first numbers the versions while both are connected. Apart, one uses even numbers and
+    // the other odd ones (`parity`), so that their versions cannot collide.
     const leads = peer === undefined || node < peer;
     const found: Problem[] = [];
     let isOpening = true;
@@ -175,6 +181,7 @@ export class ConfigurationManager {
     const committed = await store.commit(candidate);
     const notice = committed.ok ? committed.value.notice : undefined;
     if (!committed.ok || notice === undefined) return committed;
+    // The store knows only that it committed without its peer. Replace `alone` by the actual reason.
     const absence = notice.fields['why'] === 'alone' ? { why: this.#peer?.absence ?? 'alone' } : {};
     const fields = { ...notice.fields, ...absence };
     return success({ ...committed.value, notice: this.#withNodeNames({ ...notice, fields }) });
@@ -205,6 +212,8 @@ export class ConfigurationManager {
       who: 'root',
       when: '',
       tool: currentFile,
+      // `adopts` allows replacing a foreign file. With `keepsVersion`, a first version keeps the file's own number, so
+      // that both nodes make the same version from the same file.
       adopts: true,
       keepsVersion: true,
     });

@@ -2,6 +2,8 @@
  * Exchanges the exit reasons of failed agents between the two planners, so that status commands can show why a resource
  * failed on the peer. Keepalives carry only exit codes, because an agent's message is long and may be confidential. The
  * reasons are therefore requested when a tool reads the status, over the planners' encrypted channel.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. Each node has one.
  */
 import { type JsonValidator, jsonParser, jsonValidator } from '../core/base/json.ts';
 import { sanitizeText } from '../core/cib/store/version-file.ts';
@@ -9,6 +11,9 @@ import type { CrmFailure, CrmQuestion } from '../core/node/crm-plan.ts';
 import { type Message, messageOf, textOf } from '../core/transport/codec/message.ts';
 import { decodeNetstring, encodeNetstringBody } from '../core/transport/codec/netstring.ts';
 
+/**
+ * The message types on the wire. A reply has the reasons in its field `words`, as JSON pairs of failure key and text.
+ */
 const requestType = 'pbwhyask';
 const replyType = 'pbwhy';
 /** The peer's planner replies at once. An older version never replies. */
@@ -104,7 +109,7 @@ const validatePair: JsonValidator<readonly [string, string]> = jsonValidator({
   maxItems: 2,
 });
 
-/** Returns the stored pairs of failure key and reason. Malformed entries are skipped. */
+/** Returns the received pairs of failure key and reason. Malformed entries are skipped. */
 function parseReasons(text: string): (readonly [string, string])[] {
   const entries = parseArray(text);
   if (!entries.ok) return [];

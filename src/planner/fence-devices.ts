@@ -3,6 +3,9 @@
  * `ha.cf`. The planner works out which devices this node can use against its peer, in which order, and with which
  * delays and timeouts. The result contains passwords: it goes to the agent host, and never into a log, a journal or a
  * status.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The agent host is the process that
+ * runs fence agents and resource agents.
  */
 
 import { nodeName } from '../core/base/types.ts';
@@ -81,6 +84,8 @@ function settingsOf(
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     // Equal delays on both nodes would not decide a fencing race.
     ...(own === other ? {} : { fixedDelayMs: own }),
+    // `delayMs` is the wait of the node that runs fewer resources, so that it loses the race. `fixedDelayMs` replaces
+    // that comparison.
     ...(loserDelayMs === 0 ? {} : { delayMs: loserDelayMs }),
     ...(monitorsMs.length === 0 ? {} : { probeIntervalMs: Math.min(...monitorsMs) }),
   };

@@ -1,14 +1,18 @@
 /**
- * Collects the data for the notifications of clones with `notify=true`, as part of a plan: which instances are active
- * or promoted on which nodes, and which are about to start, stop, be promoted or be demoted. Agents receive it as
- * `OCF_RESKEY_CRM_meta_notify_*`. Entries have the form `db:0@node1`.
+ * Collects the data for the notifications of clones with `notify=true`, as part of the plan that the scheduler's
+ * process sends to the daemon: which instances are active or promoted on which nodes, and which are about to start,
+ * stop, be promoted or be demoted. Agents receive it as `OCF_RESKEY_CRM_meta_notify_*`. Entries have the form
+ * `db:0@node1`.
  */
 import type { CrmNotification, CrmNotify } from '../core/node/crm-plan.ts';
 import { type Action, type Clone, type Decision, type Primitive, promoted } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { resourceKeyOf } from './resource-keys.ts';
 
-/** Returns the notification data for each resource key in such a clone. */
+/**
+ * Returns the notification data for each resource key in such a clone: `db` for all instances of an anonymous clone,
+ * `db:0` for a unique instance.
+ */
 export function notificationsOf({ cluster, transition }: Decision): Record<string, CrmNotification> {
   const clones = cluster.resources.filter(
     (resource) => resource.kind === 'clone' && resource.notify,
@@ -50,6 +54,7 @@ function notificationOf(
     promote: instancesWithTask('promote'),
     demote: instancesWithTask('demote'),
     active: running(() => true),
+    // An inactive instance has no node (`db:1@`), and an available node has no instance (`@node1`).
     inactive: instances.filter(({ active }) => active.length === 0).map(({ id }) => `${id}@`),
     promoted: running((role) => role === promoted),
     unpromoted: running((role) => hasRoles && role < promoted),
@@ -57,6 +62,7 @@ function notificationOf(
   };
 }
 
+/** Maps the name of a clone's pseudo-action, before or after a task, to the operation that agents are told about. */
 const operationsByEvent: Readonly<Record<string, CrmNotify['operation']>> = {
   start: 'start',
   running: 'start',

@@ -2,6 +2,8 @@
  * Handles one CIB request while the cluster is stopped. A tool such as `crm` then starts the planner program for a
  * single request, which is read from standard input and applied to this node's configuration store. The reply, written
  * to standard output, has no status section.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 import { createInterface } from 'node:readline';
 import { failure, type Result } from '../core/base/result.ts';
@@ -44,6 +46,7 @@ async function answerOne(directory: string, node: string, line: string): Promise
     store: manager.store,
     commit: (candidate) => manager.commit(candidate),
     confirmationLeftMs: () => manager.confirmationLeftMs,
+    // No daemon runs, so there is no state of the nodes from which to build a status section.
     situation: () => Promise.resolve(undefined),
     withStatus: (cib) => cib,
     nodes: [],

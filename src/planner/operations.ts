@@ -2,6 +2,9 @@
  * Extracts what the daemon and the agent host need from a primitive's `<op>` elements, while the planner prepares a
  * configuration. The daemon gets the timeouts and the recurring monitors, which it runs by itself. The agent host gets
  * the parameters that apply to a single operation.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The agent host is the process that
+ * runs resource agents. The daemon treats the promoted role as a resource of its own.
  */
 import type { Operation, Primitive, Template } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
@@ -17,6 +20,7 @@ export interface PreparedOperations {
   readonly times: Times;
   /** The times of the promoted role: promote as its start, demote as its stop, and the monitors of that role. */
   readonly promotedTimes: Times;
+  /** The parameters of single operations, by `NAME INTERVAL_MS`, such as `monitor 10000`. */
   readonly operations: NonNullable<AgentCall['operations']>;
 }
 

@@ -3,6 +3,10 @@
  * member, but its planner may not be running yet. So this class sends a hello until the peer's store replies, and only
  * then tells the local store that it has a peer. Until then, commits are stored on this node alone. Nothing is
  * exchanged if the cluster's key is weak.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. A store holds the versions of the
+ * CIB. The key is weak (`isStrong` is false) if authkeys is too insecure for accepting a configuration from the peer.
+ * `peerLife` identifies the current run of the peer's daemon, and is empty while the peer is unreachable.
  */
 
 import { headOf } from '../core/cib/store/ancestry.ts';
@@ -50,6 +54,8 @@ export class PeerStore {
   setPeerStatus(status: PairState): void {
     const before = this.#status;
     this.#status = status;
+    // If the nodes have committed different versions while apart, these facts help to decide whose version wins:
+    // whether this node has fenced the peer, and how many resources it runs.
     this.#store.handle({
       type: 'precedence',
       precedence: { fenced: status.hasFenced, quorum: true, held: status.held },
@@ -95,6 +101,7 @@ export class PeerStore {
 
   /** Repeats until the peer replies, because its planner may start at any time. */
   #sendHello(): void {
+    // The hello is a `head` message, which describes this store's current version.
     this.send({ kind: 'head', head: headOf(this.#store.state), wantsAnswer: true });
     this.#cancelHello = this.#schedule(helloIntervalMs, () => this.#sendHello());
   }

@@ -1,8 +1,11 @@
 /**
  * Writes the permanent node attributes and the cluster options into the run directory, one small file for each, next to
  * the transient attributes (`src/io/files/attribute-files.ts`). The monitors of stock agents query them every few
- * seconds, and `src/commands/quick.sh` answers from these files without starting Node.js. The planner rewrites them for
- * each new configuration.
+ * seconds, and `src/commands/quick.sh` answers from these files without starting Node.js. The planner, the process that
+ * stores the CIB, rewrites them for each new configuration.
+ *
+ * The files are `known/crm_config/OPTION`, `known/forever/NODE/ATTRIBUTE` (`forever` is the lifetime in
+ * `crm_attribute`) and `known/ids/NODE`, which holds the node's ID.
  */
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

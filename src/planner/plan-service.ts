@@ -1,8 +1,8 @@
 /**
- * Runs the scheduler for the daemon, inside the planner process. The daemon sends a `CrmQuestion`, which describes both
- * nodes and their resources. This service turns it into a CIB status section, runs the scheduler, and returns a
- * `CrmPlan`: the tasks to execute, the nodes to fence, and why the remaining resources stay stopped. The planner
- * creates a new service for each configuration.
+ * Runs the scheduler for the daemon, inside the planner process, which stores the CIB. The daemon sends a
+ * `CrmQuestion`, which describes both nodes and their resources. This service turns it into a CIB status section, runs
+ * the scheduler, and returns a `CrmPlan`: the tasks to execute, the nodes to fence, and why the remaining resources
+ * stay stopped. The planner creates a new service for each configuration.
  */
 import type { Cib, Primitive } from '../core/cib/model.ts';
 import type { CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
@@ -36,6 +36,8 @@ export class PlanService {
   /** Returns `cib`, which must be a document of this configuration, with a status section for `question`. */
   withStatus(cib: Cib, question: CrmQuestion, nowS: number, isForDisplay = true): Cib {
     const environment = { ...this.#environment, nowS };
+    // The bans for a lost network carrier are tried on the CIB that a real plan would use. Only those that stop nothing
+    // are kept.
     const planned = (): Cib => (isForDisplay ? this.#schedulerInput(question).cib : cib);
     const checked = withHarmlessBans(question, (tried) =>
       decide(this.#status(planned(), tried, nowS, false), environment),
@@ -59,6 +61,8 @@ export class PlanService {
 
   /** Returns the configuration and the question as the scheduler gets them. */
   #schedulerInput(question: CrmQuestion): { readonly cib: Cib; readonly visible: CrmQuestion } {
+    // `unmanaged` lists what the daemon treats as unmanaged although the CIB does not say so, as after `pairbeat
+    // unmanage`.
     const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
     const unmanagedIds = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(primitiveIdOfKey)));
     const visible = withoutUnmanagedOrphans(question, configured, unmanagedIds);
@@ -138,6 +142,7 @@ function withFenceDevice(cib: Cib): Cib {
   return { ...cib, configuration: { ...configuration, resources: [...configuration.resources, device] } };
 }
 
+/** Returns the nodes that the transition fences. The action `on` is unfencing, which does not count. */
 function nodesToFence({ transition, cluster }: Decision): string[] {
   return transition.flatMap((action) =>
     action.task === 'fence' && action.node !== undefined && fenceActionOf(action, cluster.options) !== 'on'

@@ -1,7 +1,8 @@
 /**
- * Converts the scheduler's transition into the tasks of a plan, which the coordinator's daemon executes. The daemon gets only the
- * actions that a node performs. Pseudo-actions, monitors and fencing are left out, and the ordering through them is passed on to
- * the remaining tasks. For example, `start a` -> `g_running_0` -> `start b` becomes two tasks, the second with `after: [0]`.
+ * Converts the scheduler's transition into the tasks of a plan, which the daemon of the coordinator (Pacemaker's DC)
+ * executes. The daemon gets only the actions that a node performs. Pseudo-actions, monitors and fencing are left out,
+ * and the ordering through them is passed on to the remaining tasks. For example, `start a` -> `g_running_0` -> `start
+ * b` becomes two tasks, the second with `after: [0]`.
  */
 
 import type { CrmTask } from '../core/node/crm-plan.ts';
@@ -9,7 +10,10 @@ import type { Action, Decision, Resource, Task } from '../core/scheduler/model.t
 import { notifyOf } from './notifications.ts';
 import { resourceKeyOf, roleKey } from './resource-keys.ts';
 
-/** The daemon treats the promoted role as a resource of its own, so a promotion is a start and a demotion is a stop. */
+/**
+ * The daemon treats the promoted role as a resource of its own, so a promotion is a start and a demotion is a stop.
+ * `forget` clears a fail count, and `migrate` and `arrive` are the two halves of a live migration.
+ */
 const daemonTasks: Partial<Record<Task, CrmTask['task']>> = {
   start: 'start',
   stop: 'stop',
@@ -25,6 +29,7 @@ const daemonTasks: Partial<Record<Task, CrmTask['task']>> = {
 interface Prerequisites {
   /** Indexes of tasks. */
   readonly tasks: ReadonlySet<number>;
+  /** Whether a node must be fenced first. */
   readonly fencing: boolean;
   /** Stops and demotions that the fencing implies, except those that one of `tasks` already waits for. */
   readonly lostStops: readonly string[];
@@ -38,6 +43,7 @@ export function tasksOf(decision: Decision): CrmTask[] {
   for (const action of decision.transition) {
     const { resource, node } = action;
     const task = daemonTasks[action.task];
+    // The transition is sorted, so every predecessor of this action already has its entry.
     const inherited = (decision.after.get(action) ?? []).flatMap((earlier) => prerequisitesAfter.get(earlier) ?? []);
     const after = withoutTransitive(tasks, new Set(inherited.flatMap((earlier) => [...earlier.tasks])));
     const fencing = action.task === 'fence' || inherited.some((earlier) => earlier.fencing);

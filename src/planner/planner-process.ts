@@ -5,6 +5,9 @@
  *
  * Daemon and planner exchange lines of JSON over standard input and output (`io/planner/messages.ts`). The planner
  * exits when the daemon closes the pipe.
+ *
+ * A situation is the daemon's current view of both nodes, from which the planner builds a status section for a tool.
+ * The planner requests it with a `look` message. A question has the same form, but asks for a plan.
  */
 
 import { createHash } from 'node:crypto';

@@ -1,7 +1,11 @@
 /**
- * Translates a CIB into the data that the other processes of one node need, since only the planner reads the CIB. The daemon gets
- * the list of resources with their timeouts and the relevant cluster options. The agent host gets the parameters of agents and fence
- * devices. The planner does this whenever a new configuration becomes active, and once before a commit to check that it works.
+ * Translates a CIB into the data that the other processes of one node need, since only the planner reads the CIB. The
+ * daemon gets the list of resources with their timeouts and the relevant cluster options. The agent host gets the
+ * parameters of agents and fence devices. The planner does this whenever a new configuration becomes active, and once
+ * before a commit to check that it works.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. The agent host is the process that
+ * runs the agents. A call is an agent with its parameters, and a key is the daemon's ID of a resource or promoted role.
  */
 
 import type { Cib } from '../core/cib/model.ts';
@@ -46,7 +50,9 @@ export function prepareConfiguration(
     environment,
   );
 
+  // A cluster in which no resource is managed counts as being in maintenance mode.
   const isClusterWide = options.maintenance || (resources.length > 0 && managedKeys.length === 0);
+  // `onlyHere` lists the resources that are unmanaged only because this node is in maintenance.
   const maintenance = { isClusterWide, nodes: maintenanceNodes, ...(isInMaintenance ? { onlyHere: managedKeys } : {}) };
   const properties = cibReader.pairs(cib.configuration.properties);
   return {

@@ -1,8 +1,12 @@
 /**
- * Flattens the resources of a CIB into the list that the daemon manages on one node, for `prepare-configuration.ts`. The daemon
- * knows no groups or clones. It gets one entry for each primitive or clone instance, and one more for each promoted role
- * (`resource-keys.ts`). The entries have no parameters, because those can contain passwords. Each names an `AgentCall` instead,
- * which only the agent host needs.
+ * Flattens the resources of a CIB into the list that the daemon manages on one node, for `prepare-configuration.ts`.
+ * The daemon knows no groups or clones. It gets one entry for each primitive or clone instance, and one more for each
+ * promoted role (`resource-keys.ts`). The entries have no parameters, because those can contain passwords. Each names
+ * an `AgentCall` instead, which only the agent host needs.
+ *
+ * An `AgentCall` is an agent with its parameters, and the agent host is the process that runs agents. A key is the ID
+ * of an entry: `web`, `web:1` for a unique instance, and the same with a suffix for the promoted role. `isShared` marks
+ * an entry that may run on both nodes.
  */
 
 import { compareText } from '../core/base/types.ts';
@@ -136,6 +140,7 @@ function addMember(
   const agentMeta = { on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
   prepared.calls[call] = { resource: id, ...agent, parameters, told: agentMeta, operations };
 
+  // The other IDs that refer to this entry: its group and clone, and for a unique instance the cloned primitive.
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
   const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
   const common = {

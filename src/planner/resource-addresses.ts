@@ -1,7 +1,8 @@
 /**
- * Recognizes the primitives that manage an IP address, while the planner prepares a configuration for the daemon. A plain address
- * is run by Pairbeat's built-in agent, which is much faster than the stock script. An address that needs the stock script is still
- * reported, so that the daemon can watch the carrier of its device. Addresses have the form `ADDRESS[/PREFIX[/DEVICE]]`.
+ * Recognizes the primitives that manage an IP address, while the planner (the process that stores the CIB) prepares a
+ * configuration for the daemon. A plain address is run by Pairbeat's built-in agent, which is much faster than the
+ * stock script. An address that needs the stock script is still reported, so that the daemon can watch the carrier of
+ * its device. Addresses have the form `ADDRESS[/PREFIX[/DEVICE]]`.
  */
 
 import type { CrmResource } from '../core/config/crm-configuration.ts';
@@ -12,6 +13,10 @@ import type { CloneInstance } from './resource-keys.ts';
 
 type Parameters = Readonly<Record<string, string>>;
 
+/**
+ * `address` is run by the built-in agent. `clusterAddress` is one instance's share of an address that both nodes answer
+ * (CLUSTERIP). `watchedAddress` is run by a script, and only watched.
+ */
 type AddressFields = Pick<CrmResource, 'address' | 'clusterAddress' | 'watchedAddress'>;
 
 /** Returns the fields that describe the resource's address to the daemon. They are empty for any other resource. */

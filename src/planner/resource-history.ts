@@ -1,8 +1,12 @@
 /**
- * Writes the operation history of one resource on one node, for the status section that `status-section.ts` builds. The daemon keeps
- * no history, only each resource's state and its failures. So this file invents the shortest history from which the scheduler, or a
- * tool such as `crm_mon`, derives that state. For example, a promoted instance becomes a start and a promote, and `stop-failed`
- * becomes a start and a stop with exit code 1.
+ * Writes the operation history of one resource on one node, for the status section that `status-section.ts` builds. The
+ * daemon keeps no history, only each resource's state and its failures. So this file invents the shortest history from
+ * which the scheduler, or a tool such as `crm_mon`, derives that state. For example, a promoted instance becomes a
+ * start and a promote, and `stop-failed` becomes a start and a stop with exit code 1.
+ *
+ * That state is the resource's presence; `outdated` means that it runs with former parameters, and `changing` that an
+ * operation is in progress. The daemon tracks the promoted role as a resource of its own, under `roleKey(key)`. A
+ * degraded result is a monitor's exit code 190 or 191, which is shown but is no failure.
  */
 
 import type { Attributes } from '../core/cib/model.ts';
@@ -100,8 +104,10 @@ function stateResults(
 ): Result[] {
   const pending = options.isForDisplay === true ? (node.underWay ?? {}) : {};
   if (pending[key] === 'start') return [{ task: 'start', isPending: true }];
+  // `look` is a probe.
   if (pending[key] === 'look') return [{ task: 'monitor', isPending: true }];
   if (presence === 'stop-failed') return [{ task: 'start' }, { task: 'stop', rc: ocfExit.error }];
+  // The failed start is among the past failures, and the daemon has stopped the resource since.
   if (presence === 'start-failed') return [{ task: 'stop' }];
   if (presence === 'stopped') {
     // A failed probe must remain the latest operation, so that it keeps the resource off this node.

@@ -76,6 +76,7 @@ function cloneMetaOf(clone: Clone, instanceCount: number): Record<string, string
     ...meta,
     promoted_max: String(clone.promotedMax),
     promoted_node_max: String(clone.promotedNodeMax),
+    // Older agents read these former names.
     master_max: String(clone.promotedMax),
     master_node_max: String(clone.promotedNodeMax),
   };

@@ -1,8 +1,8 @@
 /**
  * Builds the `<status>` section of a CIB from the daemon's view of both nodes (`CrmQuestion`). Pairbeat stores no
- * status, but the scheduler and tools such as `crm_mon` read it in Pacemaker's format, so the planner generates it for
- * each request. This file writes each node's membership, transient attributes and fail counts; `resource-history.ts`
- * adds the operations.
+ * status, but the scheduler and tools such as `crm_mon` read it in Pacemaker's format, so the planner (the process that
+ * stores the CIB) generates it for each request. This file writes each node's membership, transient attributes and fail
+ * counts; `resource-history.ts` adds the operations.
  */
 
 import type { Attributes, Cib, NodeState, NvPair, Primitive, ResourceHistory } from '../core/cib/model.ts';
@@ -22,6 +22,10 @@ import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { isProbeFailure, recordHistory, type StatusOptions, timestampOf } from './resource-history.ts';
 import { isRole } from './resource-keys.ts';
 
+/**
+ * The `<node_state>` attributes for each state. `gone`: left cleanly, or needs no fencing. `lost`: silent, and must be
+ * fenced. `never`: not seen since this node started, so it gets no entry.
+ */
 const memberships: Readonly<Record<CrmNode['state'], Attributes | undefined>> = {
   member: { in_ccm: 'true', crmd: 'online', join: 'member', expected: 'member' },
   joining: { in_ccm: 'true', crmd: 'online', join: 'down', expected: 'down' },
@@ -42,11 +46,13 @@ export function withStatus(configured: Cib, question: CrmQuestion, options: Stat
     'have-quorum': question.quorum ? '1' : '0',
     ...(coordinatorId === undefined ? {} : { 'dc-uuid': coordinatorId }),
   };
+  // `called` maps a renamed resource to the former name that its running agent still uses in attribute names.
   const called = Object.assign({}, ...question.nodes.map((node) => node.called)) as Readonly<Record<string, string>>;
   const states = [...question.nodes, ...formerNodes(configured, question)].flatMap(
     (node) => stateOf(configured, node, options.nowS, called) ?? [],
   );
   const status = new StatusEditor({ ...configured, attributes, status: { nodes: states, tickets: [] } }, options.nowS);
+  // `awaited` lists the resources under `shutdown-lock` for that node, which count as stopped there.
   for (const node of question.nodes)
     for (const [key, presence] of Object.entries({ ...stoppedAll(node.awaited), ...node.resources })) {
       // The promoted role has no history of its own. It is part of that of its instance.
@@ -107,6 +113,7 @@ function stateOf(
     ...attributesUnderCurrentNames(known?.attributes ?? [], node.attributes, called),
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),
+    // Tells the scheduler which addresses have lost their network carrier on this node.
     ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
   }).map(([name, value]): NvPair => ({ id: `status-${id}-${name}`, name, value }));
   return {

@@ -1,7 +1,8 @@
 /**
  * Derives a fixed stop order from the groups and mandatory orders of a CIB. It is needed when resources must stop
- * without a plan from the scheduler: by the guardian after the daemon has died, or by a node that leaves while it is
- * alone. Resources are identified by the daemon's keys (`resource-keys.ts`).
+ * without a plan from the scheduler: by the guardian (the part of the agent host process that outlives the daemon)
+ * after the daemon has died, or by a node that leaves while it is alone. Resources are identified by the daemon's keys
+ * (`resource-keys.ts`); the promoted role of an instance has its own key, and stopping that is a demotion.
  */
 import { infinity } from '../core/cib/values.ts';
 import type { ClusterState, Group, Primitive, Resource } from '../core/scheduler/model.ts';
@@ -23,6 +24,7 @@ export function stopPrerequisites(
   };
   for (const resource of cluster.resourceById.values())
     if (resource.kind === 'group') addGroup(resource, (later, earlier) => addAll([later], [earlier]));
+  // A `reverse` order is the stopping half of a symmetrical constraint: `first` stops before `then`.
   for (const { first, then, kind, reverse } of cluster.orders)
     if (reverse && kind === 'mandatory') addAll(primitivesOf(then), first.flatMap(primitivesOf));
   // Resources that depend on an instance stop before it is demoted, and it is demoted before it stops.
@@ -63,6 +65,7 @@ export function localPrerequisites(
   return new Map([...prerequisites].map(([key, keys]) => [key, [...keys]]));
 }
 
+/** Calls `add` for each pair of neighbours. "Later" and "earlier" refer to stopping, so `later` is the left one. */
 function addGroup({ members }: Group, add: (later: Primitive, earlier: Primitive) => void): void {
   for (const [index, member] of members.entries()) if (index > 0) add(members[index - 1]!, member);
 }

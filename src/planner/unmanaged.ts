@@ -2,6 +2,10 @@
  * Marks primitives as unmanaged in the planner's copy of the CIB, before the scheduler runs. The daemon can report a
  * resource as unmanaged although the stored configuration does not say so, for example after `pairbeat unmanage`. The
  * scheduler then sees it with `is-managed=false`.
+ *
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. A question is the daemon's
+ * description of both nodes, with their resources by key: the primitive's ID, possibly with an instance number and a
+ * suffix for the promoted role.
  */
 
 import type { Cib, NvSet, Primitive, ResourceDefinition } from '../core/cib/model.ts';

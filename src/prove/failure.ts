@@ -2,6 +2,8 @@
  * Defines the failures that `pairbeat prove` injects, and helpers for writing them; the folder `failures` has the
  * actual kinds. A kind, such as "a node lost power", uses a seeded random generator to draw one concrete failure. That
  * consists of a description for the report, and the simulator faults that produce it.
+ *
+ * A path is one direction of one link, such as `node1>node2#0`.
  */
 import { type Fault, roundMs } from '../simulator/faults/fault.ts';
 import { pathsOver } from '../simulator/faults/network.ts';
@@ -54,6 +56,7 @@ export class FailureContext {
     return nodeNames.find((candidate) => candidate !== node)!;
   }
 
+  /** Returns the user's name for the simulator's `node1` or `node2`. */
   nameOf(node: string): string {
     return this.pair.names[(nodeNames as readonly string[]).indexOf(node)]!;
   }
@@ -67,7 +70,10 @@ export class FailureContext {
     return roundMs(Math.round(draw.logUniform(low * deadtimeMs, high * Math.max(deadtimeMs, typicalDeadtimeMs))));
   }
 
-  /** Returns all network paths from these nodes, including the detour and any link that is being tried. */
+  /**
+   * Returns all network paths from these nodes, including the detour (the fallback over the client network while all
+   * links are down) and any link that is being tried.
+   */
   everyPath(from: readonly string[] = bothNodes): string[] {
     return pathsOver([...this.setup.links.keys(), ...this.#detour], from);
   }
@@ -78,11 +84,15 @@ export class FailureContext {
     return pathsOver([...shared.flatMap(({ links }) => links), ...this.#detour], bothNodes);
   }
 
+  /** The index of the detour, if there is one. The simulator numbers it after the configured links. */
   get #detour(): number[] {
     const { links, serviceNetwork } = this.setup;
     return serviceNetwork === true ? [links.length] : [];
   }
 
+  /**
+   * Builds a simulator fault that begins `laterMs` after the failure. `kind` is a key of `simulator/faults/kinds.ts`.
+   */
   fault(kind: string, parameters: object, laterMs = 0): Fault {
     return { atMs: this.atMs + laterMs, kind, ...parameters };
   }

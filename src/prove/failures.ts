@@ -1,6 +1,6 @@
 /**
- * Lists every kind of failure that `pairbeat prove` tries. Consecutive seeds cycle through the kinds that apply to a
- * pair, so changing the order changes the failure that each seed stands for.
+ * Lists every kind of failure that `pairbeat prove` tries on a simulation of the user's pair. Consecutive seeds cycle
+ * through the kinds that apply to a pair, so changing the order changes the failure that each seed stands for.
  */
 
 import type { FailureKind } from './failure.ts';

@@ -13,7 +13,9 @@ import { type UserPair, userPair } from './user-pair.ts';
 
 export interface LoadedFiles {
   readonly pair: UserPair;
+  /** The normalized configuration lines, for a comparison with the peer's copy. */
   readonly meaning: readonly string[];
+  /** Whether the files allow a safe failover. If one of the nodes cannot fail over, that result is used. */
   readonly protection: ConfiguredProtection;
 }
 

@@ -2,6 +2,8 @@
  * Measures the two costs of a simulated failure for `pairbeat prove`: how long each group was unavailable to clients,
  * and how long any resource ran on both nodes. It observes the simulator's actual state, not what the nodes report.
  * Time in which no node could have served, such as a power loss on both, does not count as an outage.
+ *
+ * `truth` is that actual state, and `written` is a resource as haresources spells it.
  */
 import type { Checker } from '../simulator/checkers/checker.ts';
 import type { Machine } from '../simulator/world/machine.ts';
@@ -87,6 +89,9 @@ export class Measure {
   }
 }
 
+/**
+ * Returns whether clients can use the group on this machine: all its resources run, and none is starting or stopping.
+ */
 export function serves(world: World, machine: Machine, key: string): boolean {
   const { resources } = world.files.groups.find((group) => group.key === key)!;
   return (

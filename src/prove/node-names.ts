@@ -7,6 +7,7 @@ import { nodeNames } from '../simulator/world/setup.ts';
 import type { UserPair } from './user-pair.ts';
 
 export function withRealNodeNames({ names }: UserPair, { code, fields }: Problem): Problem {
+  // The pattern replaces only a whole word, not a part of a resource or path such as `/srv/node1`.
   const convert = (value: string | number | boolean): string | number | boolean =>
     typeof value === 'number'
       ? Math.round(value)

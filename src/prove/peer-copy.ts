@@ -15,6 +15,7 @@ const timingFields = {
   initdead: 'initdeadMs',
 } as const;
 
+/** `meaning` holds the peer's normalized configuration lines, such as `deadtime 30`. */
 export function withPeerCopy(pair: UserPair, { node, meaning }: PeerConfiguration): UserPair {
   const index = (pair.names as readonly string[]).indexOf(node);
   const directives = new Map(

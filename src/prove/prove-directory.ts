@@ -13,7 +13,10 @@ import { prove, traceSeed } from './prove.ts';
 export async function proveDirectory(directory: string, question: ProveQuestion): Promise<ProveAnswer> {
   const loaded = await loadPair(directory);
   if (!loaded.ok) return loaded;
+  // `story` is the single seed to replay, if any. `seeds` is the number of failures to try.
   const { peer, story, seeds, signal, onProgress } = question;
+  // `meaning` holds the normalized configuration lines, and `onlyThere` those that only the peer has. `protection` says
+  // whether the files allow a safe failover.
   const { meaning, protection } = loaded.value;
   const onlyThere = peer === undefined ? [] : differenceOf(meaning, peer.meaning).onlyThere;
   const pair = peer === undefined || onlyThere.length === 0 ? loaded.value.pair : withPeerCopy(loaded.value.pair, peer);

@@ -3,6 +3,9 @@
  * (`trial.ts`). The report lists, by kind of failure, where a resource ran on both nodes or stayed down, and the
  * longest outage. The affected seeds are then run again with candidate configuration changes (`remedies.ts`), and a
  * change is recommended only if it helps.
+ *
+ * `twice` always means "on both nodes at once". A prevention is a remedy against that. A trial's `fault` is a bug in
+ * Pairbeat that the simulation ran into.
  */
 import type {
   ConfigurationLine,
@@ -51,6 +54,7 @@ export async function prove(pair: UserPair, options: ProveOptions): Promise<Resu
   };
 }
 
+/** Replays one seed, and returns its timeline (`story`) and its result. */
 export function traceSeed(pair: UserPair, seed: number): ProveStory {
   const story: string[] = [];
   const { description, twice, outages, fault } = runTrial(pair, seed, { onStory: (line) => story.push(line) });
@@ -151,6 +155,7 @@ async function tryPreventions(runner: TrialRunner, kinds: readonly TrialsOfKind[
     if (cleared.length === 0) continue;
     const { what, lines } = remedy;
     preventions.push({ what, lines, triedAgain: trials.length, stillTwice: stillTwice.size });
+    // `preventedBy` refers to the preventions by their position, counted from 1.
     for (const kind of cleared) preventedBy.set(kind, [...(preventedBy.get(kind) ?? []), preventions.length]);
   }
   return { preventions, preventedBy };
@@ -193,6 +198,9 @@ async function findLongest(runner: TrialRunner, kinds: readonly TrialsOfKind[]):
 /** A change is recommended only if it shortens the outage by at least a quarter. */
 const worthwhileRatio = 0.75;
 
+/**
+ * Returns the change that shortens the longest outage most, without making more trials run a resource on both nodes.
+ */
 async function findShorter(runner: TrialRunner, trials: readonly Trial[], { us }: SeenOutage) {
   const seeds = trials.map(({ seed }) => seed);
   const before = trials.filter(({ twice }) => twice !== undefined).length;

@@ -20,6 +20,7 @@ export function preventionsFor(pair: UserPair): Remedy[] {
 }
 
 function secondNetwork({ networks, setup }: UserPair): Remedy[] {
+  // `serviceNetwork` means that the nodes can already fall back to the client network.
   if (networks.length > 1 || setup.serviceNetwork === true) return [];
   const taken = networks[0]!.device;
   const device = taken === 'eth1' ? 'eth0' : 'eth1';
@@ -70,6 +71,10 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
 /** The shortest deadtime that is recommended. Whether a shorter one is safe depends on the network. */
 const shortDeadtimeMs = 10_000;
 
+/**
+ * Returns the remedies against long outages: a shorter initdead or deadtime, and a longer fence delay, which keeps the
+ * nodes from fencing each other.
+ */
 export function shorteningsFor({ setup }: UserPair): Remedy[] {
   const { deadtimeMs, initdeadMs, warntimeMs, fencing } = setup;
   const line = (file: string, text: string, changed: Partial<Setup>): Remedy => ({
@@ -92,6 +97,7 @@ export function shorteningsFor({ setup }: UserPair): Remedy[] {
           line('ha.cf', `deadtime ${shortDeadtimeMs / 1000}`, {
             deadtimeMs: shortDeadtimeMs,
             warntimeMs: Math.min(warntimeMs, shortDeadtimeMs / 2),
+            // The time before the deadtime at which a dead daemon's resources are released keeps its proportion.
             guardianMarginMs: Math.round((setup.guardianMarginMs * shortDeadtimeMs) / deadtimeMs),
           }),
         ]

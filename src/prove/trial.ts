@@ -42,6 +42,7 @@ export interface DownGroup {
 export interface TrialOptions {
   /** A changed setup to try instead of the configured one. */
   readonly setup?: Setup;
+  /** Receives each line of the timeline, if one is wanted. */
   readonly onStory?: (line: string) => void;
 }
 
@@ -113,6 +114,7 @@ function injectFailure(world: World, { faults: list }: Failure, measure: Measure
   world.addChecker(faults.observer);
   const boot = { first: nodeNames[0], secondMs: 0 };
   const endMs = Math.max(...list.map(({ atMs, forMs = 0 }) => atMs + forMs));
+  // The injector takes a whole simulation plan, but only its setup and faults matter here.
   faults.begin({ seed, setup, mute: [], boot, faultsForMs: endMs, faults: list });
   advance(world, measure, endMs * 1000 + stepOf(world));
 }
@@ -120,6 +122,7 @@ function injectFailure(world: World, { faults: list }: Failure, measure: Measure
 /** How long to wait for recovery. Most pairs need seconds, but some services take minutes to stop. */
 const recoveryTimeoutUs = 1_800_000_000;
 
+/** Runs until the pair has been healthy for four keepalives, apart from groups that wait for an administrator. */
 function recover(world: World, measure: Measure): void {
   const { keepaliveMs, initdeadMs, deadtimeMs } = world.setup;
   const untilUs = world.nowUs + recoveryTimeoutUs + (initdeadMs + 5 * deadtimeMs) * 1000;
@@ -138,6 +141,7 @@ function advance(world: World, measure: Measure, untilUs: number): void {
   }
 }
 
+/** The interval at which the pair is sampled, in microseconds: half a keepalive, but at least 100 ms. */
 const stepOf = ({ setup }: World): number => Math.max(100_000, setup.keepaliveMs * 500);
 
 function groupsStillDown(world: World, pair: UserPair): DownGroup[] {

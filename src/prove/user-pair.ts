@@ -51,6 +51,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       ...pick(timing, 'keepaliveMs', 'deadtimeMs', 'warntimeMs', 'initdeadMs', 'deadpingMs'),
       ...pick(tuning, 'startTimeoutMs', 'stopTimeoutMs', 'stopRetryDelayMs', 'stopRetryMax', 'announceIntervalMs'),
       monitoring: tuning.monitoring,
+      // How long before the deadtime the resources of a dead daemon are released. 0 selects the default.
       guardianMarginMs: tuning.guardianMarginMs || guardianMarginMs(timing.deadtimeMs),
       autoFailback: first.autoFailback !== 'off',
       links: links.map(({ id }) => id),
@@ -83,6 +84,7 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
   if (first.fencing === undefined && second.fencing === undefined) return undefined;
   const { tuning } = first;
   const counts = [first, second].map(({ fencing }) => fencing?.devices.length ?? 0);
+  // The index of the node that has fence devices while the other has none, or -1.
   const oneSided = counts.findIndex((count) => count > 0 && counts.includes(0));
   return {
     devices: Math.max(...counts),

@@ -196,6 +196,7 @@ function statesOf(node: NodeReport): Record<string, boolean> {
 }
 
 function resourceRows(group: GroupReport, node: string): Row[] {
+  // `holdings` has the state of the group on each node.
   const held = group.holdings[node] ?? 'unknown';
   const running = held === 'running';
   const states: Record<string, boolean> = {
@@ -208,6 +209,7 @@ function resourceRows(group: GroupReport, node: string): Row[] {
   return group.resources.flatMap((resource) =>
     Object.entries(states).map(([state, isSet]): Row => {
       const labels = {
+        // A haresources entry is `AGENT::ARG1::ARG2`. The label keeps the agent and its first argument.
         resource: resource.split('::').slice(0, 2).join('::'),
         agent: resource.includes('::') ? (resource.split('::')[0] ?? '') : resource,
         node,

@@ -134,7 +134,7 @@ export const coincidenceNames = [
   'restart in the middle of a handover',
   // Packets that the transport refused, by the name of its counter. `stale-generation` and `stale-incarnation` belong
   // to an earlier run of a daemon, `generation-waiting` came while the sender's new run number was being written to
-  // disk, and `unheard` came from a peer that was not in contact.
+  // disk, and `unheard` is a message other than a keepalive from a peer that was not in contact.
   'refused: bad-mac',
   'refused: replay',
   'refused: duplicate',

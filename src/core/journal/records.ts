@@ -5,6 +5,10 @@
  *
  * Times are on the boot-time clock, which restarts with every boot. `segment` records identify the boot and give the
  * wall clock.
+ *
+ * The core consists of two pure state machines that take events and return effects: the transport machine (packets and
+ * liveness) and the node machine (membership, fencing and resources). A segment is one file of the journal. A
+ * generation is the increasing number of a daemon's run.
  */
 
 import { type LinkId, type Microseconds, usPerSecond } from '../base/types.ts';

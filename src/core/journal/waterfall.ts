@@ -1,7 +1,7 @@
 /**
- * Computes the failover waterfall, which shows where the time of a takeover went, from the milestones in the journal.
- * The flight recorder feeds it for `pairbeat status`, and `pairbeat timeline` uses it too. There are six consecutive
- * phases:
+ * Computes the failover waterfall, which shows where the time of a takeover went, from the milestones in the journal,
+ * the daemon's recording of its events. The recorder feeds it for `pairbeat status`, and `pairbeat timeline` uses it
+ * too. There are six consecutive phases:
  *
  *  detect    from the last keepalive until silence is declared (zero in a handover)
  *  decide    until the first fence attempt or start
@@ -12,6 +12,10 @@
  *
  * An address serves from its first announcement, even if its agent finishes later. Any other resource serves from the
  * end of its start.
+ *
+ * A start record carries evidence, the reason that allowed it: `peerConfirmedStopped` (the peer reported the group in
+ * the state `letter`, such as `offered` for a handover), `heldHere` (the group already runs here) or `unprotected` (a
+ * takeover without fencing).
  */
 
 import type { Microseconds } from '../base/types.ts';
@@ -27,6 +31,7 @@ export interface FailoverReport {
   readonly groups: readonly string[];
   /** The times in milliseconds since the last keepalive, the handover request or the daemon's start. */
   readonly phases: readonly { readonly name: PhaseName; readonly startMs: number; readonly endMs: number }[];
+  /** `UNPROTECTED` if any start happened without fencing, otherwise `PROTECTED`. Empty if nothing was started. */
   readonly protection: string;
   readonly totalMs: number;
 }
@@ -38,6 +43,7 @@ export type PhaseName = (typeof phaseNames)[number];
 export interface Episode {
   readonly kind: FailoverReport['kind'];
   readonly from: string;
+  /** The time from which the phases are measured. */
   readonly zeroUs: Microseconds;
   readonly silentUs?: Microseconds;
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };

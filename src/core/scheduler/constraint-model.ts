@@ -56,6 +56,7 @@ export interface Order {
   readonly reverse: boolean;
 }
 
+/** An `rsc_ticket` constraint for one resource, with the ticket's current state. `onLoss` is its `loss-policy`. */
 export interface TicketDependency {
   readonly id: string;
   readonly ticket: string;

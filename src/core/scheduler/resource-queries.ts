@@ -1,6 +1,9 @@
 /**
- * Small queries about the resources and nodes of a `ClusterState`: what contains a resource, what it contains, where it runs and
- * whether the cluster may act on it. All stages of the scheduler use them, and so do the planner and the status commands.
+ * Small queries about the resources and nodes of a `ClusterState`: what contains a resource, what it contains, where it
+ * runs and whether the cluster may act on it. All stages of the scheduler use them, and so do the planner (the process
+ * that runs the scheduler for the daemon) and the status commands.
+ *
+ * A presence (an entry of `active`) is the state of a primitive on one node where it runs.
  */
 
 import {

@@ -1,8 +1,8 @@
 /**
  * The entry points of the scheduler, which decides in crm mode where resources run and which actions get them there.
- * `decide` runs the four stages (see `model.ts`) on a CIB with its status section; the planner calls it for a running
- * cluster. `simulate` also applies the transition and builds a report, for `crm_simulate`, `pairbeat simulate` and the
- * previews of the crm shell.
+ * `decide` runs the four stages (read the state, place the resources, create the actions, order them) on a CIB with its
+ * status section; the planner, the daemon's helper process, calls it for a running cluster. `simulate` also applies the
+ * transition and builds a report, for `crm_simulate`, `pairbeat simulate` and the previews of the crm shell.
  */
 import type { Cib } from '../cib/model.ts';
 import { readClusterState } from './cluster-state/read-cluster-state.ts';

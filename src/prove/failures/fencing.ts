@@ -2,6 +2,10 @@
  * The fencing failures that `pairbeat prove` injects: devices that do not respond, or report something other than what
  * they did. A device that reports OFF for a running node is not tried, because no cluster manager can detect that and
  * no configuration prevents it (docs/configure/fencing.md).
+ *
+ * `pairbeat prove` runs the simulator on a user's configuration. In an entry, `name` is a stable ID, `title` appears in
+ * the report, and `draw` picks one concrete failure at random. `context.fault(kind, parameters, laterMs)` builds a
+ * simulator fault, and `drawDurationMs` takes its bounds in multiples of the deadtime.
  */
 import type { FenceBehaviour } from '../../simulator/world/fence-devices.ts';
 import { type FailureKind, seconds } from '../failure.ts';
@@ -26,6 +30,7 @@ const unreachable: FailureKind = {
   },
 };
 
+/** The simulator's name for each behaviour of a device, and its wording in the report. */
 const misbehaviours: readonly (readonly [FenceBehaviour, string])[] = [
   ['says no, does nothing', 'refused'],
   ['says no, but has done it', 'reported failure although they had succeeded'],

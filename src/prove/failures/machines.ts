@@ -1,6 +1,11 @@
 /**
  * The machine failures that `pairbeat prove` injects: power loss, shutdown, a frozen machine, hung or killed Pairbeat
- * processes, full or slow disks, and clock jumps. `failure.ts` explains the form of an entry.
+ * processes, full or slow disks, and clock jumps.
+ *
+ * `pairbeat prove` runs the simulator on a user's configuration. In an entry, `name` is a stable ID, `title` appears in
+ * the report, and `draw` picks one concrete failure at random. `context.fault(kind, parameters, laterMs)` builds a
+ * simulator fault, and `drawDurationMs` takes its bounds in multiples of the deadtime. The agent host is the process
+ * that runs resource agents.
  */
 import type { Draw } from '../../simulator/world/draw.ts';
 import { bothNodes, type Failure, type FailureContext, type FailureKind, seconds } from '../failure.ts';
@@ -116,6 +121,10 @@ export const machineFailures: readonly FailureKind[] = [
   clockJumped,
 ];
 
+/**
+ * Defines a failure that applies the simulator fault `kind` to one node, for `low` to `high` deadtimes. The extra
+ * parameter `order` of a suspension seeds the order in which the backlog is handled afterwards.
+ */
 function onOneNode(
   name: string,
   title: string,

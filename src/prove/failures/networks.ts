@@ -1,6 +1,12 @@
 /**
  * The network failures that `pairbeat prove` injects: one or all heartbeat networks cut, a pulled client cable, one-way
- * links, packet loss, a flapping link, and unreachable ping nodes. `failure.ts` explains the form of an entry.
+ * links, packet loss, a flapping link, and unreachable ping nodes.
+ *
+ * `pairbeat prove` runs the simulator on a user's configuration. In an entry, `name` is a stable ID, `title` appears in
+ * the report, and `draw` picks one concrete failure at random. `context.fault(kind, parameters, laterMs)` builds a
+ * simulator fault, and `drawDurationMs` takes its bounds in multiples of the deadtime. A path is one direction of one
+ * link. The detour is a fallback for keepalives over the client network. The fault `outsideCut` cuts a node off from
+ * the ping nodes.
  */
 import type { Draw } from '../../simulator/world/draw.ts';
 import { bothNodes, type FailureContext, type FailureKind, hasDetour, pathsOf, seconds } from '../failure.ts';

@@ -1,6 +1,10 @@
 /**
  * The resource failures that `pairbeat prove` injects: starts and stops that fail or are slow while resources must
- * move, and services that die by themselves. `failure.ts` explains the form of an entry.
+ * move, and services that die by themselves.
+ *
+ * `pairbeat prove` runs the simulator on a user's configuration. In an entry, `name` is a stable ID, `title` appears in
+ * the report, and `draw` picks one concrete failure at random. `context.fault(kind, parameters, laterMs)` builds a
+ * simulator fault, and `drawDurationMs` takes its bounds in multiples of the deadtime.
  */
 import type { Draw } from '../../simulator/world/draw.ts';
 import { bothNodes, type Failure, type FailureContext, type FailureKind, seconds } from '../failure.ts';
@@ -54,6 +58,7 @@ const slowScripts: FailureKind = {
     ),
 };
 
+/** The simulator's fault `death` kills one running resource, which it picks by `which` modulo their number. */
 const died: FailureKind = {
   name: 'service-died',
   title: 'a service died',

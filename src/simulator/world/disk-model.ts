@@ -39,7 +39,7 @@ export class DiskModel {
     let content = this.#names.get(path);
     if (content === undefined) {
       const created: Content = { seen: new Uint8Array(), sure: new Uint8Array() };
-      /** Applies a change of names for readers at once, and queues it until its directory is synced. */
+
       this.#changeNames(path, (names) => names.set(path, created));
       content = created;
     }
@@ -127,6 +127,7 @@ export class DiskModel {
     return true;
   }
 
+  /** Applies a change of names for readers at once, and queues it until its directory is synced. */
   #changeNames(path: string, change: NameChange): void {
     change(this.#names);
     this.#unsure.push({ directory: dirname(path), change });

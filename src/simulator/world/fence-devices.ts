@@ -251,7 +251,7 @@ export class FenceDevices {
         // A device that acts late ignores a cancellation.
         if (attempt.isCancelled && laterUs === 0) return;
         if (effectInUs <= limitUs) judge();
-        /** Cuts the power of `machine`, and schedules its next boot. */
+
         this.#hit(attempt, hit, effect.action);
       });
     const answersUs = waitsUs + tookUs;
@@ -261,6 +261,7 @@ export class FenceDevices {
     else answer(answersUs, reported, behaviour);
   }
 
+  /** Cuts the power of `machine`, and schedules its next boot. */
   #hit(attempt: Attempt, machine: Machine, action: FenceAction): void {
     const world = this.#world;
     attempt.doneUs = world.nowUs;

@@ -71,13 +71,13 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
       isBusy: () => host.busy,
     },
     sender: host.sender,
-    // The real daemon also publishes the time of its last keepalive outside the socket. That is not simulated.
+    // The real daemon also publishes the time of its last keepalive in shared memory. That is not simulated.
     sharedKeepaliveUs: () => undefined,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
     lettingGo: () => host.stopOrder,
     log: () => undefined,
-    // Called when the guardian has finished, with the resources that it did not stop.
+    // Called once the addresses are released, with the resources that are still being stopped or are left running.
     acted(remaining) {
       unsent = remaining;
     },

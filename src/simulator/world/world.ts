@@ -213,7 +213,7 @@ export class World {
       );
       return;
     }
-    /** Adds a step to `hash`. */
+
     this.#mix(daemon, effects.length);
     if (effects.length > effectsPerStepMax)
       this.violate('livelock', `${daemon.machine.name}: one step asks for ${effects.length} effects`);
@@ -284,6 +284,7 @@ export class World {
     }
   }
 
+  /** Adds a step to `hash`. */
   #mix(daemon: Daemon, effects: number): void {
     const { transport, node } = daemon.engine;
     let hash = Math.imul(this.hash ^ (this.nowUs | 0), 0x01000193);

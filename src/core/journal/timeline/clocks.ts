@@ -3,6 +3,9 @@
  * timeline. A message cannot arrive before it was sent, so each message that both journals mention bounds the offset
  * from one side. The estimate is the middle of the tightest bounds from both directions, and their distance gives its
  * uncertainty.
+ *
+ * A journal is a daemon's recording of its events, and an epoch is the part of it that covers one boot of the machine.
+ * A message is identified by its sequence number and the generation (run number) of its sender.
  */
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import type { Epoch, MessageTime } from './epochs.ts';
@@ -35,11 +38,11 @@ export interface ClockComparison {
 
 export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
   // A message from the peer gives an upper bound of the offset, and one to the peer a lower bound.
-  const upper = matches(theirs.sent, ours.received).map(({ saidUs: sentUs, heardUs: receivedUs }) => ({
+  const upper = matches(theirs.sent, ours.received).map(({ sentUs, receivedUs }) => ({
     us: receivedUs,
     bound: receivedUs - sentUs,
   }));
-  const lower = matches(ours.sent, theirs.received).map(({ saidUs: sentUs, heardUs: receivedUs }) => ({
+  const lower = matches(ours.sent, theirs.received).map(({ sentUs, receivedUs }) => ({
     us: sentUs,
     bound: receivedUs - sentUs,
   }));
@@ -55,6 +58,7 @@ export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
     answers.set(period, answer);
     return answer;
   };
+  // `at` takes a time on our clock, so a time of the peer is first converted with a rough offset.
   const about = at(ours.lastUs).offsetUs;
   return { at, ours: (theirUs) => theirUs + at(theirUs + about).offsetUs };
 }
@@ -85,11 +89,11 @@ function tightest(bounds: readonly Bound[], aroundUs: Microseconds): Microsecond
 function matches(
   sentTimes: readonly MessageTime[],
   receivedTimes: readonly MessageTime[],
-): { readonly saidUs: Microseconds; readonly heardUs: Microseconds }[] {
+): { readonly sentUs: Microseconds; readonly receivedUs: Microseconds }[] {
   const sent = new Map(sentTimes.map(({ generation, sequence, us }) => [`${generation}/${sequence}`, us]));
   return receivedTimes.flatMap(({ generation, sequence, us: receivedUs }) => {
     const sentUs = sent.get(`${generation}/${sequence}`);
-    return sentUs === undefined ? [] : [{ saidUs: sentUs, heardUs: receivedUs }];
+    return sentUs === undefined ? [] : [{ sentUs, receivedUs }];
   });
 }
 

@@ -2,6 +2,11 @@
  * Reads one node's journal for `pairbeat timeline`, and summarizes each boot of the machine as an epoch. An epoch has
  * the notable moments, the periods in which resources ran, and the message times by which its clock is compared with
  * the peer's. It reads the recorded events and effects without replaying them, so it works for journals of any release.
+ *
+ * A journal is the daemon's recording of each step of its state machine: one event and the resulting effects. The agent
+ * host is the separate process that runs resource agents; its guardian stops the resources if the daemon dies or hangs.
+ * A generation is the increasing number of a daemon's run. A start carries evidence, the reason that allowed it;
+ * `heldHere` means that its group already runs here, and `shared` that it may run on both nodes.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
@@ -34,6 +39,7 @@ export interface Epoch {
   readonly peer: string;
   readonly segment: SegmentRecord;
   readonly moments: Moment[];
+  /** The periods in which resources ran on this node. */
   readonly held: RunSpan[];
   readonly sent: MessageTime[];
   readonly received: MessageTime[];
@@ -65,6 +71,7 @@ export function createEpochReader(): EpochReader {
   const epochs: MutableEpoch[] = [];
   let runSpans = new RunSpans();
   const operations = new Map<number, Operation>();
+  // The peer's last keepalive. Routine steps are stored packed (`steps`), and a keepalive there only as its changes.
   let last: LastStatus = { event: undefined };
   /** True while the daemon whose steps are read has started and has not recorded its exit. */
   let isDaemonRunning = false;
@@ -119,6 +126,7 @@ export function createEpochReader(): EpochReader {
     takeEvent(epoch, taken);
     const started = new Set<string>();
     for (const effect of effects as readonly NodeEffect[]) takeEffect(epoch, taken.nowUs, effect, started);
+    // A step without a state summary (`said`) or digest never finished: the daemon crashed in it.
     if (said === undefined && digest === undefined) note(epoch, taken.nowUs, '', 'moment-core-broke', {});
   }
 
@@ -138,6 +146,7 @@ export function createEpochReader(): EpochReader {
       case 'ownPause':
         return note(epoch, us, 'detect', 'moment-own-pause', { ms: event.gapUs / usPerMs });
       case 'command':
+        // These two commands only carry messages of client programs.
         if (event.command.verb === 'say' || event.command.verb === 'askClient') return;
         return note(epoch, us, 'decide', 'moment-command', { who: event.who, verb: event.command.verb });
       case 'stopRequested':
@@ -271,6 +280,7 @@ export function createEpochReader(): EpochReader {
   function takeOther(epoch: MutableEpoch, record: JournalRecord): void {
     if (record.kind === 'checkpoint') {
       last = { event: undefined };
+      // A checkpoint is a copy of the whole state, and gives the names of the nodes.
       const names = (record.state as { node?: { options?: { self?: string; peer?: string } } } | undefined)?.node
         ?.options;
       if (names?.self !== undefined) epoch.node = names.self;

@@ -2,6 +2,11 @@
  * Merges the journals of both nodes into one timeline on this node's clock, for `pairbeat timeline`. The input is one
  * epoch per boot (epochs.ts). The moments are grouped into incidents, such as a failover or a handover, and the periods
  * in which a resource ran on both nodes are listed.
+ *
+ * A journal is a daemon's recording of its events, and a moment is one notable event in it, identified by a
+ * `moment-...` code. `own-pause` means that the daemon did not run for longer than the deadtime, `boot-adopts` that a
+ * new daemon found resources running, `host-lost` that the process that runs the agents died, and `guardian-acted` that
+ * this process stopped the resources because the daemon was dead or hung.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -91,18 +96,19 @@ export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeli
       (node, at, all) => all.indexOf(node) === at,
     ),
     ...(newest === undefined ? {} : { clocks: newest.clocks.at(ours.lastUs) }),
-    incidents: cut(shown).map((moments) => incidentOf(ours, moments, episodes)),
+    incidents: splitIntoIncidents(shown).map((moments) => incidentOf(ours, moments, episodes)),
     both: both.sort((left, right) => left.fromWallSeconds - right.fromWallSeconds),
   };
 }
 
+/** Returns whether two epochs ran at the same time: they share a message, or else their wall-clock periods overlap. */
 function overlaps(ours: Epoch, theirs: Epoch, { offsetUs, by, messages }: ClockDifference): boolean {
   if (by === 'messages' || messages > 0) return true;
   return theirs.segment.us + offsetUs <= ours.lastUs && theirs.lastUs + offsetUs >= ours.segment.us;
 }
 
 /** Splits the moments into incidents, at pauses in which no operation is in progress. */
-function cut(moments: readonly Placed[]): Placed[][] {
+function splitIntoIncidents(moments: readonly Placed[]): Placed[][] {
   const incidents: Placed[][] = [];
   const underWay = new Set<string>();
   let lastUs = Number.NEGATIVE_INFINITY;
@@ -111,12 +117,13 @@ function cut(moments: readonly Placed[]): Placed[][] {
     if (moment.atUs - lastUs > pauseUs && underWay.size === 0) incidents.push([]);
     incidents.at(-1)!.push(moment);
     lastUs = moment.atUs;
-    follow(underWay, moment);
+    trackOperations(underWay, moment);
   }
   return incidents;
 }
 
-function follow(underWay: Set<string>, { node, code, fields }: Placed): void {
+/** Updates the set of things in progress: agent operations, the wait for the deadtime, and fencing. */
+function trackOperations(underWay: Set<string>, { node, code, fields }: Placed): void {
   const operation = `${node} ${String(fields['resource'] ?? '')}`;
   if (code === 'moment-starts' || code === 'moment-stops') underWay.add(operation);
   else if (code === 'moment-started' || code === 'moment-stopped' || code === 'moment-failed')
@@ -128,6 +135,7 @@ function follow(underWay: Set<string>, { node, code, fields }: Placed): void {
   else if (ends.has(code)) for (const each of [...underWay]) if (each.startsWith(`${node} `)) underWay.delete(each);
 }
 
+/** The moments after which nothing is in progress on that node any more. */
 const ends: ReadonlySet<string> = new Set([
   'moment-journal-ends',
   'moment-exit',

@@ -2,6 +2,10 @@
  * Collects the periods in which each resource ran on one node, from the agent results in its journal. epochs.ts feeds
  * it, and merged.ts compares the periods of both nodes to show in `pairbeat timeline` whether a resource ever ran on
  * both.
+ *
+ * A journal is the daemon's recording of its events. The guardian is the part of the agent host (the process that runs
+ * resource agents) that stops the resources if the daemon dies or hangs. The inventory is the agent host's list of
+ * started resources.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -25,7 +29,7 @@ export class RunSpans {
   readonly #spans: RunSpan[] = [];
   readonly #shared = new Set<string>();
 
-  /** Notes from the evidence of a start whether the resource is a clone instance, which may run on both nodes. */
+  /** Notes at a start whether the resource is a clone instance, which may run on both nodes. */
   permitted(resource: string, isShared: boolean): void {
     if (isShared) this.#shared.add(resource);
     else this.#shared.delete(resource);
@@ -50,11 +54,16 @@ export class RunSpans {
     for (const resource of running) this.started(resource, us);
   }
 
+  /**
+   * Closes the spans that the guardian has ended. `left` is the inventory that remains; an `unknown` entry there does
+   * not count as running.
+   */
   guardian(left: readonly InventoryEntry[], us: Microseconds): void {
     const kept = left.filter(({ state }) => state !== 'unknown').map(({ resource }) => resource.written);
     for (const resource of [...this.#open.keys()]) if (!kept.includes(resource)) this.#close(resource, us, 'guardian');
   }
 
+  /** Applies a clean exit of the daemon. With `keepHost`, the resources keep running for the next daemon. */
   exit(us: Microseconds, keepHost: boolean): void {
     if (!keepHost) for (const resource of [...this.#open.keys()]) this.#close(resource, us, 'stopped');
   }

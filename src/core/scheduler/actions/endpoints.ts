@@ -46,6 +46,7 @@ export function undoActionsOf(graph: GraphBuilder, resource: Resource, task: Ord
   if (resource.kind === 'primitive') return undoActionsOfPrimitive(resource);
   const actions = primitivesOf(resource).flatMap(undoActionsOfPrimitive);
   if (actions.length < 2) return actions;
+  // The key is only an internal name, which no output shows.
   const combined = addAction(graph, { task: 'pseudo', key: `${resource.id} anew for ${task}` });
   for (const action of actions)
     addDependency(graph, action, 'triggered-by', [combined], { rule: 'order', by: resource.id });

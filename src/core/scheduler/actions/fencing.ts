@@ -1,7 +1,11 @@
 /**
- * Creates the fencing and unfencing actions in the scheduler's third stage, and makes resources wait for them. An
- * unclean node may still run resources, so a resource that requires fencing starts only after every such node has been
- * fenced. No node is fenced while no resource is managed.
+ * Creates the fencing and unfencing actions after the scheduler has placed the resources, and makes resources wait for
+ * them. An unclean node may still run resources, so a resource that requires fencing starts only after every such node
+ * has been fenced. No node is fenced while no resource is managed.
+ *
+ * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
+ * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
+ * blocked; `unless` drops it if the other is needed.
  */
 import type { Action, ClusterOptions, Node, Primitive, Reason } from '../model.ts';
 import { needsFencing } from '../resource-queries.ts';
@@ -46,6 +50,7 @@ export function addUnfencing(graph: GraphBuilder): void {
   const { nodes, canFence, primitives } = graph.cluster;
   if (!canFence || !primitives.some(requiresUnfencing)) return;
   for (const node of nodes.filter(({ online, unclean, leaving }) => online && !unclean && !leaving)) {
+    // Pacemaker stores the time of a node's last unfencing in this attribute.
     if ((node.attributes.get('#node-unfenced') ?? '0') !== '0') continue;
     if (!graph.actions.some((action) => action.node === node && needsUnfencedNode(action))) continue;
     const why: Reason = { rule: 'unfencing', by: node.name };

@@ -1,7 +1,13 @@
 /**
- * The graph of actions and dependencies while the scheduler's third and fourth stages build it, with the functions that
- * add to it. The graph holds every action that might be needed; `transition/resolve.ts` later decides which are
- * scheduled. It also indexes the actions by resource and node, so that constraints can refer to them.
+ * The graph of actions and dependencies while the scheduler builds it, after placement has given each primitive an
+ * assignment (a node and a role), with the functions that add to it. The graph holds every action that might be needed;
+ * `transition/resolve.ts` later decides which are scheduled. It also indexes the actions by resource and node, so that
+ * constraints can refer to them.
+ *
+ * An action is `required` if it is needed in any case, `impossible` if it cannot run, and `implied` if another action,
+ * such as fencing, has the same effect. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an
+ * action if the other is blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and
+ * `if-blocked` if the other is blocked; `unless` drops it if the other is needed.
  */
 import type {
   Action,

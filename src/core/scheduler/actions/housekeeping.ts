@@ -1,6 +1,10 @@
 /**
- * Creates the actions that call no resource agent, in the scheduler's third stage: clearing expired fail counts,
- * deleting obsolete histories, and shutting down nodes that are leaving.
+ * Creates the actions that call no resource agent, after the scheduler has placed the resources: clearing expired fail
+ * counts, deleting obsolete histories, and shutting down nodes that are leaving.
+ *
+ * A history is obsolete if its resource has been removed from the configuration, or now has another agent. In the
+ * second case the resource starts again after the deletion. The dependency `after` only orders two actions, while
+ * `requires` also blocks one if the other cannot run.
  */
 import { addAction, addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
 

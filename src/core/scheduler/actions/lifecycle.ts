@@ -1,10 +1,17 @@
 /**
- * Creates the demote, stop, start, promote and reload actions of one primitive, and the dependencies between them. This is the
- * core of the scheduler's third stage.
+ * Creates the demote, stop, start, promote and reload actions of one primitive, and the dependencies between them. This
+ * follows placement, which has given the primitive an assignment: a node and a role.
  *
- * The actions are created even if the primitive is to stay as it is. They are then not `required`, but a constraint can still
- * trigger them. For example, `web` runs on node1 and is assigned to node1, so it gets an optional stop and an optional start. If
- * `web` is ordered after `db`, a restart of `db` triggers that stop, and the stop triggers the start.
+ * The actions are created even if the primitive is to stay as it is. They are then not `required`, but a constraint can
+ * still trigger them. For example, `web` runs on node1 and is assigned to node1, so it gets an optional stop and an
+ * optional start. If `web` is ordered after `db`, a restart of `db` triggers that stop, and the stop triggers the
+ * start.
+ *
+ * A presence (an entry of `active`) is the state of a primitive on one node where it runs. A primitive is untouchable
+ * if it is unmanaged, in maintenance, or blocked by a failure. It is frozen if it has lost a ticket with
+ * `loss-policy=freeze`. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the
+ * other is blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if
+ * the other is blocked; `unless` drops it if the other is needed.
  */
 
 import {
@@ -96,6 +103,7 @@ function reasonToStop(primitive: Primitive, presence: Presence, assignment: Assi
   if (primitive.active.some((other) => isAbandonedMigration(other, assignment))) return { rule: 'multiple-active' };
   if (isMultiplyActive(primitive) && primitive.options.multipleActive !== 'stop_unexpected')
     return { rule: 'multiple-active' };
+  // `restart`: its parameters have changed. `unseen`: a broken migration has left its state unknown.
   const definition = primitive.records.get(node)?.definition;
   return definition === 'restart' || definition === 'unseen' ? { rule: 'definition' } : undefined;
 }
@@ -127,7 +135,10 @@ function mayStartWith(effect: QuorumEffect, { options }: ClusterState, primitive
   return !(isRedefined && options.noQuorumPolicy === 'freeze');
 }
 
-/** Returns where the primitive runs. A disregarded node counts only if the primitive failed there, or runs nowhere else. */
+/**
+ * Returns where the primitive runs. A disregarded node (one that has left, or is unclean while the primitive needs no
+ * fencing) counts only if the primitive failed there, or runs nowhere else.
+ */
 function countedPresences({ active, options }: Primitive): readonly Presence[] {
   const counted = active.filter(({ node, failure }) => failure !== undefined || !isDisregarded(node, options));
   return counted.length > 0 ? counted : active;
@@ -167,6 +178,7 @@ function addStart(
     // The coordinator that requested the pending start may be gone. A separate action repeats it without restarting dependents.
     const repeated = addAction(graph, { task: 'start', resource, node, required: true, key: `${start.key} again` });
     addDependency(graph, repeated, 'unless', [start, ...stops], lifecycleRule);
+    // Requiring an empty list can never be satisfied.
     if (impossible !== undefined) addDependency(graph, repeated, 'requires', [], lifecycleRule);
   }
   return start;

@@ -1,7 +1,13 @@
 /**
- * Starts and cancels the recurring operations of one primitive, in the scheduler's third stage. Each role has its own
- * monitors, which start when the primitive reaches the role and are cancelled when it leaves it. For example, a
+ * Starts and cancels the recurring operations of one primitive, after the scheduler has placed it. Each role has its
+ * own monitors, which start when the primitive reaches the role and are cancelled when it leaves it. For example, a
  * promotion cancels the monitor of the unpromoted role, and is followed by that of the promoted role.
+ *
+ * A `Lifecycle` holds the candidate demote, stop, start and promote actions of one primitive, and its assignment: the
+ * node and role that placement chose. A primitive is untouchable if it is unmanaged, in maintenance, or blocked by a
+ * failure. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is
+ * blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other
+ * is blocked; `unless` drops it if the other is needed.
  */
 import {
   type Action,
@@ -89,6 +95,7 @@ function addMonitor(
 const actionsOn = (node: Node, actions: readonly (Action | undefined)[]): Action[] =>
   actions.filter((action): action is Action => action?.node === node);
 
+/** Returns whether the node already runs this operation. A `stale` one was started with former parameters. */
 const isAlreadyRecurring = (record: NodeHistory | undefined, { name, intervalMs }: OperationSetting): boolean =>
   record?.recurring.some(
     (candidate) => candidate.name === name && candidate.intervalMs === intervalMs && !candidate.stale,

@@ -1,7 +1,11 @@
 /**
- * Creates the notify actions for clones with `notify=true`, in the scheduler's third stage. Every active instance is
- * notified before and after any instance is demoted, stopped, started or promoted. For example, starting `db:1` gives:
- * a pre-notification to `db:0`, the start, and post-notifications to both.
+ * Creates the notify actions for clones with `notify=true`, after the scheduler has placed the resources. Every active
+ * instance is notified before and after any instance is demoted, stopped, started or promoted. For example, starting
+ * `db:1` gives: a pre-notification to `db:0`, the start, and post-notifications to both.
+ *
+ * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
+ * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
+ * blocked; `unless` drops it if the other is needed.
  */
 import type { Action, Clone, Reason } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
@@ -21,6 +25,9 @@ import {
  */
 type Recipients = 'before' | 'staying' | 'afterwards';
 
+/**
+ * For each phase: the clone's pseudo-actions before and after it, and the recipients of the pre- and post-notification.
+ */
 const phases = [
   ['demote', 'demoted', 'before', 'before'],
   ['stop', 'stopped', 'before', 'staying'],

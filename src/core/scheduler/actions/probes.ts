@@ -1,7 +1,7 @@
 /**
- * Creates probes, in the scheduler's third stage. A probe is a one-time monitor that checks whether a resource is
- * already running on a node that has no history for it. A resource starts only after its probes on all nodes, so that
- * it cannot end up running twice.
+ * Creates probes, after the scheduler has placed the resources. A probe is a one-time monitor that checks whether a
+ * resource is already running on a node that has no history for it. A resource starts only after its probes on all
+ * nodes, so that it cannot end up running twice.
  */
 
 import { append } from '../collections.ts';
@@ -26,6 +26,7 @@ export function addProbes(graph: GraphBuilder): void {
       const name = `${anonymous ? primitive.name : primitive.id} ${node.name}`;
       const probe = shared.get(name) ?? addProbe(graph, primitive, node);
       shared.set(name, probe);
+      // `requires` blocks the start if the probe is impossible. A resource that already runs only waits (`after`).
       addDependency(graph, start, primitive.active.length === 0 ? 'requires' : 'after', [probe], unknownState);
     }
   }
@@ -46,6 +47,7 @@ function addProbe(graph: GraphBuilder, resource: Primitive, node: Node): Action 
  */
 function discoveryFilter({ cluster, placement }: GraphBuilder): (resource: Resource, node: Node) => boolean {
   const forbidden = new Map<Resource, Node[]>();
+  // Placement has already banned the nodes that `exclusive` leaves out.
   for (const { resource, node, why } of placement.scoreEntries)
     if (why.rule === 'discovery') append(forbidden, resource, node);
   for (const { resource, scores, discovery } of cluster.locations)

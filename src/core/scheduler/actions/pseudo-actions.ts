@@ -1,10 +1,16 @@
 /**
- * Creates the pseudo-actions of a group or clone. A pseudo-action calls no agent. It marks the beginning or the completion of a
- * task for all members, so that a constraint can refer to the group or clone as a whole. For a group `g` with members `a` and `b`:
+ * Creates the pseudo-actions of a group or clone. A pseudo-action calls no agent. It marks the beginning or the
+ * completion of a task for all members, so that a constraint can refer to the group or clone as a whole. For a group
+ * `g` with members `a` and `b`:
  *
  *     g_start_0  ->  a_start_0, b_start_0  ->  g_running_0
  *
  * A resource that is ordered after `g` waits for `g_running_0`. The members' own actions must already be in the graph.
+ *
+ * A primitive is untouchable if it is unmanaged, in maintenance, or blocked by a failure. Kinds of dependency: `after`
+ * only orders two actions; `blocked-with` blocks an action if the other is blocked; `requires` does both;
+ * `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is blocked; `unless` drops it if
+ * the other is needed.
  */
 
 import { sortedBy } from '../collections.ts';

@@ -1,7 +1,8 @@
 /**
  * Defines how a lost network carrier appears in the CIB's status section: as the transient node attribute
- * `#no-carrier-RESOURCE`, for each service address that clients cannot reach on that node. The planner writes it and
- * the scheduler reads it, so every tool that runs the scheduler on the live CIB gets the same placement.
+ * `#no-carrier-RESOURCE`, for each service address that clients cannot reach on that node. The planner (the process
+ * that stores the CIB) writes it and the scheduler reads it, so every tool that runs the scheduler on the live CIB gets
+ * the same placement.
  */
 import type { Node, Primitive } from '../model.ts';
 

@@ -1,7 +1,7 @@
 /**
- * The shared context for reading one CIB, used by the scheduler's first stage and by the planner. `CibReader` evaluates
- * sets of name-value pairs with their rules, holds the cluster options, and collects warnings and the next time at
- * which a rule changes. `OptionReader` looks up typed options with their defaults.
+ * The shared context for reading one CIB, used by the scheduler and by the code that prepares a configuration for the
+ * daemon. `CibReader` evaluates sets of name-value pairs with their rules, holds the cluster options, and collects
+ * warnings and the next time at which a rule changes. `OptionReader` looks up typed options with their defaults.
  */
 import type { Cib, NvSet, Rule } from '../../cib/model.ts';
 import { canonicalValue, namesOf, type OptionScope, optionNamed } from '../../cib/options.ts';
@@ -31,9 +31,11 @@ export class CibReader {
     this.context = {
       nowS: environment.nowS,
       ruleById: { get: (id: string) => this.references.get<Rule>(id) },
+      /** Notes a future time at which the result may change. The earliest one is kept in `recheckAtS`. */
       recheck: (atS) => this.recheck(atS),
     };
     const sets = cib.configuration.properties;
+    // The set `cib-bootstrap-options` is read first, so that its values win.
     const first = sets.filter(({ id }) => id === 'cib-bootstrap-options');
     this.clusterOptionReader = new OptionReader('cluster', this.pairs(sets, {}, this.pairs(first)));
     this.options = clusterOptions(this.clusterOptionReader);
@@ -115,6 +117,7 @@ function clusterOptions(reader: OptionReader): ClusterOptions {
   };
 }
 
+/** Builds a `Reason`: the name of the rule that applies, the ID of what is responsible, and values for the text. */
 export function reason(rule: string, by?: string, fields?: Reason['fields']): Reason {
   return { rule, ...(by === undefined ? {} : { by }), ...(fields === undefined ? {} : { fields }) };
 }

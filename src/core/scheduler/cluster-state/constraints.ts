@@ -1,5 +1,5 @@
 /**
- * Reads the CIB's constraints into the simple forms of `constraint-model.ts`, as part of the scheduler's first stage.
+ * Reads the CIB's constraints into the simple forms of `constraint-model.ts`, before the scheduler places anything.
  * Resource sets, tags, templates and patterns are expanded, and rules are evaluated. For example, an ordered set `a b
  * c` becomes the orders `a` then `b` and `b` then `c`, each followed by its reverse for stopping.
  */
@@ -82,7 +82,10 @@ class ConstraintReader {
     else this.#readTicket(constraint);
   }
 
-  /** Colocates a resource with the container that its meta attribute `container` names. */
+  /**
+   * Colocates a resource with the container that its meta attribute `container` names, unless the resource is unmanaged
+   * or blocked.
+   */
   colocateWithContainer(resource: Primitive): void {
     const container = this.#find(resource.options.meta.get('container') ?? '');
     if (container === undefined || untouchableReason(resource) !== undefined) return;
@@ -257,6 +260,8 @@ class ConstraintReader {
       if (before === undefined) continue;
       const earlierAction = actionOf(before.action) ?? 'start';
       const anyOf = parseBoolean(before.requireAll) === false;
+      // With an explicit `sequential=true`, the order inside a set makes it enough to link its last member to the first
+      // of the next set.
       const earlierMembers = !anyOf && parseBoolean(before.sequential) ? before.resources.slice(-1) : before.resources;
       const laterMembers = !anyOf && parseBoolean(set.sequential) ? set.resources.slice(0, 1) : set.resources;
       // With require-all=false, the earlier members are alternatives in one order. Otherwise each gets an order of its own.
@@ -334,6 +339,10 @@ function kindOf({ orderKind, score }: Pick<OrderConstraint, 'orderKind' | 'score
   return kind === undefined && score !== undefined && (parseScore(score) ?? 0) <= 0 ? 'optional' : 'mandatory';
 }
 
+/**
+ * Returns a rule's `score`, or the node's value of `score-attribute`. A resource parameter of that name gives the
+ * attribute's real name. A node without the attribute is banned.
+ */
 function ruleScore({ score, scoreAttribute }: Rule, context: RuleContext): number {
   if (scoreAttribute === undefined) return parseScore(score) ?? 0;
   const value = context.attributes?.get(context.params?.get(scoreAttribute) ?? scoreAttribute);

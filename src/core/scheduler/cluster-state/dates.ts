@@ -54,6 +54,7 @@ function dayNumber(year: number, month: number, day: number): number {
   const months = year * 12 + month - 3;
   const whole = Math.floor(months / 12);
   const leapDays = Math.floor(whole / 4) - Math.floor(whole / 100) + Math.floor(whole / 400);
+  // The days before this month, counted from March. 719,469 then moves day 0 to 1 January 1970.
   const before = Math.floor((153 * (months - whole * 12) + 2) / 5);
   return whole * 365 + leapDays + before + day - 719_469;
 }
@@ -77,6 +78,7 @@ function firstMonday(year: number): number {
   return fourth - (weekdayOf(fourth) - 1);
 }
 
+/** Returns 1 for Monday to 7 for Sunday. Day 0 was a Thursday. */
 const weekdayOf = (day: number): number => ((((day + 3) % 7) + 7) % 7) + 1;
 
 /** Returns the calendar fields of a time, under the attribute names of `<date_spec>`. */

@@ -20,6 +20,10 @@ export function historyRecordsByResource(nodes: readonly NodeDraft[]): Map<strin
   return records;
 }
 
+/**
+ * Returns the Pacemaker Remote node of each resource that may run on one, and warns that Pairbeat does not support such
+ * nodes.
+ */
 export function resourcesOnRemoteNodes(cibReader: CibReader): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const state of cibReader.cib.status.nodes) {
@@ -39,9 +43,10 @@ export function mayBeRunning({ history: { operations } }: Pick<HistoryRecord, 'h
     const operation = attributes['operation'];
     const code = attributes['rc-code'];
     const isProbe = operation === 'monitor' && (attributes['interval'] ?? '0') === '0';
-    // A pending probe shows nothing.
+    // Call ID -1 marks a pending operation, which is the latest. A pending probe (`op-status` -1) shows nothing.
     if ((call !== -1 && call < latest) || (isProbe && attributes['op-status'] === '-1')) continue;
     latest = call === -1 ? Number.MAX_SAFE_INTEGER : call;
+    // A probe shows a stopped resource with 7 (not running), 5 (not installed) or 2 (invalid parameter).
     if (operation === 'stop') running = code !== '0';
     else if (isProbe) running = code !== '7' && code !== '5' && code !== '2';
     else if (operation !== 'notify') running = true;

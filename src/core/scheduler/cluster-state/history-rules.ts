@@ -31,6 +31,7 @@ export class HistoryRules {
   readonly hasFencing: boolean;
   readonly #primitive: PrimitiveConfiguration;
   readonly #cibReader: CibReader;
+  /** Whether the parameters can differ between nodes, so that a digest must be cached for each node. */
   readonly #perNode: boolean;
   readonly #digests = new Map<string, string>();
 
@@ -70,6 +71,7 @@ export class HistoryRules {
     if (counters === undefined) return undefined;
     const count = counters.reduce((sum, counter) => addScores(sum, counter.count), 0);
     const lastS = Math.max(0, ...counters.map((counter) => counter.lastS));
+    // An operation with `on-fail=block` keeps its failures for ever, except in a clone.
     const neverExpires = counters.some(
       ({ operation, intervalMs }) => this.#settingOf(operation, intervalMs, started)?.failuresNeverExpire,
     );
@@ -131,6 +133,7 @@ export class HistoryRules {
     const wanted = onlyNames?.split(/\s+/);
     const names = [...values.keys()].filter((name) => wanted === undefined || wanted.includes(name)).sort();
     const text = names.map((name) => ` ${name}="${escaped(values.get(name)!)}"`).join('');
+    // This is the exact text that Pacemaker hashes, so that its recorded digests match.
     const digest = this.#cibReader.digests.get(text) ?? this.#cibReader.environment.md5(` <parameters${text}/>\n`);
     this.#cibReader.digests.set(text, digest);
     this.#digests.set(key, digest);

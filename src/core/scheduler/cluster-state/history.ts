@@ -55,7 +55,9 @@ export interface HistorySummary {
     /** A monitor has run on this node since. */
     isMonitoredSince?: true;
   };
+  /** A hard error, such as "not installed", which bans the resource from this node or from all nodes. */
   refused?: NonNullable<NodeHistory['refused']>;
+  /** Whether the resource runs with the configured parameters (`current`), or needs a `reload` or `restart`. */
   definition: NodeHistory['definition'];
   recurring: NodeHistory['recurring'][number][];
   /** Whether the history shows if the resource runs. If not, a probe is needed. */
@@ -200,6 +202,7 @@ function applyCompleted(
   if (isUnresolvedStop) summary.unresolvedStop = { node, operation, intervalMs, code, onFail };
   else if (operation === 'stop' || operation === 'start') delete summary.unresolvedStop;
 
+  // Pacemaker keeps a resource's last failure under this ID.
   if (id.endsWith('_last_failure_0') && ['start', 'monitor'].includes(operation) && 'op-digest' in attributes)
     summary.outdated ||= !rules.isCurrent(attributes, node, intervalMs, operation);
 
@@ -271,6 +274,7 @@ function noteHardError(
   if (meaning.hardError === undefined) return;
   // An agent that does not implement `monitor` is no reason to leave the node.
   if (operation === 'monitor' && !isProbe && code === ocfExit.unimplemented) return;
+  // Such a probe shows that the agent cannot work on this node, which counts even with `on-fail=ignore`.
   const isAbsent = isProbe && (code === ocfExit.invalidParameter || code === ocfExit.notInstalled);
   const isHandledOtherwise = onFail === 'ignore' || (!isProbe && onFail === 'restart-container');
   if (isAbsent || !isHandledOtherwise)

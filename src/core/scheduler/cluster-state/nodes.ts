@@ -1,7 +1,7 @@
 /**
- * Reads the cluster nodes from the CIB, as part of the scheduler's first stage: whether each is online, pending or
- * unclean, and its attributes, capacity, health and fail counts. An unclean node has disappeared unexpectedly and may
- * still run resources, so it must be fenced. Remote nodes are left out.
+ * Reads the cluster nodes from the CIB, for the scheduler: whether each is online, pending or unclean, and its
+ * attributes, capacity, health and fail counts. An unclean node has disappeared unexpectedly and may still run
+ * resources, so it must be fenced. Remote nodes are left out.
  */
 import type { NodeDefinition, NodeState } from '../../cib/model.ts';
 import { addScores, compareVersions, infinity, parseBoolean, parseInteger, parseScore } from '../../cib/values.ts';

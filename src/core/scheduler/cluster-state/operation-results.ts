@@ -16,7 +16,10 @@ export interface ResultMeaning {
 
 const genericError: ResultMeaning = { isError: true };
 
-/** The meaning of each OCF exit code. An unlisted code is a soft error, which a retry may fix. */
+/**
+ * The meaning of each OCF exit code. 2 to 6 are invalid parameter, unimplemented, insufficient privileges, not
+ * installed and not configured; 190 and 191 are "degraded". An unlisted code is a soft error, which a retry may fix.
+ */
 export const byExitCode: Readonly<Record<number, ResultMeaning>> = {
   0: { state: 'started' },
   2: { isError: true, hardError: 'here' },
@@ -31,7 +34,10 @@ export const byExitCode: Readonly<Record<number, ResultMeaning>> = {
   191: { state: 'promoted' },
 };
 
-/** The values of `op-status` that override the exit code, such as -1 (pending) and 2 (timed out). */
+/**
+ * The values of `op-status` that override the exit code, as Pacemaker numbers them: 2 is timed out, 3 not supported, 5
+ * a hard error, 6 a fatal error, 7 not installed, 8 not connected and 9 invalid.
+ */
 const byOperationStatus: Readonly<Record<number, ResultMeaning | 'pending' | 'cancelled'>> = {
   [-1]: 'pending',
   1: 'cancelled',

@@ -1,7 +1,7 @@
 /**
  * Reads the `<op>` elements of a primitive: intervals, timeouts, roles and `on-fail`, with `op_defaults` applied. The
- * scheduler uses the result to plan monitors and to react to failures. The planner uses it for the timeouts that it
- * sends to the daemon.
+ * scheduler uses the result to plan monitors and to react to failures. The planner (the process that stores the CIB)
+ * uses it for the timeouts that it sends to the daemon.
  */
 import type { Operation } from '../../cib/model.ts';
 import { optionNamed } from '../../cib/options.ts';
@@ -31,6 +31,7 @@ export function readOperations(operations: readonly Operation[], cibReader: CibR
       ...(role === undefined ? {} : { role }),
       onFail: effectiveOnFail(reader.raw('on-fail'), operation.name, role, cibReader.options.fencing),
       ...(reader.raw('on-fail') === undefined ? {} : { writtenOnFail: reader.raw('on-fail') as string }),
+      // Only the operation's own attribute has this effect, not its meta attributes or `op_defaults`.
       failuresNeverExpire: operation.attributes['on-fail'] === 'block',
     };
   });
@@ -45,8 +46,9 @@ export function defaultOnFail(name: string, fencing: boolean): OnFail {
 const onFailValues = optionNamed('operation', 'on-fail')?.values ?? [];
 
 /**
- * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled. The default replaces `stop` and
- * `standby` for a stop, and `demote` for anything but a promotion or the promoted role.
+ * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled, even for a stop. The default
+ * replaces a configured `stop` and `standby` for a stop, and `demote` for anything but a promotion or the promoted
+ * role.
  */
 function effectiveOnFail(value: string | undefined, name: string, role: Role | undefined, fencing: boolean): OnFail {
   if (value === undefined || !onFailValues.includes(value)) return defaultOnFail(name, fencing);

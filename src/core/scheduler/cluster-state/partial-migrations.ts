@@ -1,9 +1,13 @@
 /**
- * Finds the live migrations of one primitive that have begun and not ended, by comparing the histories of source and target. A
- * complete migration is `migrate_to` on the source, `migrate_from` on the target, and `stop` on the source.
+ * Finds the live migrations of one primitive that have begun and not ended, by comparing the histories of source and
+ * target. A complete migration is `migrate_to` on the source, `migrate_from` on the target, and `stop` on the source.
  *
- * For example, node1 has a successful `migrate_to`, and node2 has no `migrate_from` yet. The resource may have arrived, so it counts
- * as active on both nodes, and the scheduler continues the migration. `primitive-status.ts` calls this while reading the status.
+ * For example, node1 has a successful `migrate_to`, and node2 has no `migrate_from` yet. The resource may have arrived,
+ * so it counts as active on both nodes, and the scheduler continues the migration. `primitive-status.ts` calls this
+ * while reading the status.
+ *
+ * A summary is the result of replaying one node's history. In it, `sinceS` is the time of the last change of state, and
+ * `stoppedS` that of a final successful stop.
  */
 
 import { type Presence, type ResourceOptions, type Role, started, stopped } from '../model.ts';

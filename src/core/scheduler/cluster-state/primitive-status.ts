@@ -1,9 +1,13 @@
 /**
- * Combines the histories of one primitive on all nodes into its status: where it is active, its fail counts, whether it is blocked,
- * and its shutdown lock. `resources.ts` calls this for each primitive while the scheduler reads the CIB.
+ * Combines the histories of one primitive on all nodes into its status: where it is active, its fail counts, whether it
+ * is blocked, and its shutdown lock. `resources.ts` calls this for each primitive while the scheduler reads the CIB.
  *
- * Reading a status can change a node. For example, if a managed primitive is still active on a node that has left, that node is
- * marked for fencing.
+ * Reading a status can change a node. For example, if a managed primitive is still active on a node that has left, that
+ * node is marked for fencing.
+ *
+ * A summary is the result of replaying one node's history (`history.ts`). A presence (an entry of `active`) is the
+ * state of a primitive on one node where it runs. `halted` is a failure with `on-fail=stop`, and `blocked` forbids
+ * every action until a cleanup.
  */
 
 import type { RecordedOperation, ResourceHistory } from '../../cib/model.ts';
@@ -191,6 +195,8 @@ function findPresences(
   }
 
   const active = sortedBy(presences, ({ node }) => [presenceRank(node, summaries.get(node as NodeDraft)!, options)]);
+  // Not counted: a node that has left, an unclean one if the resource needs no fencing, and the source of a completed
+  // migration.
   const counted = active.filter(({ node, migrating }) => !isDisregarded(node, options) && migrating?.arrived !== true);
   if (counted.length > 1 && options.multipleActive === 'block') blocked ??= reason('multiple-active', name);
   return { active, ...(blocked === undefined ? {} : { blocked }) };

@@ -26,6 +26,8 @@ function scoreOfPrimitive(primitive: Primitive, node: Node): number | undefined 
     : primitivesOf(clone).filter(({ name }) => name === primitive.name);
   const isVacant = (candidate: Node): boolean => !interchangeable.some((instance) => isActiveOn(instance, candidate));
   const isKnownStoppedSomewhere = [...primitive.records.keys()].some(isVacant);
+  // A unique instance is new if no node has a history of it. An anonymous one is new if it is stopped; on a node that
+  // runs another instance, only if no node has found the resource stopped.
   const isNew = clone.unique
     ? primitive.records.size === 0
     : primitive.active.length === 0 && (isVacant(node) || !isKnownStoppedSomewhere);

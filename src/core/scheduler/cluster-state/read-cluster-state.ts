@@ -36,7 +36,8 @@ export function readClusterState(written: Cib, environment: Environment): Cluste
 
   const hasDevice = tree.primitives.some(({ fenceDevice }) => fenceDevice);
   const canFence = options.fencing && (hasDevice || options.haveWatchdog);
-  // With fencing enabled but impossible, any start could duplicate a resource. So only surplus clone instances stay managed.
+  // With fencing enabled but impossible, any start could duplicate a resource. So only surplus clone instances (beyond
+  // `clone-max`), which can only be stopped, stay managed.
   const lacksFenceDevice = options.fencing && !canFence;
   const surplus = tree.resources.flatMap((resource) =>
     resource.kind === 'clone' ? moveSurplusToEnd(resource, { options, ...constraints }, lacksFenceDevice) : [],
@@ -69,6 +70,7 @@ function applyTicketLoss(tickets: readonly TicketDependency[]): void {
     const why = { rule: 'ticket', by: ticket };
     for (const primitive of primitivesOf(resource) as readonly Mutable<Primitive>[])
       for (const presence of primitive.active) {
+        // Roles are ordered numbers. A ticket for the promoted role does not affect an unpromoted instance.
         if (presence.role < role) continue;
         if (onLoss === 'fence') markForFencing(presence.node as NodeDraft, why);
         else if (onLoss === 'freeze') primitive.options = { ...primitive.options, unmanaged: why };

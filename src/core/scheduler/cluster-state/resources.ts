@@ -1,7 +1,7 @@
 /**
- * Builds the tree of resources in the scheduler's first stage: primitives, groups with their members, and clones with
- * their instances (`web:0`, `web:1`). Each primitive gets its options and its status. A resource that has a history but
- * is no longer configured, an orphan, is added at the end so that it can be stopped.
+ * Builds the tree of resources while the scheduler reads the CIB: primitives, groups with their members, and clones
+ * with their instances (`web:0`, `web:1`). Each primitive gets its options and its status. A resource that has a
+ * history but is no longer configured, an orphan, is added at the end so that it can be stopped.
  */
 
 import { primitivesIn } from '../../cib/ignored-settings.ts';
@@ -194,6 +194,7 @@ export class ResourceTreeReader {
     const unique = canBeUnique && (parseBoolean(reader.raw('globally-unique')) ?? nodeMax > 1);
     const members = this.#nodes.filter(({ attributes }) => !attributes.has(formerNodeAttribute)).length;
     const max = this.#boundedCloneMax(written.id, parseInteger(reader.raw('clone-max')) ?? Math.max(1, members));
+    // `legacyMaster` is the old `<master>` element.
     const promotable = written.legacyMaster || reader.flag('promotable');
     const instances: (Primitive | Group)[] = [];
     const clone: Clone = {
@@ -292,6 +293,7 @@ export class ResourceTreeReader {
       priority: reader.score('priority'),
       critical: reader.flag('critical'),
       ...(roleName === undefined || roleName === 'Started' ? {} : { targetRole: rolesByName[roleName] }),
+      // As in Pacemaker, a clone instance has a default stickiness of 1.
       stickiness: parseScore(reader.raw('resource-stickiness')) ?? (enclosing.instance === undefined ? 0 : 1),
       ...(unmanaged === undefined ? {} : { unmanaged }),
       maintenance,
@@ -310,6 +312,7 @@ const noUtilization: ReadonlyMap<string, number> = new Map();
 const withoutParameters: readonly string[] = ['lsb', 'systemd', 'upstart', 'service'];
 /** The limit on `clone-max`. Each instance costs time and memory, and no small cluster needs more. */
 const instancesMax = 1000;
+/** A placeholder that gives a clone's own options the defaults of its instances. */
 const anyInstance: InstanceSlot = { number: 0, unique: false };
 
 function unmanagedReason(clusterOptions: ClusterOptions, reader: OptionReader): Reason | undefined {

@@ -1,7 +1,9 @@
 /**
- * Decides which instances are surplus when a clone has more than `clone-max`, for example after that option was lowered. The later
- * stages treat every instance from index `clone.max` on as surplus and stop it, so the decision is made by sorting the instances
- * while the cluster state is read.
+ * Decides which instances are surplus when a clone has more than `clone-max`, for example after that option was
+ * lowered. The later stages treat every instance from index `clone.max` on as surplus and stop it, so the decision is
+ * made by sorting the instances while the cluster state is read.
+ *
+ * A presence (an entry of `active`) is the state of a primitive on one node where it runs.
  */
 
 import { sortedBy } from '../collections.ts';
@@ -13,10 +15,11 @@ import { agentPromotionScore } from './promotion-score.ts';
 type Constrained = Pick<ClusterState, 'options' | 'locations'>;
 
 /**
- * Sorts `clone.instances` so that the surplus ones come last, and returns their primitives. A second instance on one node is the
- * first to be surplus, then a stopped one. A unique clone has no surplus unless `clone-max` is 0.
+ * Sorts `clone.instances` so that the surplus ones come last, and returns their primitives. A second instance on one
+ * node is the first to be surplus, then a stopped one. A unique clone has no surplus unless `clone-max` is 0.
  *
- * @param lacksFenceDevice - if true, the remaining instances are unmanaged and cannot move, so the best placed ones are kept.
+ * @param lacksFenceDevice - fencing is enabled but has no device. If true, the remaining instances are unmanaged and
+ * cannot move, so the best placed ones are kept.
  */
 export function moveSurplusToEnd(clone: Clone, cluster: Constrained, lacksFenceDevice: boolean): Primitive[] {
   if ((clone.unique && clone.max > 0) || clone.instances.length <= clone.max) return [];
@@ -51,6 +54,7 @@ function placementRank(
 
 /** Estimates, before any scores exist, whether the clone may not run on `node`. */
 function isIneligible(clone: Clone, node: Node, cluster: Constrained): boolean {
+  // Further down, `refused` is a hard error such as "not installed".
   if (node.health < 0 || node.leaving) return true;
   const locations = cluster.locations.filter(({ resource }) => resource === clone);
   if (!cluster.options.symmetric && !locations.some(({ scores }) => scores.has(node))) return true;

@@ -10,6 +10,7 @@ import { compareVersions } from '../../cib/values.ts';
 const movedToResourceDefaults: Readonly<Record<string, (value: string) => NvPair | undefined>> = {
   'default-resource-stickiness': (value) => ({ name: 'resource-stickiness', value }),
   'is-managed-default': (value) => ({ name: 'is-managed', value }),
+  // A failure stickiness of -INFINITY meant "move after one failure". Other values have no equivalent.
   'default-resource-failure-stickiness': (value) =>
     /^-inf/i.test(value) ? { name: 'migration-threshold', value: '1' } : undefined,
 };

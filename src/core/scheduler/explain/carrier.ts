@@ -18,6 +18,7 @@ export function carrierSentences(cluster: ClusterState, resource: Resource): rea
       const state = noCarrierOf(address, node);
       if (state === undefined) return [];
       const cause = `its network device on ${node.name} has lost its carrier`;
+      // `avoided` bans the address from that node. Otherwise it stays, because no other node can take it.
       if (state === 'avoided') return [`${address.name} is kept off ${node.name}: ${cause}.`];
       return [
         `Clients cannot reach ${address.name} on ${node.name}: ${cause}, and it cannot move to a node that has one.`,
@@ -26,6 +27,10 @@ export function carrierSentences(cluster: ClusterState, resource: Resource): rea
   );
 }
 
+/**
+ * Returns the top-level resources that are linked to `first` by any chain of colocations. The loop also visits those
+ * that it adds.
+ */
 function colocatedWith({ colocations }: ClusterState, first: Resource): ReadonlySet<Resource> {
   const found = new Set([first]);
   for (const resource of found)

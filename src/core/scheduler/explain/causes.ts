@@ -1,8 +1,12 @@
 /**
- * Traces why a primitive does not run, or is not promoted, back to the root cause, and puts that into words for `explain.ts`. It
- * follows the dependencies that block the primitive's action, and at their end lists the bans on each node. For example:
+ * Traces why a primitive does not run, or is not promoted, back to the root cause, and puts that into words for
+ * `explain.ts`. It follows the dependencies that block the primitive's action, and at their end lists the bans on each
+ * node. For example:
  *
  *     it needs db running (db-before-web), but db's target-role is Stopped
+ *
+ * A cause is either a `Dependency` on other actions, which has a `kind`, or a final `Reason`, which names a `rule`. A
+ * ban is a score of -INFINITY.
  */
 
 import { infinity } from '../../cib/values.ts';

@@ -2,6 +2,9 @@
  * Produces the "due to ..." texts of the transition summary, which say why a resource stops or restarts, or why an
  * action is blocked. The texts imitate `crm_simulate`, because scripts and administrators know them. For example:
  * `required db start`, or `unrunnable db start`.
+ *
+ * The cause of an action is either a dependency on other actions, which has a `kind` and is followed further, or a
+ * final reason, which names a `rule`.
  */
 
 import type { Action, Decision } from '../model.ts';

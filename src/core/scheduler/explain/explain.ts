@@ -1,8 +1,12 @@
 /**
- * Explains the scheduler's decision about one resource, for `pairbeat simulate --why`, the crm shell, and the planner's list of
- * stopped resources. The result is one sentence, advice if there is a problem, and the scores behind it. For example:
+ * Explains the scheduler's decision about one resource, for `pairbeat simulate --why`, the crm shell, and the list of
+ * stopped resources in each plan for the daemon. The result is one sentence, advice if there is a problem, and the
+ * scores behind it. For example:
  *
  *     vip runs on node2 and stays there; node1 is in standby.
+ *
+ * In an outcome, `from` and `to` are the nodes before and after the transition, and `untouchable` means unmanaged, in
+ * maintenance or blocked.
  */
 
 import type { RawElement } from '../../cib/model.ts';

@@ -1,7 +1,8 @@
 /**
- * Determines what a decision means for one primitive: where it runs now, where it will run after the transition, and what keeps it
- * from running or being promoted. Unlike its assignment, this takes blocked actions into account. `explain.ts` turns it into a
- * sentence, and the planner uses it to compare decisions.
+ * Determines what a decision means for one primitive: where it runs now, where it will run after the transition, and
+ * what keeps it from running or being promoted. Unlike its assignment (the node and role that placement chose), this
+ * takes blocked actions into account. `explain.ts` turns it into a sentence, and the planner (the process that runs the
+ * scheduler for the daemon) uses it to compare decisions.
  */
 
 import {

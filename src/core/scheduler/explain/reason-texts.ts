@@ -1,7 +1,8 @@
 /**
  * The English text for each `Reason.rule` of the scheduler, with advice where an administrator can act. A text
- * completes a sentence such as "vip stays stopped: ...". Placeholders such as `{by}` are filled from the reason, and a
- * part in square brackets is left out if its placeholder has no value.
+ * completes a sentence such as "vip stays stopped: ...". Placeholders such as `{by}` are filled from the reason (`by`
+ * is the ID of the responsible constraint, resource or node), and a part in square brackets is left out if its
+ * placeholder has no value.
  */
 import { infinity } from '../../cib/values.ts';
 import type { Reason } from '../model.ts';

@@ -1,11 +1,16 @@
 /**
- * The scheduler's second stage: assigns a node and a role to every primitive. Resources are assigned one at a time, in order of
- * `priority` and then in configuration order. In a colocation, the primary is assigned before the dependent. For example:
+ * The scheduler's second stage: assigns a node and a role to every primitive. Resources are assigned one at a time, in
+ * order of `priority` and then in configuration order. In a colocation, the primary is assigned before the dependent.
+ * For example:
  *
  *     colocation web-with-ip inf: web ip
  *
- * When `web` is due, `ip` is assigned first, taking the preferences of `web` into account. Then `web` is banned from every other
- * node. This file controls the order; `choose-node.ts` computes the scores, and `clones.ts` distributes clone instances.
+ * When `web` is due, `ip` is assigned first, taking the preferences of `web` into account. Then `web` is banned from
+ * every other node. This file controls the order; `choose-node.ts` computes the scores, and `clones.ts` distributes
+ * clone instances.
+ *
+ * A `CloneContext` holds the scores and colocations that a clone passes down to its instances. A primitive is
+ * untouchable if it is unmanaged, in maintenance, or blocked by a failure.
  */
 
 import { infinity } from '../../cib/values.ts';
@@ -156,6 +161,7 @@ class Placer {
     const nodeIndex = cluster.nodes.indexOf(assignment.node);
     const surplusInstances = context?.clone.instances.slice(context.clone.max) ?? [];
     const isSurplus = surplusInstances.some((instance) => primitivesOf(instance)[0] === primitive);
+    // The counts break ties between nodes. An instance beyond `clone-max` does not add to them.
     if (!isSurplus) state.resourceCounts[nodeIndex]! += 1;
     state.capacity?.consume(nodeIndex, primitive.utilization);
     return nodeIndex;

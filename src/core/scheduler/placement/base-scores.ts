@@ -63,6 +63,7 @@ function addLockAndCarrierBans(primitive: Primitive, table: ScoreTable): void {
   for (const [nodeIndex, node] of table.nodes.entries()) {
     if (lockedTo !== undefined && lockedTo !== node)
       table.ban(primitive, nodeIndex, { rule: 'shutdown-lock', by: lockedTo.name });
+    // `avoided`: the address's network device has lost its carrier there, and another node can take the address.
     if (noCarrierOf(primitive, node) === 'avoided' && primitive.options.unmanaged === undefined)
       table.ban(primitive, nodeIndex, { rule: 'no-carrier', by: node.name });
   }
@@ -156,9 +157,11 @@ function addFailureBans(primitive: Primitive, counts: FailCounts, table: ScoreTa
     if (limit > 0 && count >= limit && !primitive.failureIgnored)
       ban(nodeIndexes.get(node)!, { rule: 'failures', by: primitive.name, fields: { node: node.name, count, limit } });
 
+  // `on-fail=stop` or `multiple-active=stop_only` stops the primitive everywhere.
   const halted = haltReason(primitive);
   if (halted !== undefined) for (const nodeIndex of nodes.keys()) ban(nodeIndex, halted);
 
+  // `refused` is a hard error: "not installed" bans one node, and "not configured" all of them.
   for (const { refused } of primitive.records.values()) {
     if (refused === undefined) continue;
     for (const [nodeIndex, { name }] of nodes.entries())

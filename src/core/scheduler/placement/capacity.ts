@@ -59,8 +59,8 @@ export function colocatedUnassigned(
 ): Primitive[] {
   const colocated = new Set<Primitive>([primary]);
   for (const member of colocated)
-    for (const { dependent, score: scores, dependentRole, attribute } of colocations.dependentsOf(member)) {
-      const isMandatory = scores >= infinity && dependentRole === undefined && attribute === '#uname';
+    for (const { dependent, score, dependentRole, attribute } of colocations.dependentsOf(member)) {
+      const isMandatory = score >= infinity && dependentRole === undefined && attribute === '#uname';
       // A clone or group counts with its first primitive.
       const [first] = primitivesOf(dependent);
       if (first !== undefined && isMandatory && !assignments.has(first)) colocated.add(first);

@@ -1,13 +1,17 @@
 /**
- * Scores the nodes for one primitive whose primaries have been assigned, and picks the best node. `assign.ts` calls it once for
- * each primitive. The scores are built up in this order:
+ * Scores the nodes for one primitive whose primaries have been assigned, and picks the best node. `assign.ts` calls it
+ * once for each primitive. The scores are built up in this order:
  *
  * 1. the primitive's own scores, and those of its clone;
  * 2. the nodes of its primaries;
  * 3. the preferences of its dependents;
  * 4. node capacity.
  *
- * For example, `web` has 100 on node1, and `colocation c 200: web db` with `db` on node2. It scores 100 and 200, and gets node2.
+ * For example, `web` has 100 on node1, and `colocation c 200: web db` with `db` on node2. It scores 100 and 200, and
+ * gets node2.
+ *
+ * In a colocation, the dependent is placed relative to the primary. A node is eligible if its score is not negative. A
+ * `CloneContext` holds the scores and colocations that a clone passes down to its instances.
  */
 
 import { addScores, infinity } from '../../cib/values.ts';

@@ -1,13 +1,15 @@
 /**
- * Distributes the instances of a clone over the nodes, as part of the placement stage. It works in three passes, so that running
- * instances are not shuffled:
+ * Distributes the instances of a clone over the nodes, as part of the placement stage. It works in three passes, so
+ * that running instances are not shuffled:
  *
  * 1. Instances keep their node if no other node is better, up to an even share for each node.
  * 2. The remaining instances get the best node that has fewer than `clone-node-max`.
  * 3. Instances beyond `clone-max` get no node.
  *
- * For example, with `clone-max=2`, `web:0` runs on node2 and `web:1` is stopped. Pass 1 keeps `web:0` on node2, and pass 2 puts
- * `web:1` on node1.
+ * For example, with `clone-max=2`, `web:0` runs on node2 and `web:1` is stopped. Pass 1 keeps `web:0` on node2, and
+ * pass 2 puts `web:1` on node1.
+ *
+ * In a colocation, the dependent is placed relative to the primary. A node is eligible if its score is not negative.
  */
 
 import { infinity } from '../../cib/values.ts';

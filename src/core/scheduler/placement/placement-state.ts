@@ -27,6 +27,7 @@ export interface PlacementState {
   readonly cluster: ClusterState;
   readonly table: ScoreTable;
   readonly colocations: ColocationSets;
+  /** The resources that must stay stopped or unpromoted because they lack a ticket. */
   readonly tickets: TicketRestrictions;
   /** The free capacity of each node. Undefined with `placement-strategy=default`, which ignores utilization. */
   readonly capacity: Capacity | undefined;
@@ -113,7 +114,7 @@ export function primaryLocations(
     promotionRank(instance, state.promotionScores.get(instance)),
   );
   return instances.map((instance) => {
-    // The dependent can use another instance instead of one that is blocked or frozen.
+    // The dependent can use another instance instead of one that is blocked by a failure, or frozen by a lost ticket.
     if (isMandatoryWithClone && isBlockedOrFrozen(instance)) return [];
     const { node, role } = state.assignments.get(instance) ?? {};
     if (node === undefined || (primaryRole !== undefined && role !== primaryRole)) return [];

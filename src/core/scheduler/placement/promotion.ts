@@ -1,12 +1,15 @@
 /**
  * Chooses which instances of a promotable clone are promoted, after all its instances have been assigned to nodes.
  *
- * Each instance starts with the score that its agent has set (`crm_attribute --promotion`), plus the constraints on the promoted
- * role. An instance with a negative score is never promoted. For the others, the scores of the clone and of colocated resources on
- * that node are added, and the best are promoted, up to `promoted-max`.
+ * Each instance starts with the score that its agent has set (`crm_attribute --promotion`), plus the constraints on the
+ * promoted role. An instance with a negative score is never promoted. For the others, the scores of the clone and of
+ * colocated resources on that node are added, and the best are promoted, up to `promoted-max`.
  *
- * For example, the agent has set 10 on node1 and 5 on node2. With a location constraint of 100 for the promoted role on node2, the
- * scores are 10 and 105, and the instance on node2 is promoted.
+ * For example, the agent has set 10 on node1 and 5 on node2. With a location constraint of 100 for the promoted role on
+ * node2, the scores are 10 and 105, and the instance on node2 is promoted.
+ *
+ * In a colocation, the dependent is placed relative to the primary. A primitive is untouchable if it is unmanaged, in
+ * maintenance, or blocked by a failure.
  */
 
 import { addScores, infinity } from '../../cib/values.ts';
@@ -133,6 +136,7 @@ function instanceScore(
   if (members.some((member) => state.assignments.get(member)?.node === undefined)) return -infinity;
   if (members.some(untouchableReason)) return isUntouchablyPromoted(instance) ? infinity : -infinity;
 
+  // Without a score from the agent, only a constraint can make the instance promotable.
   let score = agentPromotionScore(instance, node) ?? -1;
   for (const entry of state.table.promotionEntriesOf(clone))
     if (entry.node === node) score = addScores(score, entry.score);

@@ -46,6 +46,7 @@ export function reasonToStayStopped(primitive: Primitive, cluster: ClusterState)
 
 /** Returns the incident that stops a primitive everywhere: `multiple-active=stop_only`, or a failure with `on-fail=stop`. */
 export function haltReason({ active, options, halted }: Primitive): Reason | undefined {
+  // The nodes on which it runs. The source of a completed live migration does not count.
   const presences = active.filter(({ migrating }) => migrating?.arrived !== true);
   return presences.length > 1 && options.multipleActive === 'stop_only' ? { rule: 'multiple-active' } : halted;
 }

@@ -1,7 +1,11 @@
 /**
- * Summarizes a decision as the `actions` of a simulation report, which correspond to the "Transition Summary" of `crm_simulate`.
- * Several actions of a primitive become one entry. For example, a stop on node1 and a start on node2 become `move`, or `recover`
- * if the primitive has failed. A primitive that stays as it is gets no entry.
+ * Summarizes a decision as the `actions` of a simulation report, which correspond to the "Transition Summary" of
+ * `crm_simulate`. Several actions of a primitive become one entry. For example, a stop on node1 and a start on node2
+ * become `move`, or `recover` if the primitive has failed. A primitive that stays as it is gets no entry.
+ *
+ * The special cases here reproduce what `crm_simulate` prints, so that the two outputs can be compared. A presence (an
+ * entry of `active`) is the state of a primitive on one node where it runs. Unmanaged and blocked ("untouchable")
+ * primitives get no entry.
  */
 
 import { fenceActionOf } from '../actions/fencing.ts';
@@ -105,6 +109,8 @@ function stopAndStartEntry(
   isRecovery: boolean,
   migrationSource: Presence | undefined,
 ): ActionEntry {
+  // Prefer a node on which the primitive really runs: not one that has left, or is unclean and need not be fenced for
+  // it.
   const { node: from } =
     migrationSource ?? active.find(({ node }) => !isDisregarded(node, primitive.options)) ?? active[0]!;
   const fields = { ...names, from: from.name, to: to.name, ...roleChange(primitive, assignment.role) };
@@ -181,7 +187,11 @@ function roleChange(primitive: Primitive, to: Role): Pick<ActionEntry, 'fromRole
   return { fromRole, toRole };
 }
 
-/** A member of a promotable group that has only been started counts as unpromoted, unless another member has a known role. */
+/**
+ * Returns the name of the current role. A running instance of a promotable clone is `Unpromoted`, with one exception. A
+ * group member whose last recorded operation is its start (`onlyStarted`) is shown as `Started` if another member's
+ * role has been confirmed since, by a probe, promotion or demotion.
+ */
 function currentRoleName(primitive: Primitive): string {
   const { parent, active } = primitive;
   const role = Math.max(stopped, ...active.map((presence) => presence.role)) as Role;

@@ -6,8 +6,10 @@
 export interface SimulationReport {
   /** The state of each node before the transition: `online` or `offline`, followed by flags, as in `online+standby`. */
   nodesBefore: Record<string, string>;
+  /** The same after the transition. */
   nodes: Record<string, string>;
   actions: ActionEntry[];
+  /** The resources before the transition. */
   current: ResourceTable;
   /** The resources after the transition. */
   revised: ResourceTable;

@@ -97,6 +97,7 @@ function isHidden(top: Resource): boolean {
   if (active.length === 0 || active.some(({ node }) => node.online)) return false;
   if (top.kind === 'primitive')
     return top.removed && top.options.unmanaged === undefined && active.every(({ node }) => hasLeft(node));
+  // Being unmanaged only for lack of a fence device does not count.
   return parts.every(({ options }) => !['no-fence-device', undefined].includes(options.unmanaged?.rule));
 }
 
@@ -130,6 +131,9 @@ function roleName(primitive: Primitive, node: Node): string {
   return enclosingClone(primitive)?.promotable === true && !hasFailed(primitive) ? 'Unpromoted' : 'Started';
 }
 
+/**
+ * Returns whether the primitive is in a healthy anonymous instance of a cloned group, of which some member is promoted.
+ */
 function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
   const clone = parent?.parent;
   if (parent?.kind !== 'group' || clone?.kind !== 'clone' || !clone.promotable || clone.unique) return false;

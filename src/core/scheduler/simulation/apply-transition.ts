@@ -46,6 +46,7 @@ function applyAction(status: StatusEditor, decision: Decision, action: Action, r
   }
   if (resource?.kind !== 'primitive') return;
   const runs = resource.active.some((presence) => presence.node === node);
+  // A running instance keeps the ID of its existing history, which in an old CIB can have an instance number.
   const name = (runs ? resource.records.get(node)?.id : undefined) ?? historyName(resource);
   if (task === 'delete') status.deleteHistory(node.name, name);
   else if (task === 'clear_failcount') status.clearFailures(node.name, name);

@@ -1,8 +1,8 @@
 /**
  * Edits the status section of a CIB in Pacemaker's format: it records operation results, changes node states, and
- * counts or clears failures. Simulations use it to apply events and transitions, and the planner uses it to build the
- * status from the daemon's data. The original CIB is not modified; `finish` returns a new one that shares the unchanged
- * parts.
+ * counts or clears failures. Simulations use it to apply events and transitions, and the planner (the process that
+ * stores the CIB) uses it to build the status from the daemon's data. The original CIB is not modified; `finish`
+ * returns a new one that shares the unchanged parts.
  */
 import { pairId } from '../../cib/ids.ts';
 import type { Attributes, Cib, NodeState, RecordedOperation, ResourceHistory } from '../../cib/model.ts';
@@ -102,6 +102,8 @@ export class StatusEditor {
     const put = (id: string): unknown => known.operations.set(id, { id, attributes });
     // A pending operation gets its own record, so that the previous result stays known.
     if (isPending) return void put(`${resource}_${task}_${intervalMs}`);
+    // Like Pacemaker, keep one record for the last failure, one for the last non-recurring operation, and one for each
+    // recurring operation.
     if (rc !== expected) put(`${resource}_last_failure_0`);
     if (intervalMs === 0) put(`${resource}_last_0`);
     else if (rc === expected) put(`${resource}_${task}_${intervalMs}`);

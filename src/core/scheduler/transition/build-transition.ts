@@ -40,11 +40,14 @@ export function buildTransition(cluster: ClusterState, placement: Placement): De
   addShutdowns(graph);
   const { actions, dependencies } = graph;
   let resolutions = resolveActions(actions, dependencies);
+  // A dependent need not stop if its primary stays on the node after all. That is known only after resolving, so those
+  // dependencies are removed and the graph is resolved again.
   const unnecessary = unnecessaryStopDependencies(graph, resolutions);
   if (unnecessary.size > 0) {
     for (const dependency of unnecessary) dependencies.splice(dependencies.indexOf(dependency), 1);
     resolutions = resolveActions(actions, dependencies);
   }
+  // The start of a resource that keeps running or migrates takes part in the ordering, but calls no agent.
   markImpliedStarts(graph, resolutions);
   const finalDependencies = withMigrationOrdering(graph, resolutions);
   return {
@@ -57,6 +60,7 @@ export function buildTransition(cluster: ClusterState, placement: Placement): De
   };
 }
 
+/** Adds what a group or clone needs: its pseudo-actions, and the order of its members or its notifications. */
 function addCollective(graph: GraphBuilder, resource: Resource): void {
   if (resource.kind === 'primitive') return;
   if (resource.kind === 'clone') for (const instance of resource.instances) addCollective(graph, instance);

@@ -1,7 +1,11 @@
 /**
- * Enforces mandatory colocations within a transition, in the scheduler's fourth stage. Placement has already put
- * dependent and primary on one node, but the primary's start can still be blocked, for example by missing quorum. The
- * dependent then does not start either, and stops if it is running.
+ * Enforces mandatory colocations within a transition, after the scheduler has created the candidate actions. Placement
+ * has already put dependent and primary on one node, but the primary's start can still be blocked, for example by
+ * missing quorum. The dependent then does not start either, and stops if it is running.
+ *
+ * The dependency `blocked-with` blocks an action if the others are blocked, and `if-blocked` makes it needed in that
+ * case. The "undo actions" of a start are the resource's stops. A primitive is untouchable if it is unmanaged, in
+ * maintenance, or blocked by a failure.
  */
 import { infinity } from '../../cib/values.ts';
 import { beginningOf, completionOf, undoActionsOf } from '../actions/endpoints.ts';

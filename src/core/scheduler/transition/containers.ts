@@ -1,7 +1,12 @@
 /**
  * Adds the dependencies for the meta attribute `container`, which names the resource (such as a virtual machine) inside
  * which a primitive runs. The primitive starts after its container and stops before it. If the primitive fails and
- * needs a restart, the container is restarted. This is part of the scheduler's fourth stage.
+ * needs a restart, the container is restarted.
+ *
+ * A `Lifecycle` holds the candidate demote, stop, start and promote actions of one primitive, and its assignment: the
+ * node and role that placement chose. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an
+ * action if the other is blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and
+ * `if-blocked` if the other is blocked; `unless` drops it if the other is needed.
  */
 
 import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
@@ -43,6 +48,7 @@ function addContainment(graph: GraphBuilder, outer: Lifecycle, content: Lifecycl
       [...outer.stops, outer.start],
       why,
     );
+  // An unmanaged or blocked resource cannot be stopped, so it must not block the stop of its container.
   const kind = untouchableReason(content.primitive) === undefined ? 'requires' : 'after';
   for (const stop of outer.stops) addDependencyOnEach(graph, stop, kind, content.stops, why);
 }

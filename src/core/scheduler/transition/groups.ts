@@ -1,7 +1,11 @@
 /**
- * Orders the members of a group, in the scheduler's fourth stage. Members start in sequence and stop in reverse. A
- * member restarts when the previous one does, and stops if the previous one cannot run. For `group g ip web`, a restart
- * of `ip` gives: stop web, stop ip, start ip, start web.
+ * Orders the members of a group, after the scheduler has created their candidate actions (a `Lifecycle` for each
+ * member). Members start in sequence and stop in reverse. A member restarts when the previous one does, and stops if
+ * the previous one cannot run. For `group g ip web`, a restart of `ip` gives: stop web, stop ip, start ip, start web.
+ *
+ * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
+ * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
+ * blocked; `unless` drops it if the other is needed.
  */
 
 import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
@@ -22,6 +26,7 @@ export function addGroupOrder(graph: GraphBuilder, group: Group): void {
 /** Makes `later` depend on `earlier`, the member before it. */
 function addMemberOrder(graph: GraphBuilder, later: Lifecycle, earlier: Lifecycle, why: Reason): void {
   addDependency(graph, later.start, 'requires', [earlier.start], why);
+  // A member cannot migrate live while the previous one stops and starts. If both migrate, neither restarts.
   blockMigrationOnRestart(graph, later.primitive, earlier.primitive, why);
   for (const stop of later.stops) {
     addDependency(

@@ -5,6 +5,12 @@
  * The migration is added in addition to the ordinary stop and start, because constraints can still rule it out. For
  * example, a virtual machine cannot migrate if the file system that it is ordered after must itself stop and start. It
  * is then stopped and started as usual.
+ *
+ * A `Lifecycle` holds the candidate demote, stop, start and promote actions of one primitive, and its assignment: the
+ * node and role that placement chose. A presence (an entry of `active`) is the state of a primitive on one node where
+ * it runs. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is
+ * blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other
+ * is blocked; `unless` drops it if the other is needed.
  */
 
 import {
@@ -52,6 +58,7 @@ export function addMigration(graph: GraphBuilder, lifecycle: Lifecycle): void {
 function canMigrateFrom({ primitive, assignment }: Lifecycle, { node, role, pending }: Presence): boolean {
   if (!primitive.options.allowMigrate || primitive.active.length > 1 || assignment.node === node) return false;
   if (assignment.role !== started || role !== started || pending === 'start') return false;
+  // `unseen`: an earlier, broken migration has left its state on that node unknown.
   return primitive.records.get(node)?.definition !== 'unseen';
 }
 

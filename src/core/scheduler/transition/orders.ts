@@ -1,6 +1,6 @@
 /**
- * Translates order constraints into dependencies between actions, in the scheduler's fourth stage. For example,
- * `order o Mandatory: db web` arrives as two orders, the second being the reverse, and gives:
+ * Translates order constraints into dependencies between actions, after the scheduler has created the candidate
+ * actions. For example, `order o Mandatory: db web` arrives as two orders, the second being the reverse, and gives:
  *
  *     start web  requires      start db    (web waits for db, and cannot start without it)
  *     stop web   if-blocked    start db    (web stops if db cannot run)
@@ -8,6 +8,9 @@
  *     stop db    requires      stop web    (from the reverse order)
  *
  * Between interleaved clones, the same applies to each pair of instances on one node.
+ *
+ * `after` only orders two actions, without blocking. The "undo actions" of a resource are its stops, or its demotions,
+ * which make it go through the ordered action again. `anyOf` is set for `require-all=false` and `clone-min`.
  */
 
 import { beginningOf, completionOf, isStartOrPromote, undoActionsOf } from '../actions/endpoints.ts';

@@ -1,13 +1,18 @@
 /**
  * Decides which actions of the graph are scheduled, by propagating two flags along the dependencies (see `Dependency`).
  *
- * An action is *needed* if it is required or a dependency triggers it. It is *prevented* if it is impossible or a dependency rules
- * it out. A needed action is scheduled, unless it is also prevented; then it is blocked. For example, `web` is ordered after `db`,
- * and `db` has no node. The start of `db` is needed and prevented, so it is blocked. That prevents the start of `web`
- * (`requires`), and makes the stop of `web` needed (`if-blocked`).
+ * An action is *needed* if it is required or a dependency triggers it. It is *prevented* if it is impossible or a
+ * dependency rules it out. A needed action is scheduled, unless it is also prevented; then it is blocked. For example,
+ * `web` is ordered after `db`, and `db` has no node. The start of `db` is needed and prevented, so it is blocked. That
+ * prevents the start of `web` (`requires`), and makes the stop of `web` needed (`if-blocked`).
  *
- * Flags are only ever set, so the computation terminates, and the order of the dependencies does not matter. Flags spread in
- * rounds. The recorded cause of a flag is the one from the earliest round, and within a round the one with the smallest key.
+ * Flags are only ever set, so the computation terminates, and the order of the dependencies does not matter. Flags
+ * spread in rounds. The recorded cause of a flag is the one from the earliest round, and within a round the one with
+ * the smallest key.
+ *
+ * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
+ * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
+ * blocked; `unless` drops it if the other is needed.
  */
 
 import type { Action, Dependency, Reason, Resolution } from '../model.ts';

@@ -1,7 +1,7 @@
 /**
- * The scheduler's last step: sorts the scheduled actions topologically by their `after` and `requires` dependencies.
- * Contradictory orders, such as `a` before `b` and `b` before `a`, form a cycle. The actions in and behind a cycle are
- * left out of the transition, and the cycle is reported.
+ * The scheduler's last step: sorts the scheduled actions topologically by their `after` and `requires` dependencies,
+ * the only two kinds that impose an order. Contradictory orders, such as `a` before `b` and `b` before `a`, form a
+ * cycle. The actions in and behind a cycle are left out of the transition, and the cycle is reported.
  */
 
 import { compareText } from '../../base/types.ts';
