@@ -14,16 +14,16 @@ import { type ResourceView, type StatusView, statusView } from './status-view.ts
 
 export interface ClusterView {
   readonly tree: OpenTree;
-  readonly facts: ClusterState;
+  readonly clusterState: ClusterState;
   readonly view: StatusView;
 }
 
 export async function readCluster(source: CibSource): Promise<Result<ClusterView>> {
   const tree = await readTree(source);
   if (!tree.ok) return tree;
-  const facts = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  const clusterState = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), md5 });
   // The scheduler needs `md5` to compare the digests of resource parameters.
-  return success({ tree: tree.value, facts, view: statusView(facts) });
+  return success({ tree: tree.value, clusterState, view: statusView(clusterState) });
 }
 
 /**

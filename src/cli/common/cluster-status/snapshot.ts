@@ -84,7 +84,7 @@ function pingsIn({ configuration }: Cib): ReadonlyMap<string, number> {
   );
 }
 
-export function snapshotOf({ tree, facts: cluster, view }: ClusterView): Snapshot {
+export function snapshotOf({ tree, clusterState: cluster, view }: ClusterView): Snapshot {
   const { cib } = tree;
   const option = (name: string): string | undefined =>
     cib.configuration.properties.flatMap(({ pairs }) => pairs).find((pair) => pair.name === name)?.value;

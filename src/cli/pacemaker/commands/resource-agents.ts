@@ -73,10 +73,10 @@ export async function forceOnThisNode(
   action: 'start' | 'promote',
 ): Promise<number> {
   const thisNode = await localNode(call);
-  const { facts } = cluster;
-  const primitive = facts.primitives.find((each) => each.id === id);
+  const { clusterState } = cluster;
+  const primitive = clusterState.primitives.find((each) => each.id === id);
   const elsewhere = primitive?.active.find(({ node }) => node.name !== thisNode)?.node.name;
-  const unknown = facts.nodes.find(
+  const unknown = clusterState.nodes.find(
     ({ name, unclean }) => name !== thisNode && (unclean || isSilent(cluster, name)),
   )?.name;
   // Until the probe has finished, it is unknown where the resource runs.

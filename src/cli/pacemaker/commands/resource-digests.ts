@@ -17,14 +17,14 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
     call.printError(`${call.name}: Must supply a node name with -N`);
     return exitCodes.usage;
   }
-  const where = cluster.facts.nodes.find(({ name }) => name === node);
+  const where = cluster.clusterState.nodes.find(({ name }) => name === node);
   if (where === undefined) {
     call.printError(`${call.name}: Node '${node}' not found`);
     call.printError('Error performing operation: No such object');
     return exitCodes['no-such-object'];
   }
   const parameters = element('parameters', parametersOf(call, cluster, id));
-  const primitive = cluster.facts.primitives.find((candidate) => candidate.id === id);
+  const primitive = cluster.clusterState.primitives.find((candidate) => candidate.id === id);
   // The hash depends on the order of the parameters. Without overrides, the scheduler's own digest is therefore used.
   const isAsConfigured = call.options.words.length === 0 && primitive !== undefined;
   const hash = isAsConfigured ? primitive.digestOf(where, 0, 'start') : diskDigest(parameters);

@@ -28,8 +28,8 @@ export function listResources(call: Call, { view }: ClusterView): number {
 }
 
 /** Prints one primitive ID per line. Clone instances have their numbers. */
-export function listIds(call: Call, { facts }: ClusterView): number {
-  const ids = facts.primitives.filter(({ removed }) => !removed).map(({ id }) => id);
+export function listIds(call: Call, { clusterState }: ClusterView): number {
+  const ids = clusterState.primitives.filter(({ removed }) => !removed).map(({ id }) => id);
   const items = ids.map((text) => ({ name: 'item', attributes: { name: 'resource' }, children: [], text }));
   if (ids.length > 0 || call.isXml)
     call.print(ids.join('\n'), element('list', { name: 'resource names', count: ids.length }, items));

@@ -48,7 +48,7 @@ export function runGetParameter(call: Call, cluster: ClusterView, id: string, na
 
 /** A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template. */
 function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name: string): string | undefined {
-  if (kind === 'meta') return instancesOf(cluster.facts, id)[0]?.options.meta.get(name);
+  if (kind === 'meta') return instancesOf(cluster.clusterState, id)[0]?.options.meta.get(name);
   const { cib } = cluster.tree;
   const ownValue = readOption(cib, { owner: withoutInstanceNumber(id), kind, name });
   const template = resourceElement(cluster, id)?.attributes['template'];

@@ -86,7 +86,7 @@ function readRequest(
 }
 
 const activeLocations = ({ options }: Call, cluster: ClusterView, resource: string): readonly ResourceLocation[] =>
-  locationsOf(cluster.facts, resource).filter(({ isPromoted }) => isPromoted || !options.has('promoted'));
+  locationsOf(cluster.clusterState, resource).filter(({ isPromoted }) => isPromoted || !options.has('promoted'));
 
 function printExpiry(call: Call, expiresAt: Date | undefined): void {
   if (expiresAt === undefined) return;

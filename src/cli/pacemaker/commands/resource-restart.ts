@@ -39,7 +39,7 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
   if (!source.isLive) return call.failWithProblem({ code: 'crm-nothing-runs-here', fields: { source: source.name } });
   const resource = withoutInstanceNumber(id);
   const node = requestedNode(call, cluster);
-  const activeNodes = locationsOf(cluster.facts, resource).map((location) => location.node);
+  const activeNodes = locationsOf(cluster.clusterState, resource).map((location) => location.node);
   if (activeNodes.length === 0 || (node !== undefined && !activeNodes.includes(node))) {
     const where = node === undefined ? '' : ` on ${node}`;
     call.printError(`${call.name}: ${id} is not running${where} and so cannot be restarted`);
