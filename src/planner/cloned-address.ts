@@ -49,7 +49,7 @@ export function clonedAddress(
   }
   if (count < 2) return undefined;
   // Instance 0 of 2 of IPaddr2 gives `ADDRESS/PREFIX/DEVICE::2::sourceip-sourceport::share=1+director`. With `mac`, the
-  // nodes share one MAC address and no instance is the director.
+  // nodes share one MAC address and both answer ARP, so `+director` is not needed.
   const options = [
     String(count),
     clusterip_hash ?? (isStock ? 'sourceip-sourceport' : 'sourceip'),

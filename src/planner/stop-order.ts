@@ -1,7 +1,7 @@
 /**
  * Derives a fixed stop order from the groups and mandatory orders of a CIB. It is needed when resources must stop
- * without a plan from the scheduler: by the guardian (the part of the agent host process that outlives the daemon)
- * after the daemon has died, or by a node that leaves while it is alone. Resources are identified by the daemon's keys
+ * without a plan from the scheduler: by the guardian (part of the separate process that runs the agents) after the
+ * daemon has died, or by a node that leaves while it is alone. Resources are identified by the daemon's keys
  * (`resource-keys.ts`); the promoted role of an instance has its own key, and stopping that is a demotion.
  */
 import { infinity } from '../core/cib/values.ts';

@@ -146,7 +146,7 @@ export function createEpochReader(): EpochReader {
       case 'ownPause':
         return note(epoch, us, 'detect', 'moment-own-pause', { ms: event.gapUs / usPerMs });
       case 'command':
-        // These two commands only carry messages of client programs.
+        // These two only send a script's message, or ask whether a client runs on the peer. They decide nothing.
         if (event.command.verb === 'say' || event.command.verb === 'askClient') return;
         return note(epoch, us, 'decide', 'moment-command', { who: event.who, verb: event.command.verb });
       case 'stopRequested':
