@@ -17,7 +17,7 @@ import type { Clock } from '../ports/clock.ts';
 import type { Log } from '../ports/log.ts';
 
 export interface HostPriority {
-  apply(terms: GuardianSettings): void;
+  apply(guardianSettings: GuardianSettings): void;
 }
 
 const highestPriority = 99;

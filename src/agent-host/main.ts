@@ -190,7 +190,7 @@ function serve(
     hashes: nodeHashes,
     entropy: randomBytes(32).toString('hex'),
     held: () => ({ groups: new Set(inventory.entries().map(({ group }) => group)), busy: executor.busyGroups() }),
-    leftRunning: () => groupsLeftRunning(inventory.entries(), settings?.lettingGo),
+    leftRunning: () => groupsLeftRunning(inventory.entries(), settings?.stopOrder),
     isInventoryComplete: () => !predecessor.lost,
     endedIncarnation: () => endedIncarnation,
     endIncarnation(incarnation) {
@@ -220,7 +220,7 @@ function serve(
     sharedKeepaliveUs: () => keepaliveTimestamp?.read(),
     isAddress: (entry) => builtIn.isAddress(entry),
     stopTimeoutMs: () => settings?.stopTimeoutMs ?? initialHostSettings.stopTimeoutMs,
-    lettingGo: () => settings?.lettingGo,
+    stopOrder: () => settings?.stopOrder,
     log,
     acted: (remaining) => sessions.current()?.send({ type: 'guardianActed', inventory: remaining }),
     releaseFailed: () => watchdog.stopFeeding(),
@@ -260,21 +260,21 @@ function serve(
         formerOrder = storedStopOrder(files.calls);
         settings = withFormerCalls(message.settings);
         mkdirSync(settings.agentStateDir, { recursive: true });
-        sender.daemonConnected(message.voice);
-        networkRefresher.setCredentials(message.voice);
-        priority.apply(message.terms);
-        answerHello(session, message.terms, message.settings.lettingGo);
+        sender.daemonConnected(message.credentials);
+        networkRefresher.setCredentials(message.credentials);
+        priority.apply(message.guardianSettings);
+        answerHello(session, message.guardianSettings, message.settings.stopOrder);
         session.send({ type: 'services', services: respawnRunner.views() });
         watchdog.configureFromNextKeepalive(settings.watchdog);
         session.send(watchdogMessage(watchdog.view()));
         break;
-      case 'terms':
+      case 'settings':
         settings = withFormerCalls(message.settings);
-        guardian.setDeadtime(message.terms.deadtimeMs, message.terms.marginMs);
+        guardian.setDeadtime(message.guardianSettings.deadtimeMs, message.guardianSettings.marginMs);
         break;
-      case 'voice':
-        sender.setCredentials(message.voice);
-        networkRefresher.setCredentials(message.voice);
+      case 'credentials':
+        sender.setCredentials(message.credentials);
+        networkRefresher.setCredentials(message.credentials);
         break;
       case 'order':
         inventory.reorder(message.group, message.resources);
@@ -336,7 +336,7 @@ function serve(
           break;
         }
         // While a managed resource is held, the guardian and the watchdog must stay.
-        if (!inventory.entries().every((entry) => isLeftRunning(entry, settings?.lettingGo))) break;
+        if (!inventory.entries().every((entry) => isLeftRunning(entry, settings?.stopOrder))) break;
         watchdog.release();
         // The daemon has given up before it began to send. The guardian still reports the end of the previous daemon,
         // and then ends this process.
@@ -366,13 +366,13 @@ function serve(
     hasHadDaemon = true;
     const held = inventory.entries();
     // If a held resource is missing from the daemon's stop order, the daemon gets the host's, which still includes it.
-    const lettingGo = held.some(({ group }) => order[group] === undefined) ? settings?.lettingGo : undefined;
+    const stopOrder = held.some(({ group }) => order[group] === undefined) ? settings?.stopOrder : undefined;
     return {
       hostPid: process.pid,
       adopted,
       // A resource counts as left running if it was unmanaged for the previous daemon or is for this one.
-      inventory: markLeftRunning(markLeftRunning(held, formerOrder), settings?.lettingGo),
-      ...(lettingGo === undefined ? {} : { lettingGo }),
+      inventory: markLeftRunning(markLeftRunning(held, formerOrder), settings?.stopOrder),
+      ...(stopOrder === undefined ? {} : { stopOrder }),
       ...(predecessor.lost ? { inventoryLost: true } : {}),
       guardianActed: guardian.hasActedSinceKeepalive() || sender.isIncarnationEnded(),
       lastBeatUs: guardian.lastKeepaliveUs(),

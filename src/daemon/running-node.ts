@@ -137,7 +137,7 @@ export class RunningNode {
       loadAverage: () => readLoadAverage(),
       ownDeadtime: (deadtimeMs) =>
         parts.host.reconfigure({ guardianSettings: guardianSettingsOf(parts.configuration, deadtimeMs) }),
-      guardianVoice: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
+      guardianIdentity: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
       ask: (question) => parts.crm?.ask(question),
       storeMessage: (message) => parts.crm?.fromPeer(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),

@@ -50,13 +50,15 @@ function agentFor(alert: RawElement, recipient?: RawElement): AlertAgent | undef
  * Converts `<select>`. `hears` lists the kinds of event that the agent receives, and `attributes` limits attribute
  * events to those names.
  */
-function eventFilter(select: RawElement): Pick<AlertAgent, 'hears' | 'attributes'> {
+function eventFilter(select: RawElement): Pick<AlertAgent, 'eventKinds' | 'attributes'> {
   const [attributes] = childrenOf(select, 'select_attributes');
   const kinds = { select_nodes: 'node', select_fencing: 'fencing', select_resources: 'resource' } as const;
-  const hears = Object.entries(kinds).flatMap(([name, kind]) => (childrenOf(select, name).length > 0 ? [kind] : []));
-  if (attributes === undefined) return { hears };
+  const eventKinds = Object.entries(kinds).flatMap(([name, kind]) =>
+    childrenOf(select, name).length > 0 ? [kind] : [],
+  );
+  if (attributes === undefined) return { eventKinds };
   const names = childrenOf(attributes, 'attribute').flatMap((child) => child.attributes['name'] ?? []);
-  return { hears: [...hears, 'attribute'], ...(names.length === 0 ? {} : { attributes: names }) };
+  return { eventKinds: [...eventKinds, 'attribute'], ...(names.length === 0 ? {} : { attributes: names }) };
 }
 
 function pairsIn(element: RawElement | undefined, set: string): Record<string, string> {

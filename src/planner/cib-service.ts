@@ -92,9 +92,9 @@ export class CibService {
   }
 
   #pendingConfirmation(): Pick<CibRead, 'pending'> {
-    const { version, tool, trial } = this.#active?.entry ?? {};
-    if (trial === undefined) return {};
-    const { beforeVersion, who } = trial;
+    const { version, tool, unconfirmed } = this.#active?.entry ?? {};
+    if (unconfirmed === undefined) return {};
+    const { beforeVersion, who } = unconfirmed;
     const versions = { version: versionText(version), before: versionText(beforeVersion) };
     return { pending: { leftMs: this.#options.confirmationLeftMs(), ...versions, who, tool: tool ?? '' } };
   }
@@ -103,17 +103,17 @@ export class CibService {
   async #confirm({ tool }: CibQuestion & { readonly ask: 'confirm' }, user: CibUser): Promise<Result<CibCommit>> {
     for (let attempt = 1; ; attempt++) {
       const current = this.#active;
-      const { trial, digest } = current?.entry ?? {};
-      if (current === undefined || trial === undefined || digest === undefined)
+      const { unconfirmed, digest } = current?.entry ?? {};
+      if (current === undefined || unconfirmed === undefined || digest === undefined)
         return failure('crm-nothing-to-confirm');
-      if (!user.isRoot && user.name !== trial.who) return rootNeeded;
+      if (!user.isRoot && user.name !== unconfirmed.who) return rootNeeded;
       const committed = await this.#options.commit({
         document: new TextDecoder().decode(current.document),
         parent: digest,
         who: user.name,
         when: this.#options.now(),
         tool,
-        endsTrial: true,
+        resolvesUnconfirmed: true,
       });
       if (committed.ok) return success(commitOf(committed.value));
       if (committed.problem.code !== 'configuration-stale' || attempt === confirmAttempts) return committed;
@@ -158,10 +158,10 @@ export class CibService {
     const committed = await commit(candidate);
     if (!committed.ok) return committed;
     const done = commitOf(committed.value);
-    const trial = this.#active?.entry.trial;
-    if (trial === undefined || question.confirmWithinMs !== undefined) return success(done);
+    const unconfirmed = this.#active?.entry.unconfirmed;
+    if (unconfirmed === undefined || question.confirmWithinMs !== undefined) return success(done);
     // That a rollback is still pending matters more than any other notice.
-    const fields = { who: trial.who, seconds: Math.ceil(this.#options.confirmationLeftMs() / 1000) };
+    const fields = { who: unconfirmed.who, seconds: Math.ceil(this.#options.confirmationLeftMs() / 1000) };
     return success({ ...done, notice: { code: 'configuration-on-trial', fields } });
   }
 

@@ -168,7 +168,7 @@ export class ConfigurationManager {
    * allowed.
    */
   async commit(candidate: Candidate): Promise<Result<Committed>> {
-    const isRefused = candidate.endsTrial !== true && this.#peer?.absence === 'weak-key';
+    const isRefused = candidate.resolvesUnconfirmed !== true && this.#peer?.absence === 'weak-key';
     return isRefused ? failure('configuration-weak-key') : this.#commit(candidate);
   }
 

@@ -31,7 +31,7 @@ export class PeerStore {
   readonly #send: (body: Uint8Array) => void;
   /** Whether this node numbers the versions while both are connected. */
   readonly #leads: boolean;
-  #status: PairState = { peerLife: '', isStrong: true, hasFenced: false, held: 0 };
+  #status: PairState = { peerIncarnation: '', isStrong: true, hasFenced: false, held: 0 };
   #isConnected = false;
   #waiting: (() => void)[] = [];
   readonly #schedule: Schedule;
@@ -60,18 +60,18 @@ export class PeerStore {
       type: 'precedence',
       precedence: { fenced: status.hasFenced, quorum: true, held: status.held },
     });
-    if (status.peerLife === before.peerLife && status.isStrong === before.isStrong) return;
+    if (status.peerIncarnation === before.peerIncarnation && status.isStrong === before.isStrong) return;
     if (this.#isConnected) this.#store.handle({ type: 'peer', isMember: false, isLocalCoordinator: this.#leads });
     this.#isConnected = false;
     this.#cancelHello?.();
     this.#endHandshake();
-    if (status.peerLife === '' || !status.isStrong) return;
+    if (status.peerIncarnation === '' || !status.isStrong) return;
     this.#cancelHandshakeTimeout = this.#schedule(handshakeTimeoutMs, () => this.#endHandshake());
     this.#sendHello();
   }
 
   receive(body: Uint8Array): void {
-    if (this.#status.peerLife === '' || !this.#status.isStrong) return;
+    if (this.#status.peerIncarnation === '' || !this.#status.isStrong) return;
     const decoded = decodeNetstring(body, body.length);
     const message = decoded.ok ? fromMessage(decoded.value) : undefined;
     if (message === undefined) return;
@@ -95,7 +95,7 @@ export class PeerStore {
   }
 
   get absence(): Absence {
-    if (this.#status.peerLife === '') return 'alone';
+    if (this.#status.peerIncarnation === '') return 'alone';
     return this.#status.isStrong ? 'silent' : 'weak-key';
   }
 

@@ -74,13 +74,13 @@ export class PlanService {
     const { cib, visible } = this.#schedulerInput(question);
     const decision = decide(this.withStatus(cib, visible, nowS, false), { ...this.#environment, nowS });
     const { recheckAtS } = decision.cluster;
-    const notices = notificationsOf(decision);
+    const notifications = notificationsOf(decision);
     const fence = nodesToFence(decision);
     return {
       id: question.id,
       tasks: tasksOf(decision),
       ...(fence.length === 0 ? {} : { fence }),
-      ...(Object.keys(notices).length === 0 ? {} : { notices }),
+      ...(Object.keys(notifications).length === 0 ? {} : { notifications }),
       idle: stoppedResourcesOf(decision),
       ...(recheckAtS === undefined ? {} : { recheckInMs: Math.max(1, recheckAtS - nowS) * 1000 }),
     };

@@ -24,7 +24,7 @@ import { createPlainFiles } from '../io/files/plain-files.ts';
 import { preparePrivateDirectory } from '../io/files/private-directory.ts';
 import { saveLastConfigured } from '../io/planner/last-configured.ts';
 import { parseToPlanner } from '../io/planner/message-schemas.ts';
-import type { FromPlanner, ToPlanner } from '../io/planner/messages.ts';
+import { encodePlannerLine, type FromPlanner, type ToPlanner } from '../io/planner/messages.ts';
 import { shrinkWhenIdle } from '../io/system/heap.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { Configured } from '../ports/planner.ts';
@@ -142,8 +142,8 @@ export class PlannerProcess {
         if (!this.#exitReasons.receive(body)) this.#configuration.fromPeer(body);
         return;
       }
-      case 'owed':
-        return this.#attributeWriter.setPending(message.owed);
+      case 'pendingAttributes':
+        return this.#attributeWriter.setPending(message.attributes);
       case 'reload':
         return this.#configuration.reload();
       case 'situation':
@@ -220,7 +220,7 @@ export class PlannerProcess {
       };
       const timer = setTimeout(answered, situationTimeoutMs, undefined);
       this.#situationRequests.set(id, answered);
-      this.#send({ type: 'look', id });
+      this.#send({ type: 'requestSituation', id });
     });
   }
 }
@@ -232,7 +232,7 @@ export async function runPlanner(directory: string, names: NodeNames, answerComm
   const noteActivity = shrinkWhenIdle();
   // Every piece of work involves a message to the daemon, so sending one marks the process as active.
   const send = (message: FromPlanner): void => {
-    process.stdout.write(`${JSON.stringify(message)}\n`);
+    process.stdout.write(encodePlannerLine(message));
     noteActivity();
   };
   const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();

@@ -61,7 +61,7 @@ export function prepareConfiguration(
       resources,
       requiresFencing: options.fencing,
       isStartFailureFatal: parseBoolean(properties.get('start-failure-is-fatal')) ?? true,
-      lettingGo: stopRulesOf(cluster, resources),
+      stopOrder: stopRulesOf(cluster, resources),
       noQuorumPolicy: options.noQuorumPolicy,
       ...(options.stopRemovedResources && !isInMaintenance ? {} : { keepsRemoved: true }),
       ...(isClusterWide || maintenanceNodes.length > 0 ? { maintenance } : {}),
@@ -77,14 +77,17 @@ export function prepareConfiguration(
 function stopRulesOf(
   cluster: ClusterState,
   resources: readonly CrmResource[],
-): NonNullable<CrmConfiguration['lettingGo']> {
+): NonNullable<CrmConfiguration['stopOrder']> {
   const keys = new Set(resources.map(({ id }) => id));
   const stoppedEarlier = stopPrerequisites(cluster, keys);
   const prerequisites = localPrerequisites(cluster, keys);
   return Object.fromEntries(
     resources.map(({ id, stopTimeoutMs: timeoutMs, isUnmanaged }) => {
-      const restsOn = prerequisites.get(id);
-      const optionalFields = { ...(restsOn === undefined ? {} : { restsOn }), ...(isUnmanaged ? { isUnmanaged } : {}) };
+      const dependsOn = prerequisites.get(id);
+      const optionalFields = {
+        ...(dependsOn === undefined ? {} : { dependsOn }),
+        ...(isUnmanaged ? { isUnmanaged } : {}),
+      };
       return [id, { after: stoppedEarlier.get(id) ?? [], timeoutMs, ...optionalFields }];
     }),
   );

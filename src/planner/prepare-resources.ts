@@ -138,7 +138,7 @@ function addMember(
   const { times, promotedTimes, operations } = prepareOperations(primitive, template, cibReader, isMonitored);
   const call = callName(id, agent, parameterSets, context);
   const agentMeta = { on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
-  prepared.calls[call] = { resource: id, ...agent, parameters, told: agentMeta, operations };
+  prepared.calls[call] = { resource: id, ...agent, parameters, metaAttributes: agentMeta, operations };
 
   // The other IDs that refer to this entry: its group and clone, and for a unique instance the cloned primitive.
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
@@ -154,7 +154,7 @@ function addMember(
   prepared.resources.push({
     id,
     ...common,
-    ...(targetRole === 'stopped' ? { isSwitchedOff: true } : {}),
+    ...(targetRole === 'stopped' ? { isDisabled: true } : {}),
     ...addressFieldsOf(agent, parameters, instance),
     ...(instance?.isShared === true ? { isShared: true } : {}),
     ...times,
@@ -167,9 +167,9 @@ function addMember(
     id: roleKey(id),
     roleOf: id,
     ...common,
-    ...(['stopped', 'slave', 'unpromoted'].includes(targetRole) ? { isSwitchedOff: true } : {}),
+    ...(['stopped', 'slave', 'unpromoted'].includes(targetRole) ? { isDisabled: true } : {}),
     ...(role.isShared ? { isShared: true } : {}),
-    ...(role.exclusiveWith === undefined ? {} : { rivals: role.exclusiveWith(primitive.id) }),
+    ...(role.exclusiveWith === undefined ? {} : { exclusiveWith: role.exclusiveWith(primitive.id) }),
     ...promotedTimes,
   });
 }

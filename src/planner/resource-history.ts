@@ -105,7 +105,7 @@ function stateResults(
   const pending = options.isForDisplay === true ? (node.underWay ?? {}) : {};
   if (pending[key] === 'start') return [{ task: 'start', isPending: true }];
   // `look` is a probe.
-  if (pending[key] === 'look') return [{ task: 'monitor', isPending: true }];
+  if (pending[key] === 'probe') return [{ task: 'monitor', isPending: true }];
   if (presence === 'stop-failed') return [{ task: 'start' }, { task: 'stop', rc: ocfExit.error }];
   // The failed start is among the past failures, and the daemon has stopped the resource since.
   if (presence === 'start-failed') return [{ task: 'stop' }];

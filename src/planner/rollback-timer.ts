@@ -26,7 +26,7 @@ const retryMs = 5000;
 
 export class RollbackTimer {
   readonly #options: RollbackTimerOptions;
-  #trial: PendingConfirmation | undefined;
+  #unconfirmed: PendingConfirmation | undefined;
   #endMs = 0;
   #timer: NodeJS.Timeout | undefined;
 
@@ -36,12 +36,13 @@ export class RollbackTimer {
 
   /** Starts or stops the timer. Call this whenever another version becomes active. */
   update(): void {
-    const trial = this.#entry?.trial;
-    if (trial !== undefined && versionText(trial.version) === versionText(this.#trial?.version)) return;
-    this.#trial = trial;
-    if (trial === undefined) return clearTimeout(this.#timer);
-    this.#endMs = performance.now() + trial.withinMs;
-    this.#schedule(trial.withinMs + (this.#options.leads ? 0 : secondNodeDelayMs));
+    const unconfirmed = this.#entry?.unconfirmed;
+    if (unconfirmed !== undefined && versionText(unconfirmed.version) === versionText(this.#unconfirmed?.version))
+      return;
+    this.#unconfirmed = unconfirmed;
+    if (unconfirmed === undefined) return clearTimeout(this.#timer);
+    this.#endMs = performance.now() + unconfirmed.withinMs;
+    this.#schedule(unconfirmed.withinMs + (this.#options.leads ? 0 : secondNodeDelayMs));
   }
 
   get leftMs(): number {
@@ -63,19 +64,19 @@ export class RollbackTimer {
 
   async #rollBack(): Promise<void> {
     const { store, commit, problem, now } = this.#options;
-    const trial = this.#trial;
-    if (trial === undefined) return;
+    const unconfirmed = this.#unconfirmed;
+    if (unconfirmed === undefined) return;
     // The rollback is retried until it succeeds on either node, because a full disk may have room again.
     this.#schedule(retryMs);
-    const file = await store.read(trial.before);
+    const file = await store.read(unconfirmed.before);
     if (!file.ok) return problem(file.problem);
     const candidate = candidateFromVersion(file.value, store.state, {
-      who: trial.who,
+      who: unconfirmed.who,
       when: now(),
       tool: rollbackTool,
     });
-    if (candidate === undefined || this.#entry?.trial === undefined) return;
-    const committed = await commit({ ...candidate, endsTrial: true });
+    if (candidate === undefined || this.#entry?.unconfirmed === undefined) return;
+    const committed = await commit({ ...candidate, resolvesUnconfirmed: true });
     // A stale base means that another commit came first: the peer's rollback, or a further change that the retry rolls
     // back too.
     if (!committed.ok && committed.problem.code !== 'configuration-stale') problem(committed.problem);

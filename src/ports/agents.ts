@@ -76,7 +76,7 @@ export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
   /** Crm mode: the agent and parameters of each resource, by call name. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
-  readonly lettingGo?: StopOrderTable;
+  readonly stopOrder?: StopOrderTable;
 }
 
 export interface HookCall {

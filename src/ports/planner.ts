@@ -32,7 +32,7 @@ export interface AgentCall {
    * Meta attributes that the agent gets as `OCF_RESKEY_CRM_meta_*`, such as the node and the details of a clone
    * instance.
    */
-  readonly told?: Readonly<Record<string, string>>;
+  readonly metaAttributes?: Readonly<Record<string, string>>;
   /** Parameters that apply to one operation only, by its name and interval, for example `monitor 10000`. */
   readonly operations?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
@@ -69,7 +69,7 @@ export interface PendingAttribute extends PermanentChange {
 /** The state of the pair, as far as the configuration store needs it. */
 export interface PairState {
   /** Identifies the current run of the peer's daemon. It is empty if the peer is not reachable. */
-  readonly peerLife: string;
+  readonly peerIncarnation: string;
   /** The cluster's authentication is strong enough to accept a configuration from the peer. */
   readonly isStrong: boolean;
   /** This node has fenced the peer. */

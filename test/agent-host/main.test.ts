@@ -339,10 +339,12 @@ it('logs an internal error, stops everything before it exits, and is replaced', 
   };
   const socket = connect(join(harness.runDir, 'host.sock'));
   socket.on('error', () => undefined);
-  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: longDeadtime, settings }));
+  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, guardianSettings: longDeadtime, settings }));
   // The host does not expect that it cannot create this directory, so the error is not caught.
   const broken = { ...settings, agentStateDir: '/dev/null/agents' };
-  socket.write(encodeLine({ type: 'hello', version: hostProtocolVersion, terms: longDeadtime, settings: broken }));
+  socket.write(
+    encodeLine({ type: 'hello', version: hostProtocolVersion, guardianSettings: longDeadtime, settings: broken }),
+  );
   await until(() => !isAlive(client.hello.hostPid));
   expect(harness.runs(script('web'))).toBe(false);
   const codes = noted('run/guardian.log').map((line) => JSON.parse(line).code);

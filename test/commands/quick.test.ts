@@ -60,7 +60,7 @@ beforeEach(() => {
       for (const item of readClassicStream(stream, bytes)) {
         const request = item.kind === 'refused' ? undefined : readScriptMessage(item.message);
         if (request?.ok && request.value.kind === 'permanent') {
-          pending.add(request.value.wish);
+          pending.add(request.value.change);
           if (commits) commitSoon();
         }
         const command = request?.ok && request.value.kind === 'command' ? request.value.command : undefined;
@@ -178,7 +178,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call('crm_attribute -N node1 -l forever -n site -v cellar')).toBe('0');
     expect(requests).toEqual([]);
     expect(await call('crm_attribute -N node1 -l forever -n site -v roof')).toBe('0');
-    expect(requests).toEqual([{ kind: 'permanent', wish: { node: 'node1', name: 'site', value: 'roof' } }]);
+    expect(requests).toEqual([{ kind: 'permanent', change: { node: 'node1', name: 'site', value: 'roof' } }]);
     expect(await call('crm_attribute -N node1 -l forever -n site -G -q')).toBe('roof\n0');
     expect(await call('crm_attribute -l forever -n site -G')).toBe('scope=nodes  name=site value=roof\n0');
     expect(await call('crm_attribute -N node1 -l forever -n site -v roof')).toBe('0');

@@ -56,7 +56,7 @@ class DaemonHand {
     this.host = harness.createHost();
   }
 
-  async connect(terms: GuardianSettings = longDeadtime): Promise<HostHello> {
+  async connect(guardianSettings: GuardianSettings = longDeadtime): Promise<HostHello> {
     const handlers: AgentHostHandlers = {
       result: (result) => void this.results.set(result.id, result),
       fenced: (result) => void this.fenced.set(result.attempt, result),
@@ -65,7 +65,7 @@ class DaemonHand {
       ready: (hello) => void this.ready.push(hello),
       guardianActed: (inventory) => void this.acted.push(inventory),
     };
-    this.hello = await this.host.connect(terms, handlers);
+    this.hello = await this.host.connect(guardianSettings, handlers);
     this.host.keepaliveSent(this.harness.nowUs());
     return this.hello;
   }
@@ -104,11 +104,11 @@ export function script(type: string): ResourceConfiguration {
 export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
   let harness: AgentHostHarness | undefined;
   const hands: DaemonHand[] = [];
-  const daemon = async (terms?: GuardianSettings): Promise<DaemonHand> => {
+  const daemon = async (guardianSettings?: GuardianSettings): Promise<DaemonHand> => {
     harness ??= await open();
     const client = new DaemonHand(harness);
     hands.push(client);
-    await client.connect(terms);
+    await client.connect(guardianSettings);
     return client;
   };
   afterEach(async () => {

@@ -171,7 +171,7 @@ export function createFakeDaemon(node: 'node1' | 'node2', options: FakeDaemonOpt
       ...options.records,
     },
     ownDeadtime: (deadtimeMs) => host.reconfigure({ guardianSettings: { ...terms, deadtimeMs } }),
-    guardianVoice: () => undefined,
+    guardianIdentity: () => undefined,
     loadAverage: () => '0.2',
     clusterEvent: () => undefined,
     exit: (code, keepHost) => void exits.push({ code, keepHost }),
@@ -199,9 +199,9 @@ export function createFakeDaemon(node: 'node1' | 'node2', options: FakeDaemonOpt
       });
       driver.boot(hello, {
         stickyStopFailures: [],
-        takenOnSilence: [],
+        takenUnfenced: [],
         splitGroups: [],
-        stuckAtPeer: [],
+        stopFailedAtPeer: [],
         unmanaged: [],
         fencedPeer: undefined,
         fencingRule: undefined,
@@ -225,9 +225,9 @@ function noted(ports: DriverPorts, carriedOut: EngineEffect['type'][]): DriverPo
       note('attribute');
       ports.attributeChanged?.(said);
     },
-    guardianVoice: (voice) => {
-      note('guardianVoice');
-      ports.guardianVoice(voice);
+    guardianIdentity: (voice) => {
+      note('guardianIdentity');
+      ports.guardianIdentity(voice);
     },
     network: {
       ...network,

@@ -65,7 +65,7 @@ interface Flight {
 }
 
 interface Daemon {
-  readonly terms: GuardianSettings;
+  readonly guardianSettings: GuardianSettings;
   readonly handlers: AgentHostHandlers;
 }
 
@@ -268,12 +268,12 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
       answer(flight.operation, 'unknown', flight.startedUs, { reason: 'the agent host ended' });
     for (const operation of [...dead.lanes.values()].flat())
       answer(operation, 'unknown', time.nowUs(), { reason: 'the agent host ended' });
-    const { terms, handlers } = daemon;
+    const { guardianSettings, handlers } = daemon;
     for (const attempt of dead.attempts)
       handlers.fenced?.({ attempt, outcome: 'unknown', verified: false, detail: 'the agent host ended' });
     dead.attempts.clear();
     handlers.lost('the agent host ended');
-    handlers.ready(greet(terms));
+    handlers.ready(greet(guardianSettings));
   };
 
   return {
@@ -281,9 +281,9 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
       let mine: Daemon | undefined;
       const isCurrent = (): boolean => mine !== undefined && daemon === mine;
       return {
-        async connect(terms, handlers) {
-          daemon = mine = { terms, handlers };
-          return greet(terms);
+        async connect(guardianSettings, handlers) {
+          daemon = mine = { guardianSettings, handlers };
+          return greet(guardianSettings);
         },
         run(operation) {
           if (isCurrent()) submit(operation);
@@ -304,10 +304,10 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
         releaseAddresses(operations) {
           if (isCurrent()) release(operations);
         },
-        reconfigure({ guardianSettings: terms }) {
-          if (!isCurrent() || mine === undefined || terms === undefined) return;
-          daemon = mine = { ...mine, terms };
-          host.guardian.setDeadtime(terms.deadtimeMs, terms.marginMs);
+        reconfigure({ guardianSettings }) {
+          if (!isCurrent() || mine === undefined || guardianSettings === undefined) return;
+          daemon = mine = { ...mine, guardianSettings };
+          host.guardian.setDeadtime(guardianSettings.deadtimeMs, guardianSettings.marginMs);
         },
         reorder(group, resources) {
           for (const [key, entry] of host.inventory) {

@@ -34,6 +34,6 @@ it('sends an agent only the events that it has selected', () => {
   const select =
     '<select><select_nodes/><select_attributes><attribute id="x" name="pingd"/></select_attributes></select>';
   expect(alertsOf(`<alert id="a" path="/opt/a.sh">${select}</alert>`)).toMatchObject([
-    { hears: ['node', 'attribute'], attributes: ['pingd'] },
+    { eventKinds: ['node', 'attribute'], attributes: ['pingd'] },
   ]);
 });

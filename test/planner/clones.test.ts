@@ -36,7 +36,7 @@ it.each<[string, string[]]>([
   ['slave', ['db#promoted']],
 ])('marks the resources that target-role %s keeps stopped', (role, off) => {
   const { resources } = prepared(promotable({ 'target-role': role })).configuration;
-  expect(resources.flatMap(({ id, isSwitchedOff }) => (isSwitchedOff === true ? [id] : []))).toEqual(off);
+  expect(resources.flatMap(({ id, isDisabled }) => (isDisabled === true ? [id] : []))).toEqual(off);
 });
 
 describe('the resources that the daemon gets for a clone', () => {
@@ -75,8 +75,8 @@ describe('the resources that the daemon gets for a clone', () => {
     const here = prepared(promotable());
     const there = prepared(promotable(), 'node2');
     expect(Object.keys(here.calls)).toEqual(Object.keys(there.calls));
-    expect(Object.values(here.calls)[0]?.told).toMatchObject({ clone: '0', clone_max: '2', master_max: '1' });
-    expect(Object.values(there.calls)[0]?.told).toMatchObject({ clone: '1', notify: 'false' });
+    expect(Object.values(here.calls)[0]?.metaAttributes).toMatchObject({ clone: '0', clone_max: '2', master_max: '1' });
+    expect(Object.values(there.calls)[0]?.metaAttributes).toMatchObject({ clone: '1', notify: 'false' });
   });
 });
 

@@ -115,14 +115,14 @@ it('refuses a commit that the peer would reject for a weak key, but imports a fi
     const done = await manager.commit({ document: text, parent, who: 'root', when: '', tool: 'test' });
     return done.ok ? done.value.notice?.fields['why'] : done.problem.code;
   };
-  const pairState = { peerLife: '1', isStrong: false, hasFenced: false, held: 0 };
+  const pairState = { peerIncarnation: '1', isStrong: false, hasFenced: false, held: 0 };
   manager.setPeerStatus(pairState);
   expect(await commit()).toBe('configuration-weak-key');
   expect(active).toEqual(['web']);
   put(document(dummy('news')));
   await manager.reload();
   expect(active).toEqual(['web', 'news']);
-  manager.setPeerStatus({ ...pairState, peerLife: '' });
+  manager.setPeerStatus({ ...pairState, peerIncarnation: '' });
   expect(await commit()).toBe('alone');
   expect(active).toEqual(['web', 'news', 'mail']);
   expect(problems).toEqual([]);

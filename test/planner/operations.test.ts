@@ -39,5 +39,5 @@ it('pass their own parameters to the agent', () => {
   );
   const [call] = Object.values(calls);
   expect(call?.operations).toEqual({ 'monitor 60000': { OCF_CHECK_LEVEL: '20' } });
-  expect(call?.told).toEqual({ on_node: 'node1', on_node_uuid: '1' });
+  expect(call?.metaAttributes).toEqual({ on_node: 'node1', on_node_uuid: '1' });
 });

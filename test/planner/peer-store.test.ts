@@ -10,8 +10,8 @@ function withSilentPeer() {
     return () => void timers.delete(run);
   };
   const peer = new PeerStore(store as never, true, (body) => greetings.push(body), later);
-  const sees = (peerLife: string, isStrong = true) =>
-    peer.setPeerStatus({ peerLife, isStrong, hasFenced: false, held: 0 });
+  const sees = (peerIncarnation: string, isStrong = true) =>
+    peer.setPeerStatus({ peerIncarnation, isStrong, hasFenced: false, held: 0 });
   const greetsAgain = (): number => {
     const before = greetings.length;
     for (const run of [...timers]) if (timers.delete(run)) run();

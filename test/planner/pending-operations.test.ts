@@ -36,6 +36,6 @@ it('is being promoted while its instance runs', () => {
 });
 
 it('is not shown as running during its first probe', () => {
-  const views = viewsOf(dummy('web'), { web: 'changing' }, { web: 'look' });
+  const views = viewsOf(dummy('web'), { web: 'changing' }, { web: 'probe' });
   expect(views).toMatchObject([{ name: 'web', active: false, role: 'Stopped', pending: 'monitor' }]);
 });

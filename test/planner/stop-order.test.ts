@@ -5,14 +5,14 @@ import { cibOf, dummy, environment } from './cluster.ts';
 
 const planning = { ...environment, nameCall: environment.md5 };
 const soonerOf = (resources: string, constraints = ''): Record<string, readonly string[]> => {
-  const { lettingGo = {} } = prepareConfiguration(
+  const { stopOrder = {} } = prepareConfiguration(
     cibOf(resources, {}, constraints),
     'd',
     'node1',
     planning,
   ).configuration;
   return Object.fromEntries(
-    Object.entries(lettingGo).flatMap(([key, { after }]) => (after.length > 0 ? [[key, after]] : [])),
+    Object.entries(stopOrder).flatMap(([key, { after }]) => (after.length > 0 ? [[key, after]] : [])),
   );
 };
 const order = (first: string, then: string, more = ''): string =>
@@ -42,14 +42,14 @@ it('an instance is demoted before it stops', () => {
 });
 
 const groundsOf = (resources: string, constraints: string): Record<string, readonly string[]> => {
-  const { lettingGo = {} } = prepareConfiguration(
+  const { stopOrder = {} } = prepareConfiguration(
     cibOf(resources, {}, constraints),
     'd',
     'node1',
     planning,
   ).configuration;
   return Object.fromEntries(
-    Object.entries(lettingGo).flatMap(([key, { restsOn }]) => (restsOn === undefined ? [] : [[key, restsOn]])),
+    Object.entries(stopOrder).flatMap(([key, { dependsOn }]) => (dependsOn === undefined ? [] : [[key, dependsOn]])),
   );
 };
 

@@ -106,7 +106,7 @@ export function cibOf(scene: CrmScene, hasFencing: boolean) {
 }
 
 /** Returns the simulator's setup for a scene. */
-export function filesOf(scene: CrmScene): Pick<Setup, 'groups' | 'orders' | 'lettingGo'> {
+export function filesOf(scene: CrmScene): Pick<Setup, 'groups' | 'orders' | 'stopOrder'> {
   const { orders } = scene;
   // As in the daemon, each configuration consists of new objects, also for the resources that it does not change.
   const groups = scene.groups.map((each) => ({
@@ -115,6 +115,6 @@ export function filesOf(scene: CrmScene): Pick<Setup, 'groups' | 'orders' | 'let
   }));
   const names = new CallNames();
   const environment = { nowS: 0, md5: (text: string) => text, nameCall: (text: string) => names.name(text) };
-  const { lettingGo = {} } = prepareConfiguration(cibOf(scene, false), '', nodeNames[0], environment).configuration;
-  return { groups, orders, lettingGo };
+  const { stopOrder = {} } = prepareConfiguration(cibOf(scene, false), '', nodeNames[0], environment).configuration;
+  return { groups, orders, stopOrder };
 }

@@ -38,7 +38,7 @@ describe('code that both modes share', () => {
     expect(testsTheMode(code)).toBe(true);
   });
 
-  it.each(['const order = state.options.crm?.lettingGo;', 'if (report.crm !== undefined) encode(report.crm);'])(
+  it.each(['const order = state.options.crm?.stopOrder;', 'if (report.crm !== undefined) encode(report.crm);'])(
     'permits reading the configuration or a report: %s',
     (code) => {
       expect(testsTheMode(code)).toBe(false);

@@ -161,7 +161,7 @@ class TransportLoop {
         this.dispatch({ type: 'socketsDrained', nowUs: this.#clock.nowUs(), token: effect.token }),
       );
     // This process has stalled. That is harmless in a test, so it continues with a new generation.
-    if (effect.type === 'toNode' && effect.event.type === 'ownPause')
+    if (effect.type === 'toNode' && effect.event.type === 'stall')
       queueMicrotask(() => this.dispatch({ type: 'rejoin', nowUs, generation: this.#transport.generation + 1 }));
   }
 }

@@ -44,7 +44,7 @@ export interface GuardianSystem {
   isAddress(entry: InventoryEntry): boolean;
   stopTimeoutMs(): number;
   /** Crm mode: returns the stop order, the stop timeouts, and which resources are unmanaged. */
-  lettingGo?(): StopOrderTable | undefined;
+  stopOrder?(): StopOrderTable | undefined;
   log(level: LogLevel, message: Problem): void;
   /** Called once the addresses are released. `remaining` is still being stopped, or is marked as left running. */
   acted(remaining: readonly InventoryEntry[]): void;
@@ -170,7 +170,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     arm();
   };
 
-  const isUnmanaged = (entry: InventoryEntry): boolean => isLeftRunning(entry, system.lettingGo?.());
+  const isUnmanaged = (entry: InventoryEntry): boolean => isLeftRunning(entry, system.stopOrder?.());
 
   const toStop = (): InventoryEntry[] => system.inventory.entries().filter((entry) => !isUnmanaged(entry));
 
@@ -207,9 +207,9 @@ export function createGuardian(system: GuardianSystem): Guardian {
     // Address releases wait for nothing, so they have finished when this callback runs.
     timers.soon(() => {
       system.log('warning', { code: 'guardian-acted', fields: { held: entries.length, addresses: addresses.length } });
-      system.acted(markLeftRunning(system.inventory.entries(), system.lettingGo?.()));
+      system.acted(markLeftRunning(system.inventory.entries(), system.stopOrder?.()));
       reportSoon();
-      stopInOrder(toStop(), system.lettingGo?.(), stopGroup, () => {
+      stopInOrder(toStop(), system.stopOrder?.(), stopGroup, () => {
         if (waitingForEnd === waiting) waitingForEnd = undefined;
         if (leftUnmanagedRunning) finishWithUnmanaged();
         for (const callback of waiting) callback();
@@ -262,7 +262,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     // The IDs are negative, so that they never collide with the daemon's.
     operationIds -= 1;
     const { group, index, resource } = entry;
-    const timeoutMs = system.lettingGo?.()?.[group]?.timeoutMs ?? system.stopTimeoutMs();
+    const timeoutMs = system.stopOrder?.()?.[group]?.timeoutMs ?? system.stopTimeoutMs();
     return { id: operationIds, group, index, resource, action: 'stop', timeoutMs };
   };
 

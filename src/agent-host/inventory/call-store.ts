@@ -10,8 +10,10 @@
  * resources that it has started and not stopped. One of crm mode has the kind `call`, and its first argument is the
  * name of its call.
  */
-import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { createTranslation, translatingParser } from '../../core/base/format-names.ts';
+import { type JsonValidator, jsonValidator } from '../../core/base/json.ts';
 import { type StopOrderTable, withRemovedResources } from '../../core/config/resources/stop-order.ts';
+import { hostSettingsNames } from '../../io/agent-host/host-names.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
@@ -19,12 +21,12 @@ import type { AgentCall } from '../../ports/planner.ts';
 
 interface StoredCalls {
   readonly calls: Readonly<Record<string, AgentCall>>;
-  readonly lettingGo: StopOrderTable;
+  readonly stopOrder: StopOrderTable;
 }
 
-const nothingStored: StoredCalls = { calls: {}, lettingGo: {} };
+const nothingStored: StoredCalls = { calls: {}, stopOrder: {} };
 
-const parseStoredCalls: JsonParser<Partial<StoredCalls>> = jsonParser({
+const validateStoredCalls: JsonValidator<Partial<StoredCalls>> = jsonValidator({
   type: 'object',
   properties: {
     calls: {
@@ -35,7 +37,7 @@ const parseStoredCalls: JsonParser<Partial<StoredCalls>> = jsonParser({
         required: ['class', 'type', 'parameters'],
       },
     },
-    lettingGo: {
+    stopOrder: {
       type: 'object',
       additionalProperties: {
         type: 'object',
@@ -45,6 +47,9 @@ const parseStoredCalls: JsonParser<Partial<StoredCalls>> = jsonParser({
     },
   },
 });
+
+const storedNames = createTranslation(hostSettingsNames);
+const parseStoredCalls = translatingParser(storedNames, validateStoredCalls);
 
 const bytesMax = 64 << 20;
 
@@ -67,13 +72,13 @@ export function createCallStore(
       const call = kind === 'call' && args[0] !== undefined ? stored.calls[args[0]] : undefined;
       return call === undefined ? [] : [[args[0]!, call] as const];
     });
-    const next = settings.lettingGo ?? {};
+    const next = settings.stopOrder ?? {};
     const removedGroups = new Set(held.flatMap(({ group }) => (next[group] === undefined ? [group] : [])));
     stored = {
       calls: { ...Object.fromEntries(former), ...settings.calls },
-      lettingGo: withRemovedResources(next, stored.lettingGo, removedGroups),
+      stopOrder: withRemovedResources(next, stored.stopOrder, removedGroups),
     };
-    const text = JSON.stringify(stored);
+    const text = JSON.stringify(storedNames.encode(stored));
     try {
       if (text !== written) replacePlainFile(file, text, 0o600);
       written = text;
@@ -85,7 +90,7 @@ export function createCallStore(
 }
 
 /** Returns the stop order that the last agent host of this boot stored. */
-export const storedStopOrder = (file: string): StopOrderTable => readStoredCalls(file).lettingGo;
+export const storedStopOrder = (file: string): StopOrderTable => readStoredCalls(file).stopOrder;
 
 function readStoredCalls(file: string): StoredCalls {
   try {

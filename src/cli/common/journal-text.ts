@@ -34,7 +34,7 @@ export function eventText(event: NodeEvent): string {
       return `command ${event.command.verb} from ${event.who}`;
     case 'boot':
       return `the daemon starts, generation ${event.generation}`;
-    case 'ownPause':
+    case 'stall':
       return `this node stalled for ${(event.gapUs / 1000).toFixed(0)} ms`;
     case 'linkState':
       return `link ${event.link} to ${event.node} is ${event.up ? 'up' : 'dead'}`;

@@ -21,7 +21,7 @@ export interface StepResult {
   /** The exit code. It is `undefined` if the action timed out or was killed. */
   readonly exitCode: number | undefined;
   /** The agent's message, for the report, or an empty string. */
-  readonly said: string;
+  readonly outputSummary: string;
   readonly tookMs: number;
 }
 
@@ -66,9 +66,12 @@ export function conformanceSteps(metaData: AgentMetaData): readonly ConformanceS
 export function problemOfStep(step: ConformanceStep, result: StepResult): Problem | undefined {
   const { action, expected, problemCode } = step;
   if (result.exitCode !== undefined && expected.includes(result.exitCode)) return undefined;
-  const said = result.said === '' ? {} : { said: result.said };
-  if (result.exitCode === undefined) return { code: 'ra-does-not-end', fields: { action, ...said } };
-  return { code: problemCode, fields: { exitCode: result.exitCode, meaning: meaningOf(result.exitCode), ...said } };
+  const outputField = result.outputSummary === '' ? {} : { said: result.outputSummary };
+  if (result.exitCode === undefined) return { code: 'ra-does-not-end', fields: { action, ...outputField } };
+  return {
+    code: problemCode,
+    fields: { exitCode: result.exitCode, meaning: meaningOf(result.exitCode), ...outputField },
+  };
 }
 
 const meanings: Readonly<Record<number, string>> = {

@@ -104,7 +104,7 @@ export interface AlertAgent {
   /** A format as for strftime(3). */
   readonly timestampFormat?: string;
   /** The kinds of alert that the agent receives. Default: node, fencing and resource. */
-  readonly hears?: readonly ('node' | 'fencing' | 'resource' | 'attribute')[];
+  readonly eventKinds?: readonly ('node' | 'fencing' | 'resource' | 'attribute')[];
   /** The attributes whose changes the agent receives. Default: all. */
   readonly attributes?: readonly string[];
   /** Present if the agent is configured in the CIB instead of pairbeat.conf. */
@@ -262,7 +262,7 @@ export interface GroupConfiguration {
    */
   readonly roleOf?: GroupKey;
   /** The mutually exclusive groups: none of them may run on either node while this one does. */
-  readonly rivals?: readonly GroupKey[];
+  readonly exclusiveWith?: readonly GroupKey[];
 }
 
 export interface ResourceConfiguration {

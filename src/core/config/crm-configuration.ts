@@ -1,7 +1,7 @@
 /**
- * The part of the CIB that the daemon needs in crm mode. The planner, the process that stores the CIB and runs the
- * scheduler, sends this summary, so the daemon itself never reads XML. The summary is stored in journals and in the run
- * directory, so its property names must stay as they are.
+ * The part of the CIB that the daemon needs in crm mode. The planner parses the CIB and sends this summary, so the
+ * daemon itself never reads XML. The summary is stored in journals and in the run directory, so a renamed property
+ * needs an entry in `core/node/serialized-names.ts`.
  *
  * The Promoted role of a clone instance appears as a resource of its own, named `INSTANCE#promoted`: starting it
  * promotes the instance, and stopping it demotes.
@@ -27,7 +27,7 @@ export interface CrmResource {
   /** For a Promoted role, the instance that it belongs to. */
   readonly roleOf?: string;
   /** The Promoted roles of other instances that exclude this one: only one of them may be active in the cluster. */
-  readonly rivals?: readonly string[];
+  readonly exclusiveWith?: readonly string[];
   /** The IDs of the enclosing group and clone. For a clone instance, it also has the ID of the cloned primitive. */
   readonly within?: readonly string[];
   /** The agent for display, such as `ocf:heartbeat:IPaddr2`. */
@@ -46,7 +46,7 @@ export interface CrmResource {
   /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or hangs. */
   readonly isUnmanaged?: true;
   /** Present if `target-role` keeps the resource stopped, or for a role keeps the instance unpromoted. */
-  readonly isSwitchedOff?: true;
+  readonly isDisabled?: true;
   readonly startTimeoutMs: number;
   readonly stopTimeoutMs: number;
   /** The recurring monitors, the most frequent first. Absent if none is configured. */
@@ -76,7 +76,7 @@ export interface CrmConfiguration {
    * The stop order that applies without the scheduler, for example when the daemon has died and the process that runs
    * the agents stops the resources by itself.
    */
-  readonly lettingGo?: StopOrderTable;
+  readonly stopOrder?: StopOrderTable;
   /** The value of `no-quorum-policy`. */
   readonly noQuorumPolicy?: string;
   /** Present with `stop-orphan-resources=false`: resources that were removed from the CIB keep running. */

@@ -42,7 +42,7 @@ export interface Operation {
    */
   readonly careful?: boolean;
   /** Additional `OCF_RESKEY_CRM_meta_*` variables for the agent of a clone instance. */
-  readonly told?: Readonly<Record<string, string>>;
+  readonly metaAttributes?: Readonly<Record<string, string>>;
   /**
    * Set on a `status` after a failed stop. If the resource is not running, the host removes it from its inventory
    * without another stop.
@@ -145,7 +145,7 @@ export interface HostHello {
   readonly adopted: boolean;
   readonly inventory: readonly InventoryEntry[];
   /** Crm mode: the stop order, which may include resources that this daemon's configuration does not know. */
-  readonly lettingGo?: StopOrderTable;
+  readonly stopOrder?: StopOrderTable;
   /** The inventory file of a previous host is damaged, so more resources may be running than are listed. */
   readonly inventoryLost?: boolean;
   /** The guardian has released and stopped the resources by itself since it last heard from a daemon. */

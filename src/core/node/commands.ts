@@ -46,7 +46,7 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
     case 'takeover':
       return manager.move(state, command, requestId);
     case 'cleanup':
-      if (command.looks === true) clearShutdownLocks(state, command.group);
+      if (command.reprobe === true) clearShutdownLocks(state, command.group);
       if (forwardCleanup(state, command)) return replyToCommand(state, requestId, undefined);
       return cleanup(state, command, requestId, who, manager);
     case 'failures':
@@ -78,7 +78,7 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
  */
 export function cleanup(
   state: NodeState,
-  { group: key, looks }: Pick<Extract<NodeCommand, { verb: 'cleanup' }>, 'group' | 'looks'>,
+  { group: key, reprobe }: Pick<Extract<NodeCommand, { verb: 'cleanup' }>, 'group' | 'reprobe'>,
   requestId: number,
   who: string,
   manager: Manager,
@@ -100,7 +100,7 @@ export function cleanup(
     if (ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
     clearLeftOut(state, group);
-    if (looks === true || isMissing) probeAfterCleanup(state, group);
+    if (reprobe === true || isMissing) probeAfterCleanup(state, group);
     if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
       stopFailedAtPeerKey = group.configuration.key;
     if (state.peer.presence !== 'up' && group.stopFailedAtPeer) group.confirmedStoppedBy = who;

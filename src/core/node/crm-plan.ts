@@ -1,8 +1,8 @@
 /**
  * The messages between the daemon and the planner process in crm mode: a `CrmQuestion` describes the state of the
  * cluster, and a `CrmPlan` lists the actions that the scheduler wants. Both are small plain data without passwords. The
- * planner has the CIB and decides placement, but the daemon still checks before each start that the peer does not run
- * the resource. Journals record these types, so their property names are fixed.
+ * planner has the CIB and decides placement, but only the ownership gate permits a start. Journals record these types,
+ * so a renamed property needs an entry in `serialized-names.ts`.
  */
 
 /** The state of a resource on a node, as far as it is known. */
@@ -48,8 +48,8 @@ export interface CrmNode {
   readonly state: 'member' | 'joining' | 'leaving' | 'gone' | 'lost' | 'never';
   /** The state of each resource. A resource that is missing is not known on that node. */
   readonly resources: Readonly<Record<string, CrmPresence>>;
-  /** The action in progress for resources that are `changing`, where `look` is a probe. This is for display only. */
-  readonly underWay?: Readonly<Record<string, 'start' | 'stop' | 'look'>>;
+  /** The action in progress for resources that are `changing`. This is for display only. */
+  readonly underWay?: Readonly<Record<string, 'start' | 'stop' | 'probe'>>;
   readonly failures: readonly CrmFailure[];
   readonly attributes: Readonly<Record<string, string>>;
   /** By resource, the former name that its agent on that node still receives, and uses in attribute names. */
@@ -131,7 +131,7 @@ export interface CrmPlan {
   /** The nodes to be fenced, whether lost or not. */
   readonly fence?: readonly string[];
   /** The notification lists of clones with `notify=true`, by instance. */
-  readonly notices?: Readonly<Record<string, CrmNotification>>;
+  readonly notifications?: Readonly<Record<string, CrmNotification>>;
   /** The resources that should run but do not, with the scheduler's reason. */
   readonly idle: readonly { readonly resource: string; readonly why: string }[];
   /** The time after which the answer may change although nothing else has. */

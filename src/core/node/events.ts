@@ -43,9 +43,9 @@ export type NodeEvent =
        * The groups that a previous daemon of this boot took over without fencing, and that the peer has not
        * acknowledged.
        */
-      readonly takenOnSilence?: readonly string[];
+      readonly takenUnfenced?: readonly string[];
       /** The groups whose stop had failed on the peer, according to its last report. */
-      readonly stuckAtPeer?: readonly string[];
+      readonly stopFailedAtPeer?: readonly string[];
       /** The groups of a split brain that no administrator has acknowledged yet. */
       readonly splitGroups?: readonly string[];
       /** The groups that were unmanaged under a previous daemon of this boot. */
@@ -129,7 +129,7 @@ export type NodeEvent =
   /** A ping node has replied to a `ping` effect of this process. */
   | { readonly type: 'pingAnswer'; readonly nowUs: Microseconds; readonly address: string }
   /** Carriers or addresses of this machine have changed in a way that affects the groups. */
-  | { readonly type: 'network'; readonly nowUs: Microseconds; readonly outlook: NetworkReachability }
+  | { readonly type: 'network'; readonly nowUs: Microseconds; readonly reachability: NetworkReachability }
   // From the planner, in crm mode:
   | { readonly type: 'planned'; readonly nowUs: Microseconds; readonly plan: CrmPlan }
   | { readonly type: 'plannerLost'; readonly nowUs: Microseconds }
@@ -170,7 +170,7 @@ export type NodeCommand =
       readonly group?: string;
       readonly node?: string;
       /** Also probes the group, which an administrator may have started or stopped manually. */
-      readonly looks?: boolean;
+      readonly reprobe?: boolean;
     }
   /** Crm mode: sets a resource's fail count on the named node, by default on this one. */
   | { readonly verb: 'failures'; readonly resource: string; readonly node?: string; readonly count: number }

@@ -61,7 +61,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   state.hostReady = true;
   waitForPeer(state, state.options.initdeadMs);
   addLeftoverResources(state, event.hello.inventory);
-  adoptStopOrder(state, event.hello.lettingGo);
+  adoptStopOrder(state, event.hello.stopOrder);
   state.firstStart = isFirstStart(state, event);
   // An administrator is working on these unmanaged groups, so they are neither probed nor stopped.
   const unmanagedKeys = new Set<string>((event.unmanaged ?? []).map(({ group }) => currentName(group)));
@@ -85,7 +85,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-adopted', fields } });
     }
   }
-  adoptTakenUnfenced(state, event.takenOnSilence?.map(currentName) ?? []);
+  adoptTakenUnfenced(state, event.takenUnfenced?.map(currentName) ?? []);
   // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
   if (
     event.hello.adopted ||
@@ -94,7 +94,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     adoptAttributes(state, event.attributes ?? []);
   adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
   adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
-  adoptStopFailedAtPeer(state, event.stuckAtPeer ?? []);
+  adoptStopFailedAtPeer(state, event.stopFailedAtPeer ?? []);
   adoptUnmanaged(state, event.unmanaged ?? [], currentName);
   adoptProof(state, event.fencedPeer, wasGuarded(state, event.hello));
   adoptRule(state, event.fencingRule);
@@ -231,7 +231,7 @@ export function hostReady(state: NodeState, hello: HostHello): void {
 }
 
 /** Handles a stall: this node was silent for longer than its deadtime, so the peer may have taken over everything. */
-export function handleStall(state: NodeState, event: EventOf<'ownPause'>): void {
+export function handleStall(state: NodeState, event: EventOf<'stall'>): void {
   pause(state, event.gapUs / usPerMs);
 }
 

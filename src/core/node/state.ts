@@ -93,7 +93,7 @@ export interface NodeState {
    * For each recent configuration, the groups that contained a resource, by the resource's short digest
    * (groups/resource-lists.ts).
    */
-  twins?: readonly ReadonlyMap<string, ReadonlySet<string>>[];
+  resourceHolderHistory?: readonly ReadonlyMap<string, ReadonlySet<string>>[];
   /**
    * Groups that are no longer configured here, but that the peer may still report (groups/renaming/former-names.ts).
    */

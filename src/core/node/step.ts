@@ -148,11 +148,11 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       if (state.peer.report !== report) resolveFailedStops(state);
       return;
     }
-    case 'guardianSaid':
+    case 'guardianReport':
       return handleGuardianReport(state, { ...event, holds: resolveGuardianHolds(state, event.holds) });
     case 'peerDoesNotHearUs':
       return peerDoesNotHearUs(state);
-    case 'ownPause':
+    case 'stall':
       return handleStall(state, event);
     case 'lateHeartbeat':
       return;
@@ -189,8 +189,8 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'plannerLost':
       return manager.plannerEvent(state, event);
     case 'network':
-      networkChanged(state, event.outlook);
-      return recheckMissingAddresses(state, event.outlook);
+      networkChanged(state, event.reachability);
+      return recheckMissingAddresses(state, event.reachability);
     case 'recordPersisted':
       fenceRecordWritten(state, event.recordId);
       return recordPersisted(state, event.ok);
@@ -296,6 +296,6 @@ function isFromPeer(event: NodeEvent): boolean {
     event.type === 'message' ||
     event.type === 'peerHeard' ||
     event.type === 'peerSilent' ||
-    event.type === 'guardianSaid'
+    event.type === 'guardianReport'
   );
 }

@@ -20,14 +20,14 @@ export type TransportEffect =
   | { readonly type: 'transmit'; readonly link: LinkId; readonly bytes: Uint8Array; readonly to?: string }
   /** Reads the sockets until they are empty, then sends `socketsDrained` with the token. */
   | { readonly type: 'drainSockets'; readonly token: number }
-  /** Writes the peer's generation and incarnation ID (`life`) to disk, then sends `peerGenerationPersisted`. */
+  /** Writes the peer's generation and incarnation ID to disk, then sends `peerGenerationPersisted`. */
   | {
       readonly type: 'persistPeerGeneration';
       readonly requestId: number;
       readonly node: NodeName;
       readonly uuid: string;
       readonly generation: number;
-      readonly life?: string;
+      readonly incarnationId?: string;
       /**
        * Replies without writing. The generation is implausibly high, and would lock the real peer out forever if it
        * were stored.
@@ -41,7 +41,7 @@ export type TransportEffect =
   /**
    * Gives the guardian the identity under which it reports for this incarnation. The driver adds the key and the links.
    */
-  | { readonly type: 'guardianVoice'; readonly voice: GuardianIdentity }
+  | { readonly type: 'guardianIdentity'; readonly identity: GuardianIdentity }
   /** An event for the node machine. */
   | { readonly type: 'toNode'; readonly event: PeerEvent }
   | LogEffect;

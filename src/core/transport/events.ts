@@ -103,7 +103,7 @@ export type PeerEvent =
    * make this node wait.
    */
   | {
-      readonly type: 'guardianSaid';
+      readonly type: 'guardianReport';
       readonly nowUs: Microseconds;
       readonly node: NodeName;
       readonly generation: number;
@@ -117,7 +117,7 @@ export type PeerEvent =
   /**
    * This node has stalled for longer than its deadtime. It must release its groups before it processes anything else.
    */
-  | { readonly type: 'ownPause'; readonly nowUs: Microseconds; readonly gapUs: Microseconds }
+  | { readonly type: 'stall'; readonly nowUs: Microseconds; readonly gapUs: Microseconds }
   | {
       readonly type: 'lateHeartbeat';
       readonly nowUs: Microseconds;
@@ -140,7 +140,7 @@ export type PeerEvent =
       readonly alone: boolean;
     }
   /**
-   * An incarnation of the peer that is rejected as outdated has proved that it is alive. `twin`: the accepted
+   * An incarnation of the peer that is rejected as outdated has proved that it is alive. `isDuplicate`: the accepted
    * incarnation is sending too, so two machines share one identity.
    */
   | {
@@ -148,16 +148,16 @@ export type PeerEvent =
       readonly nowUs: Microseconds;
       readonly node: NodeName;
       readonly generation: number;
-      readonly twin: boolean;
+      readonly isDuplicate: boolean;
     }
   /**
-   * The peer rejects this node as outdated, or (`twin`) as a duplicate machine. `invited` is the newer generation that
+   * The peer rejects this node as outdated, or (`isDuplicate`) as a duplicate machine. `invited` is the newer generation that
    * it proposes.
    */
   | {
       readonly type: 'refusedHere';
       readonly nowUs: Microseconds;
       readonly node: NodeName;
-      readonly twin: boolean;
+      readonly isDuplicate: boolean;
       readonly invited?: number;
     };

@@ -129,7 +129,7 @@ function enterStall(context: StepContext): void {
   const gapUs = nowUs - state.lastKeepaliveUs;
   state.paused = true;
   state.drain = undefined;
-  context.effects.push({ type: 'toNode', event: { type: 'ownPause', nowUs, gapUs } });
+  context.effects.push({ type: 'toNode', event: { type: 'stall', nowUs, gapUs } });
 }
 
 /** A stall is judged by the deadtime that the peer already knows, not by the new one. */

@@ -61,5 +61,5 @@ export interface PersistedPeer {
   readonly uuid: string;
   readonly generation: number;
   /** The accepted incarnation ID. The same generation with another ID counts as outdated. */
-  readonly life?: string;
+  readonly incarnationId?: string;
 }

@@ -290,7 +290,7 @@ function createPeer(options: TransportOptions, name: NodeName, persisted: Readon
     heard: 'never',
     uuid: record?.uuid,
     generation: record === undefined ? 0 : persisted.get(record.uuid)!,
-    incarnationId: record?.life,
+    incarnationId: record?.incarnationId,
     contactSinceUs: 0,
     accepted: false,
     confirmationRequired: record !== undefined,

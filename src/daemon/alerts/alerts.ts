@@ -56,7 +56,7 @@ export function deferredAlerts(send: (alert: Alert) => void, log: Log): (alert: 
   };
 }
 
-const defaultAlertKinds: NonNullable<AlertAgent['hears']> = ['node', 'fencing', 'resource'];
+const defaultAlertKinds: NonNullable<AlertAgent['eventKinds']> = ['node', 'fencing', 'resource'];
 
 /**
  * Returns true if the recipient gets this alert. An agent gets the kinds that it subscribed to. Mails and webhooks get
@@ -66,8 +66,8 @@ function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   if (target.kind !== 'agent')
     return alert.kind !== 'attribute' && (alert.kind !== 'resource' || reportsProblem(alert));
   // `hears` lists the kinds of alert that the agent has selected, and `attributes` the attribute names.
-  const { hears = defaultAlertKinds, attributes } = target;
-  if (!hears.some((kind) => kind === alert.kind)) return false;
+  const { eventKinds = defaultAlertKinds, attributes } = target;
+  if (!eventKinds.some((kind) => kind === alert.kind)) return false;
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);
 }
 

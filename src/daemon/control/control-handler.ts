@@ -89,9 +89,11 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
         return Promise.resolve(asReport(administration.deleteNodes(args.nodes, caller.who)));
       case 'outdatePeer':
         return outdatePeer(options, args, caller.who);
-      case 'cleanup':
-        if (args.group === undefined) options.retryRespawnPrograms?.();
-        return runCommand({ verb, ...args }, caller);
+      case 'cleanup': {
+        const { looks: reprobe, ...target } = args;
+        if (target.group === undefined) options.retryRespawnPrograms?.();
+        return runCommand({ verb, ...target, ...(reprobe === undefined ? {} : { reprobe }) }, caller);
+      }
       case 'attribute':
         return runCommand({ verb, ...args }, caller);
       case 'failures':

@@ -94,7 +94,7 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     const request = readScriptMessage(item.message);
     if (!request.ok) log.write('warning', request.problem);
     // If the attribute is not accepted, the script notices that and commits it itself.
-    else if (request.value.kind === 'permanent') options.keepPermanent?.(request.value.wish);
+    else if (request.value.kind === 'permanent') options.keepPermanent?.(request.value.change);
     else void execute(request.value, textOf(item.message, 'receipt'));
   }
 

@@ -184,7 +184,7 @@ export class CrmMode {
     host.reconfigure({
       calls: this.#calls,
       fenceDevices: fencing?.devices ?? [],
-      ...(crm?.lettingGo === undefined ? {} : { lettingGo: crm.lettingGo }),
+      ...(crm?.stopOrder === undefined ? {} : { stopOrder: crm.stopOrder }),
     });
     const settings = nodeSettings(live.configuration, devices);
     this.#feedNode({ type: 'reconfigure', nowUs: this.#parts.nowUs(), settings });
@@ -243,7 +243,7 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
       // `isShared`: a clone instance that may run on both nodes. `roleOf`: the instance whose promoted role this is.
       ...(resource.isShared === true ? { isShared: true } : {}),
       ...(resource.roleOf === undefined ? {} : { roleOf: groupKey(resource.roleOf) }),
-      ...(resource.rivals === undefined ? {} : { rivals: resource.rivals.map(groupKey) }),
+      ...(resource.exclusiveWith === undefined ? {} : { exclusiveWith: resource.exclusiveWith.map(groupKey) }),
     }),
   );
   const intervalsMs = Object.fromEntries(crm.resources.map(({ id, monitors }) => [id, monitors?.[0]?.intervalMs ?? 0]));

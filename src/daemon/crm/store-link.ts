@@ -47,14 +47,13 @@ export class StoreLink {
     const { peer, fencing, groups } = engine.node;
     const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
     const pairState: PairState = {
-      // The generation identifies the current run of the peer's daemon.
-      peerLife: isPeerUp ? String(peer.generation) : '',
+      peerIncarnation: isPeerUp ? String(peer.generation) : '',
       // A configuration is accepted from the peer only with a strong key.
       isStrong: hasStrongSendingKey(engine.transport.authentication),
       hasFenced: fencing.proof !== undefined,
       held: countHeld(groups),
     };
-    const text = `${pairState.peerLife} ${pairState.isStrong} ${pairState.hasFenced} ${pairState.held}`;
+    const text = `${pairState.peerIncarnation} ${pairState.isStrong} ${pairState.hasFenced} ${pairState.held}`;
     if (text === this.#lastReported) return;
     this.#lastReported = text;
     planner.setPairState(pairState);

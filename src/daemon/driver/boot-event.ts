@@ -25,10 +25,10 @@ export interface PersistedState {
   readonly persistedPeers?: readonly unknown[];
   /** The groups whose stop has failed on this node since the machine booted. */
   readonly stickyStopFailures: readonly string[];
-  readonly takenOnSilence: readonly string[];
+  readonly takenUnfenced: readonly string[];
   /** The groups of a split brain that no operator has acknowledged. */
   readonly splitGroups: readonly string[];
-  readonly stuckAtPeer: readonly string[];
+  readonly stopFailedAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
   readonly crmFailures?: readonly OwnFailure[];
@@ -53,7 +53,7 @@ export interface BootInputs {
 }
 
 export function bootEvent({ nowUs, generation, hello, persisted, network }: BootInputs): NodeEvent {
-  const { stickyStopFailures, takenOnSilence, splitGroups, stuckAtPeer, unmanaged, fencedPeer } = persisted;
+  const { stickyStopFailures, takenUnfenced, splitGroups, stopFailedAtPeer, unmanaged, fencedPeer } = persisted;
   return {
     type: 'boot',
     nowUs,
@@ -62,9 +62,9 @@ export function bootEvent({ nowUs, generation, hello, persisted, network }: Boot
     firstStart: persisted.firstStart === true,
     peerNeverHeard: persisted.persistedPeers?.length === 0,
     stickyStopFailures,
-    takenOnSilence,
+    takenUnfenced,
     splitGroups,
-    stuckAtPeer,
+    stopFailedAtPeer,
     unmanaged,
     ...(persisted.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: persisted.unmanagedAtPeer }),
     ...(persisted.crmFailures === undefined ? {} : { crmFailures: persisted.crmFailures }),

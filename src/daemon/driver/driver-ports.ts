@@ -43,7 +43,7 @@ export interface DriverPorts {
   /** Reports a change of the deadtime that the peer applies to this node. The guardian's deadline is based on it. */
   readonly ownDeadtime: (deadtimeMs: number) => void;
   /** Passes on the data that the guardian needs to send reports to the peer after this daemon has died. */
-  readonly guardianVoice: (identity: GuardianIdentity) => void;
+  readonly guardianIdentity: (identity: GuardianIdentity) => void;
   /** Ends the process after the node has left the cluster. With `keepHost`, the agent host stays. */
   readonly exit: (code: number, keepHost: boolean) => void;
   /** Ends the process at once after a broken invariant. The guardian then releases the resources. */

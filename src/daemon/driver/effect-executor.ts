@@ -64,9 +64,9 @@ export class EffectExecutor {
       case 'ownDeadtime':
         this.record(effect);
         return ports.ownDeadtime(effect.deadtimeMs);
-      case 'guardianVoice':
+      case 'guardianIdentity':
         this.record(effect);
-        return ports.guardianVoice(effect.voice);
+        return ports.guardianIdentity(effect.identity);
       case 'fence':
       case 'endFence':
       case 'probeFenceDevice':
@@ -127,7 +127,7 @@ export class EffectExecutor {
     const { ports, feed } = this.#parts;
     const saved = effect.unwritten
       ? success(undefined)
-      : await ports.records.savePeerGeneration(effect.node, effect.uuid, effect.generation, effect.life);
+      : await ports.records.savePeerGeneration(effect.node, effect.uuid, effect.generation, effect.incarnationId);
     if (!saved.ok) return ports.log.write('error', saved.problem);
     feed({
       to: 'transport',

@@ -61,7 +61,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
     const text = JSON.stringify(reachability);
     if (text === lastReachability) return;
     lastReachability = text;
-    driver.feed({ to: 'node', event: { type: 'network', nowUs: clock.nowUs(), outlook: reachability } });
+    driver.feed({ to: 'node', event: { type: 'network', nowUs: clock.nowUs(), reachability } });
   }
 
   return {

@@ -122,7 +122,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     ...tuningFor('agentHost', configuration.tuning),
     fenceDevices: configuration.fencing?.devices ?? [],
     ...(crm === undefined ? {} : { calls: crm.calls }),
-    ...(configuration.crm?.lettingGo === undefined ? {} : { lettingGo: configuration.crm.lettingGo }),
+    ...(configuration.crm?.stopOrder === undefined ? {} : { stopOrder: configuration.crm.stopOrder }),
     ...watchdogSettings(configuration),
   });
   const journal = createJournal({

@@ -41,9 +41,9 @@ import {
 
 export const peersFile = 'peers.json';
 const failedStopsFile = 'failed-stops.json';
-const takenOnSilenceFile = 'taken-on-silence.json';
+const takenUnfencedFile = 'taken-on-silence.json';
 const splitFile = 'split.json';
-const stuckAtPeerFile = 'stuck-at-peer.json';
+const stopFailedAtPeerFile = 'stuck-at-peer.json';
 const unmanagedFile = 'unmanaged.json';
 const crmFailuresFile = 'crm-failures.json';
 const fencedPeerFile = 'fenced-peer.json';
@@ -55,8 +55,8 @@ const peersMax = 32;
  * The records that earlier daemons left.
  *
  *  - `persistedPeers`: the highest generation seen from each UUID of the peer.
- *  - `stickyStopFailures`, `stuckAtPeer`: the groups whose stop failed here (in this boot) and on the peer.
- *  - `takenOnSilence`: the groups taken over without fencing in this boot.
+ *  - `stickyStopFailures`, `stopFailedAtPeer`: the groups whose stop failed here (in this boot) and on the peer.
+ *  - `takenUnfenced`: the groups taken over without fencing in this boot.
  *  - `splitGroups`: the groups of a split brain that no operator has acknowledged.
  *  - `unmanaged`, `unmanagedAtPeer`: the unmanaged groups here (in this boot) and on the peer.
  *  - `crmFailures`: the resource failures of crm mode in this boot.
@@ -67,9 +67,9 @@ const peersMax = 32;
 export interface StoredRecords {
   readonly persistedPeers: readonly PersistedPeer[];
   readonly stickyStopFailures: readonly string[];
-  readonly takenOnSilence: readonly string[];
+  readonly takenUnfenced: readonly string[];
   readonly splitGroups: readonly string[];
-  readonly stuckAtPeer: readonly string[];
+  readonly stopFailedAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
   readonly crmFailures: readonly OwnFailure[];
@@ -123,11 +123,11 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   if (!persisted.ok) return persisted;
   const failedStops = parseRecord(failedStopsFile, yield failedStopsFile, parseGroups);
   if (!failedStops.ok) return failedStops;
-  const taken = parseRecord(takenOnSilenceFile, yield takenOnSilenceFile, parseGroups);
+  const taken = parseRecord(takenUnfencedFile, yield takenUnfencedFile, parseGroups);
   if (!taken.ok) return taken;
   const split = parseRecord(splitFile, yield splitFile, parseGroups);
   if (!split.ok) return split;
-  const failedAtPeer = parseRecord(stuckAtPeerFile, yield stuckAtPeerFile, parseGroups);
+  const failedAtPeer = parseRecord(stopFailedAtPeerFile, yield stopFailedAtPeerFile, parseGroups);
   if (!failedAtPeer.ok) return failedAtPeer;
   const unmanaged = parseRecord(unmanagedFile, yield unmanagedFile, parseUnmanaged);
   if (!unmanaged.ok) return unmanaged;
@@ -147,15 +147,15 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
       node: nodeName(node),
       uuid,
       generation,
-      ...(typeof incarnationId === 'string' ? { life: incarnationId } : {}),
+      ...(typeof incarnationId === 'string' ? { incarnationId } : {}),
     }),
   );
   return success({
     persistedPeers,
     stickyStopFailures: ofThisBoot(failedStops.value),
-    takenOnSilence: ofThisBoot(taken.value),
+    takenUnfenced: ofThisBoot(taken.value),
     splitGroups: split.value?.groups ?? [],
-    stuckAtPeer: failedAtPeer.value?.groups ?? [],
+    stopFailedAtPeer: failedAtPeer.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
     ...(atPeer.value === undefined
       ? {}
@@ -177,8 +177,7 @@ function stillOff(proof: FenceProof | undefined, peers: readonly PersistedPeer[]
 }
 
 /**
- * Adds or updates a peer. The list is ordered oldest first, so the last entry has the peer's current UUID. `life` is
- * its incarnation ID.
+ * Adds or updates a peer. The list is ordered oldest first, so the last entry has the peer's current UUID.
  */
 export function withPeer(
   peers: readonly PersistedPeer[],
@@ -187,11 +186,13 @@ export function withPeer(
   generation: number,
   incarnationId?: string,
 ): readonly PersistedPeer[] {
-  const peer = { node, uuid, generation, ...(incarnationId === undefined ? {} : { life: incarnationId }) };
+  const peer = { node, uuid, generation, ...(incarnationId === undefined ? {} : { incarnationId }) };
   return [...peers.filter((known) => known.uuid !== uuid), peer].slice(-peersMax);
 }
 
-export const peersContent = (peers: readonly PersistedPeer[]): Uint8Array => encode(peers);
+/** In the file, the incarnation ID is named `life`. */
+export const peersContent = (peers: readonly PersistedPeer[]): Uint8Array =>
+  encode(peers.map(({ incarnationId, ...peer }) => ({ ...peer, life: incarnationId })));
 
 /** Returns the file content for a record, which is the core's JSON object plus the boot ID. */
 export function recordContent(content: string, bootId: string): Uint8Array {

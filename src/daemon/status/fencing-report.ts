@@ -22,8 +22,8 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
   return {
     fencing: {
       devices: settings.devices.map(({ name, type }) => {
-        const { state, saidUs, detail } = healthOf(node.fencing, name);
-        const age = saidUs === 0 ? {} : { ageMs: Math.round((nowUs - saidUs) / usPerMs) };
+        const { state, repliedUs, detail } = healthOf(node.fencing, name);
+        const age = repliedUs === 0 ? {} : { ageMs: Math.round((nowUs - repliedUs) / usPerMs) };
         return {
           name,
           type,
@@ -61,12 +61,12 @@ function historyOf({ fencing }: NodeState, nowUs: number): Pick<FencingReport, '
 function peerReport({ peer, fencing }: NodeState, nowUs: number): Pick<FencingReport, 'peer'> {
   const { peerReport: reported } = fencing;
   if (peer.presence !== 'up' || reported === undefined || reported.ability === 'untold') return {};
-  const { ability, device, saidUs } = reported;
+  const { ability, device, repliedUs } = reported;
   return {
     peer: {
       state: ability,
       ...(device === '' ? {} : { device }),
-      ...(saidUs === 0 ? {} : { ageMs: Math.round((nowUs - saidUs) / usPerMs) }),
+      ...(repliedUs === 0 ? {} : { ageMs: Math.round((nowUs - repliedUs) / usPerMs) }),
     },
   };
 }

@@ -60,7 +60,7 @@ export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
   /** Crm mode: the agent and parameters of each resource, by call name. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
-  readonly lettingGo?: StopOrderTable;
+  readonly stopOrder?: StopOrderTable;
   /** The path of the built program that the host process runs. */
   readonly hostEntry?: string;
 }
@@ -97,7 +97,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   const pending = createPendingOperations(clock, (result, isFollowed) =>
     connected?.handlers.result(result, isFollowed),
   );
-  let connected: { readonly terms: GuardianSettings; readonly handlers: AgentHostHandlers } | undefined;
+  let connected: { readonly guardianSettings: GuardianSettings; readonly handlers: AgentHostHandlers } | undefined;
   let connection: HostConnection | undefined;
   /**
    * The host process that this daemon connected to last. If the identity file names a different process, that host
@@ -177,10 +177,14 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
         connection = opened;
         hostProcess = processRecord(hello.hostPid);
         // The configuration or the incarnation may have changed while a slow host was waited for.
-        if (connected !== undefined && (options !== sentOptions || connected.terms !== guardianSettings))
-          connection.send({ type: 'terms', terms: connected.terms, settings: hostSettingsOf(options) });
+        if (connected !== undefined && (options !== sentOptions || connected.guardianSettings !== guardianSettings))
+          connection.send({
+            type: 'settings',
+            guardianSettings: connected.guardianSettings,
+            settings: hostSettingsOf(options),
+          });
         if (credentials !== undefined && credentials !== sentCredentials)
-          connection.send({ type: 'voice', voice: credentials });
+          connection.send({ type: 'credentials', credentials });
         return hello;
       },
     });
@@ -244,7 +248,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       if (relaunchPause.value() > 0) await delay(relaunchPause.value());
       if (dismissed) return;
       try {
-        const hello = await open(connected.terms, handlers);
+        const hello = await open(connected.guardianSettings, handlers);
         sendRespawnPrograms();
         if (!dismissed) handlers.ready(hello);
         return;
@@ -258,7 +262,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     async connect(guardianSettings, handlers) {
       reapForeignFencing();
       const hello = await open(guardianSettings, handlers);
-      connected = { terms: guardianSettings, handlers };
+      connected = { guardianSettings, handlers };
       return hello;
     },
     run(operation) {
@@ -304,8 +308,12 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     reconfigure({ guardianSettings, ...changes }) {
       options = { ...options, ...changes };
       if (connected === undefined) return;
-      connected = { ...connected, terms: guardianSettings ?? connected.terms };
-      connection?.send({ type: 'terms', terms: connected.terms, settings: hostSettingsOf(options) });
+      connected = { ...connected, guardianSettings: guardianSettings ?? connected.guardianSettings };
+      connection?.send({
+        type: 'settings',
+        guardianSettings: connected.guardianSettings,
+        settings: hostSettingsOf(options),
+      });
     },
     reorder(group, resources) {
       connection?.send({ type: 'order', group, resources: resources.map(({ written }) => written) });
@@ -315,7 +323,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     },
     setGuardianCredentials(newCredentials) {
       credentials = newCredentials;
-      connection?.send({ type: 'voice', voice: credentials });
+      connection?.send({ type: 'credentials', credentials });
     },
     keepaliveSent(sentUs) {
       connection?.keepaliveSent(sentUs);
@@ -335,7 +343,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
    */
   function replaceForMaintenance(): void {
     if (!pending.isEmpty() || hooks.size > 0 || hostProcess === undefined || hostProcess === replaced) return;
-    if (!Object.values(options.lettingGo ?? {}).some(({ isUnmanaged }) => isUnmanaged)) return;
+    if (!Object.values(options.stopOrder ?? {}).some(({ isUnmanaged }) => isUnmanaged)) return;
     replaced = hostProcess;
     options.log.write('notice', { code: 'host-replaced-for-maintenance', fields: {} });
     killHost(hostProcess);
@@ -392,7 +400,7 @@ function hostSettingsOf(options: AgentHostOptions): HostSettings {
     ...(options.watchdog === undefined ? {} : { watchdog: options.watchdog }),
     fenceDevices: options.fenceDevices ?? [],
     ...(options.calls === undefined ? {} : { calls: options.calls }),
-    ...(options.lettingGo === undefined ? {} : { lettingGo: options.lettingGo }),
+    ...(options.stopOrder === undefined ? {} : { stopOrder: options.stopOrder }),
     fenceToolsDir: fenceToolsDir(options),
   };
 }

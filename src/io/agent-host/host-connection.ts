@@ -117,7 +117,7 @@ export function openHostConnection(
   let watch = watchWithin(guardianSettings.deadtimeMs / 4);
   let pings = 0;
   const send = (message: MessageToHost): void => {
-    if (message.type === 'terms') keepalives.configure(message.terms);
+    if (message.type === 'settings') keepalives.configure(message.guardianSettings);
     if (!socket.destroyed) socket.write(encodeLine(message));
   };
   const keepalives = new KeepaliveReporter(guardianSettings, (sentUs) => send({ type: 'beat', sentUs }));
@@ -189,9 +189,9 @@ export function openHostConnection(
   send({
     type: 'hello',
     version: hostProtocolVersion,
-    terms: guardianSettings,
+    guardianSettings,
     settings,
-    ...(credentials === undefined ? {} : { voice: credentials }),
+    ...(credentials === undefined ? {} : { credentials }),
   });
 
   return {

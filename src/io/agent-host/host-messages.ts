@@ -1,14 +1,9 @@
 /**
  * The protocol between the daemon and the agent host: one JSON object per line over `<run-dir>/host.sock`.
  *
- * An agent host outlives an upgrade, so a new daemon may find a host of an older release. Message types and property
- * names therefore never change, and new capabilities are announced by flags in the host's `hello`. Some names are
- * historical: `terms` are the guardian's settings, `voice` is its credentials for reporting to the peer, `beat` is a
- * keepalive, and `services` are respawn programs.
- *
- * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
- * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
- * and not stopped, which are called held.
+ * An agent host outlives an upgrade, so a new daemon may find a host of an older release. The names on the socket
+ * therefore never change (`host-names.ts` lists those that differ from the ones here), and new capabilities are announced
+ * by flags in the host's `hello`. A `beat` is a keepalive, and `services` are respawn programs.
  */
 
 import type { JsonParser } from '../../core/base/json.ts';
@@ -35,6 +30,7 @@ import type {
 } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import type { HostSettings } from '../agents/host-settings.ts';
+import { hostMessageNames } from './host-names.ts';
 import type { TimestampLocation } from './keepalive-timestamp.ts';
 
 export const hostProtocolVersion = 1;
@@ -45,12 +41,12 @@ export type MessageToHost =
   | {
       readonly type: 'hello';
       readonly version: number;
-      readonly terms: GuardianSettings;
+      readonly guardianSettings: GuardianSettings;
       readonly settings: HostSettings;
       /** Sent by a running daemon that has replaced a lost host. */
-      readonly voice?: GuardianCredentials;
+      readonly credentials?: GuardianCredentials;
     }
-  | { readonly type: 'voice'; readonly voice: GuardianCredentials }
+  | { readonly type: 'credentials'; readonly credentials: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }
   /** Adds resources that already run to the inventory, without calling an agent. */
   | { readonly type: 'keep'; readonly operations: readonly Operation[] }
@@ -68,7 +64,7 @@ export type MessageToHost =
   /** Starts again the respawn programs that were given up. */
   | { readonly type: 'retryServices' }
   /** New settings after a reload. */
-  | { readonly type: 'terms'; readonly terms: GuardianSettings; readonly settings: HostSettings }
+  | { readonly type: 'settings'; readonly guardianSettings: GuardianSettings; readonly settings: HostSettings }
   /** The new order of a group's resources, each as it is written in haresources. */
   | { readonly type: 'order'; readonly group: GroupKey; readonly resources: readonly string[] }
   | { readonly type: 'rename'; readonly renamed: GroupRenamed }
@@ -122,7 +118,7 @@ export type MessageFromHost =
   | { readonly type: 'pong'; readonly number: number };
 
 export function encodeLine(message: MessageToHost | MessageFromHost): string {
-  return `${JSON.stringify(message)}\n`;
+  return `${JSON.stringify(hostMessageNames.encode(message))}\n`;
 }
 
 /**

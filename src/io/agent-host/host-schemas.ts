@@ -9,9 +9,11 @@
  * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
  * and not stopped, which are called held.
  */
+
 import type { JSONSchema } from 'json-schema-to-ts';
 import { type JsonParser, type JsonValidator, jsonParser, jsonValidator } from '../../core/base/json.ts';
 import type { MessageFromHost, MessageToHost } from './host-messages.ts';
+import { hostMessageNames } from './host-names.ts';
 
 const string = { type: 'string' } as const;
 const number = { type: 'number' } as const;
@@ -32,7 +34,7 @@ const guardianSettings = objectWith({ deadtimeMs: number, marginMs: number });
 /** `calls` has the agent and parameters of each resource in crm mode. */
 const hostSettings = objectWith(
   { haDir: string, initDir: string, ocfRoot: string, agentStateDir: string, environment: anyObject },
-  { fenceDevices: arrayOf(anyObject), calls: anyObject, lettingGo: anyObject },
+  { fenceDevices: arrayOf(anyObject), calls: anyObject, stopOrder: anyObject },
 );
 /** What the guardian needs to report to the peer in place of a dead daemon. Messages carry it as `voice`. */
 const credentials = objectWith({ incarnation: string, authentication: anyObject, links: arrayOf(anyObject) });
@@ -40,8 +42,8 @@ const credentials = objectWith({ incarnation: string, authentication: anyObject,
 export const inventoryEntrySchema = objectWith({ group: string, index: number, resource, state: string });
 
 const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
-  hello: objectWith({ version: number, terms: guardianSettings, settings: hostSettings }, { voice: credentials }),
-  voice: objectWith({ voice: credentials }),
+  hello: objectWith({ version: number, guardianSettings, settings: hostSettings }, { credentials }),
+  credentials: objectWith({ credentials }),
   run: objectWith({ operation }),
   // Adds resources that already run to the inventory.
   keep: objectWith({ operations: arrayOf(operation) }),
@@ -58,7 +60,7 @@ const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   // The programs of the `respawn` and `failfast` lines of ha.cf.
   services: objectWith({ services: arrayOf(objectWith({ file: string, args: arrayOf(string), user: string })) }),
   retryServices: anyObject,
-  terms: objectWith({ terms: guardianSettings, settings: hostSettings }),
+  settings: objectWith({ guardianSettings, settings: hostSettings }),
   // The new order of a group's resources after a reload.
   order: objectWith({ group: string, resources: arrayOf(string) }),
   rename: objectWith({ renamed: objectWith({ from: string, group: string, resources: arrayOf(resource) }) }),
@@ -98,7 +100,7 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
 
 const parseEnvelope = jsonParser({ type: 'object', properties: { type: string }, required: ['type'] });
 
-/** Returns a parser that validates each message against the schema for its type. */
+/** Returns a parser that translates each message to the names of the code, and validates it against the schema for its type. */
 function messageParser<Message>(schemas: Record<string, JSONSchema>): JsonParser<Message> {
   const validators = new Map<string, JsonValidator<Message>>();
   for (const [type, schema] of Object.entries(schemas))
@@ -106,8 +108,9 @@ function messageParser<Message>(schemas: Record<string, JSONSchema>): JsonParser
   return (line) => {
     const envelope = parseEnvelope(line);
     if (!envelope.ok) return envelope;
-    const validate = validators.get(envelope.value.type);
-    return validate === undefined ? { ok: true, value: envelope.value as Message } : validate(envelope.value);
+    const message = hostMessageNames.decode(envelope.value) as typeof envelope.value;
+    const validate = validators.get(message.type);
+    return validate === undefined ? { ok: true, value: message as Message } : validate(message);
   };
 }
 

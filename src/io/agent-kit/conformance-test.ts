@@ -61,17 +61,17 @@ async function call(
     },
   }).ended;
   const tookMs = Math.round(performance.now() - beganAt);
-  if (end.kind === 'not-started') return { exitCode: 126, said: end.reason, tookMs, output: '' };
-  const said = summarizeOutput(end.output, end.errorOutput) ?? '';
-  return { exitCode: end.kind === 'exited' ? end.exitCode : undefined, said, tookMs, output: end.output };
+  if (end.kind === 'not-started') return { exitCode: 126, outputSummary: end.reason, tookMs, output: '' };
+  const outputSummary = summarizeOutput(end.output, end.errorOutput) ?? '';
+  return { exitCode: end.kind === 'exited' ? end.exitCode : undefined, outputSummary, tookMs, output: end.output };
 }
 
 /** Runs `meta-data` and parses its output. Fails with the problem code `ra-no-meta-data`. */
 export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentMetaData>> {
-  const { exitCode = 0, output, said } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
+  const { exitCode = 0, output, outputSummary } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
   const metadata = exitCode === 0 ? parseMetaData(output) : undefined;
   if (metadata !== undefined) return success(metadata);
-  return failure('ra-no-meta-data', { exitCode, ...(said === '' ? {} : { said }) });
+  return failure('ra-no-meta-data', { exitCode, ...(outputSummary === '' ? {} : { said: outputSummary }) });
 }
 
 export async function runConformanceTest(
@@ -108,7 +108,7 @@ export async function runConformanceTest(
     const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs);
     // An unknown action must exit with 3 (OCF_ERR_UNIMPLEMENTED).
     const isRefused = { action: noSuchAction, expected: [3], problemCode: 'ra-accepts-anything' };
-    const fault = problemOfStep(isRefused, { ...unknown, said: '' });
+    const fault = problemOfStep(isRefused, { ...unknown, outputSummary: '' });
     if (fault !== undefined) faults.push(fault);
   }
   const slowest = Math.max(0, ...steps.filter(({ action }) => action === 'monitor').map(({ tookMs }) => tookMs));

@@ -71,7 +71,7 @@ export function ocfEnvironment(
     OCF_RESKEY_CRM_meta_interval: String(intervalMs),
     [actionVariable]: name,
     ...(checkLevel === undefined ? {} : { OCF_CHECK_LEVEL: checkLevel }),
-    ...withPrefix('OCF_RESKEY_CRM_meta_', { ...call?.told, ...operation.told }),
+    ...withPrefix('OCF_RESKEY_CRM_meta_', { ...call?.metaAttributes, ...operation.metaAttributes }),
     ...withPrefix('OCF_RESKEY_', { ...parameters, ...operationParameters }),
   };
 }

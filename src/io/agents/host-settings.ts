@@ -31,7 +31,7 @@ export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   /** Crm mode: the agent and parameters of each resource, by call name. They may include passwords. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
-  readonly lettingGo?: StopOrderTable;
+  readonly stopOrder?: StopOrderTable;
   /** The directory for the helper tools that fence scripts expect. It must allow execution. */
   readonly fenceToolsDir?: string;
 }

@@ -3,7 +3,9 @@
  * stored as `{"$bytes": ...}`, `{"$map": ...}` and `{"$set": ...}`. The reader (`read.ts`) stops reading a segment at
  * the first line that fails to decode.
  */
+
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { translateRecord } from '../../core/journal/recorded-names.ts';
 import type { JournalRecord } from '../../core/journal/records.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 
@@ -12,7 +14,7 @@ export const lineLimitBytes = 4 * 1024 * 1024;
 
 /** Returns undefined if the record is too long. */
 export function encodeLine(record: JournalRecord): Buffer | undefined {
-  const line = Buffer.from(`${withChecksum(JSON.stringify(record, replaceForJson))}\n`);
+  const line = Buffer.from(`${withChecksum(JSON.stringify(translateRecord(record, 'encode'), replaceForJson))}\n`);
   return line.length > lineLimitBytes ? undefined : line;
 }
 
@@ -27,7 +29,7 @@ export function decodeLine(line: string): JournalRecord | undefined {
   const json = verifiedJson(line);
   if (json === undefined) return undefined;
   const record = parseRecord(json);
-  return record.ok ? record.value : undefined;
+  return record.ok ? translateRecord(record.value, 'decode') : undefined;
 }
 
 /**

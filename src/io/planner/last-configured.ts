@@ -12,9 +12,11 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JSONSchema } from 'json-schema-to-ts';
-import { jsonParser } from '../../core/base/json.ts';
+import { createTranslation, translatingParser } from '../../core/base/format-names.ts';
+import { jsonValidator } from '../../core/base/json.ts';
 import type { Configured } from '../../ports/planner.ts';
 import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
+import { configuredNames } from './message-names.ts';
 import { configuredSchema } from './message-schemas.ts';
 
 const fileName = 'crm-configured.json';
@@ -22,16 +24,19 @@ const fileName = 'crm-configured.json';
 const format = 1;
 const bytesMax = 64 << 20;
 
-const parseSaved = jsonParser<JSONSchema, { readonly configured: Configured }>({
+const validateSaved = jsonValidator<JSONSchema, { readonly configured: Configured }>({
   type: 'object',
   properties: { format: { const: format }, configured: configuredSchema },
   required: ['format', 'configured'],
 });
 
+const savedNames = createTranslation({ fields: { configured: configuredNames } });
+const parseSaved = translatingParser(savedNames, validateSaved);
+
 export function saveLastConfigured(runDir: string, configured: Configured): void {
   const file = join(runDir, fileName);
   try {
-    replacePlainFile(file, `${JSON.stringify({ format, configured })}\n`, 0o600);
+    replacePlainFile(file, `${JSON.stringify(savedNames.encode({ format, configured }))}\n`, 0o600);
   } catch (error) {
     // With an outdated file, the next daemon would stop the resources added since. Without a file, it stops nothing.
     rmSync(file, { force: true });

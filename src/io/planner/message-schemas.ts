@@ -5,8 +5,11 @@
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. `messages.ts` describes each
  * message.
  */
+
 import type { JSONSchema } from 'json-schema-to-ts';
-import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { translatingParser } from '../../core/base/format-names.ts';
+import { type JsonParser, type JsonValidator, jsonValidator } from '../../core/base/json.ts';
+import { plannerMessageNames } from './message-names.ts';
 import type { FromPlanner, ToPlanner } from './messages.ts';
 
 const text = { type: 'string' } as const;
@@ -56,7 +59,7 @@ export const configuredSchema = objectWith({
 /** A question is the state of both nodes, from which the planner computes a plan. */
 const questionSchema = objectWith({ id: number, nodes: arrayOf(objectWith({ name: text })) });
 
-export const parseFromPlanner: JsonParser<FromPlanner> = jsonParser(
+const validateFromPlanner: JsonValidator<FromPlanner> = jsonValidator(
   messageSchema({
     configured: { configured: configuredSchema },
     planned: {
@@ -67,8 +70,7 @@ export const parseFromPlanner: JsonParser<FromPlanner> = jsonParser(
         idle: arrayOf(objectWith({ resource: text })),
       }),
     },
-    // Requests the daemon's view of both nodes. The answer is `situation`.
-    look: { id: number },
+    requestSituation: { id: number },
     // The IDs of the agents' attribute changes that have been committed or finally rejected.
     settled: { ids: arrayOf(number) },
     // A message to the peer's planner, in Base64.
@@ -77,16 +79,19 @@ export const parseFromPlanner: JsonParser<FromPlanner> = jsonParser(
   }),
 );
 
-export const parseToPlanner: JsonParser<ToPlanner> = jsonParser(
+const validateToPlanner: JsonValidator<ToPlanner> = jsonValidator(
   messageSchema({
     ask: { question: questionSchema },
     // `peerLife` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to accept a
     // configuration from it, and `held` counts the resources that run here.
-    pair: { pair: objectWith({ peerLife: text, isStrong: boolean, hasFenced: boolean, held: number }) },
+    pair: { pair: objectWith({ peerIncarnation: text, isStrong: boolean, hasFenced: boolean, held: number }) },
     fromPeer: { body: text },
-    owed: { owed: arrayOf(objectWith({ id: number })) },
+    pendingAttributes: { attributes: arrayOf(objectWith({ id: number })) },
     // Where to open `cib.sock`, and who may use it.
     serve: { runDir: text, access: { type: 'object' } },
     situation: { id: number },
   }),
 );
+
+export const parseFromPlanner: JsonParser<FromPlanner> = translatingParser(plannerMessageNames, validateFromPlanner);
+export const parseToPlanner: JsonParser<ToPlanner> = translatingParser(plannerMessageNames, validateToPlanner);

@@ -1,15 +1,14 @@
 /**
  * The messages between the daemon and its planner process in crm mode. Each is one line of JSON on the planner's
  * standard input or output. The daemon asks for plans and relays messages from the peer's planner. The planner sends
- * configurations, plans and problems.
- *
- * The planner is the process in crm mode that stores the CIB and runs the scheduler.
+ * configurations, plans and problems. Some types and properties have other names in the pipe (`message-names.ts`).
  */
 
 import type { Problem } from '../../core/base/result.ts';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { Configured, PairState, PendingAttribute } from '../../ports/planner.ts';
+import { plannerMessageNames } from './message-names.ts';
 
 export type ToPlanner =
   /** Requests a plan. `question` is the state of both nodes and their resources. */
@@ -20,10 +19,10 @@ export type ToPlanner =
   /** A message from the peer's planner. `body` is in Base64, as in `toPeer`. */
   | { readonly type: 'fromPeer'; readonly body: string }
   /** All permanent attributes that agents have set and that are not committed yet. */
-  | { readonly type: 'owed'; readonly owed: readonly PendingAttribute[] }
+  | { readonly type: 'pendingAttributes'; readonly attributes: readonly PendingAttribute[] }
   /** Tells the planner where to open `cib.sock`, and who may use it. */
   | { readonly type: 'serve'; readonly runDir: string; readonly access: ClientAccess }
-  /** The reply to `look`. `situation` is absent until the node has booted. */
+  /** The reply to `requestSituation`. `situation` is absent until the node has booted. */
   | { readonly type: 'situation'; readonly id: number; readonly situation?: CrmQuestion };
 
 export type FromPlanner =
@@ -31,8 +30,12 @@ export type FromPlanner =
   | { readonly type: 'configured'; readonly configured: Configured }
   | { readonly type: 'planned'; readonly plan: CrmPlan }
   /** Requests the daemon's current view of both nodes, for a tool that reads the status. */
-  | { readonly type: 'look'; readonly id: number }
-  /** The attributes from `owed` that have been committed, or finally rejected. */
+  | { readonly type: 'requestSituation'; readonly id: number }
+  /** The attributes from `pendingAttributes` that have been committed, or finally rejected. */
   | { readonly type: 'settled'; readonly ids: readonly number[] }
   | { readonly type: 'toPeer'; readonly body: string }
   | { readonly type: 'problem'; readonly problem: Problem };
+
+export function encodePlannerLine(message: ToPlanner | FromPlanner): string {
+  return `${JSON.stringify(plannerMessageNames.encode(message))}\n`;
+}

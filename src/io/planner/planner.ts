@@ -17,7 +17,7 @@ import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/h
 import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
 import { parseFromPlanner } from './message-schemas.ts';
-import type { FromPlanner, ToPlanner } from './messages.ts';
+import { encodePlannerLine, type FromPlanner, type ToPlanner } from './messages.ts';
 
 export interface PlannerOptions {
   /** The directory of the configuration store. */
@@ -79,7 +79,7 @@ export function createPlanner(options: PlannerOptions): Planner {
 
   const send = (message: ToPlanner): void => {
     if (child?.stdin == null) return;
-    child.stdin.write(`${JSON.stringify(message)}\n`);
+    child.stdin.write(encodePlannerLine(message));
     // A planner that leaves this much unread has stopped reading, and the buffer must not grow without limit. Its exit
     // event triggers the restart, in a later iteration of the event loop and so outside the caller's step.
     if (child.stdin.writableLength > lineBytesMax) child.kill('SIGKILL');
@@ -117,7 +117,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     });
     send({ type: 'serve', runDir: options.runDir, access: options.access });
     if (pair !== undefined) send({ type: 'pair', pair });
-    if (pendingAttributes.length > 0) send({ type: 'owed', owed: pendingAttributes });
+    if (pendingAttributes.length > 0) send({ type: 'pendingAttributes', attributes: pendingAttributes });
     if (unsentQuestion !== undefined) ask(unsentQuestion);
   };
 
@@ -144,7 +144,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     else if (message.type === 'problem') handlers?.problem(message.problem);
     else if (message.type === 'toPeer') handlers?.toPeer(Buffer.from(message.body, 'base64'));
     else if (message.type === 'settled') handlers?.attributesSettled(message.ids);
-    else if (message.type === 'look') {
+    else if (message.type === 'requestSituation') {
       // A command such as crm_mon has asked the planner for the status, and only the daemon knows what runs where.
       const situation = handlers?.situation();
       send({ type: 'situation', id: message.id, ...(situation === undefined ? {} : { situation }) });
@@ -184,7 +184,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     },
     setPendingAttributes(list) {
       pendingAttributes = list;
-      send({ type: 'owed', owed: pendingAttributes });
+      send({ type: 'pendingAttributes', attributes: pendingAttributes });
     },
     fromPeer: (body) => send({ type: 'fromPeer', body: Buffer.from(body).toString('base64') }),
     close() {

@@ -38,12 +38,12 @@ export const nodeHashes: Hashes = {
     cipher.setAAD(clear, { plaintextLength: plain.length });
     return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
   },
-  open(method, key, nonce, sealed, clear) {
-    if (sealed.length < tagBytes) return undefined;
+  open(method, key, nonce, encrypted, clear) {
+    if (encrypted.length < tagBytes) return undefined;
     const decipher = createDecipheriv(cipherNames[method] as 'aes-256-gcm', key, nonce, { authTagLength: tagBytes });
-    decipher.setAAD(clear, { plaintextLength: sealed.length - tagBytes });
-    decipher.setAuthTag(sealed.subarray(sealed.length - tagBytes));
-    const plain = decipher.update(sealed.subarray(0, sealed.length - tagBytes));
+    decipher.setAAD(clear, { plaintextLength: encrypted.length - tagBytes });
+    decipher.setAuthTag(encrypted.subarray(encrypted.length - tagBytes));
+    const plain = decipher.update(encrypted.subarray(0, encrypted.length - tagBytes));
     try {
       return Buffer.concat([plain, decipher.final()]);
     } catch {

@@ -19,7 +19,7 @@ import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { type Checker, isLog } from './checker.ts';
 
-const forcing: ReadonlySet<string> = new Set(['ownPause', 'guardianActed', 'hostLost', 'hostReady', 'stopRequested']);
+const forcing: ReadonlySet<string> = new Set(['stall', 'guardianActed', 'hostLost', 'hostReady', 'stopRequested']);
 
 export function createUnmanagedChecker(): Checker {
   /** The keys of the groups that were unmanaged after each daemon's previous step. */

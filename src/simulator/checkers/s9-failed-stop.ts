@@ -43,7 +43,7 @@ export function createFailedStopChecker(): Checker {
       const { node } = daemon.engine;
       const command = event?.to === 'node' && event.event.type === 'command' ? event.event.command : undefined;
       const cleaned = command?.verb === 'cleanup' ? command : undefined;
-      if (event?.to === 'node' && event.event.type === 'boot') known.set(daemon, new Set(event.event.stuckAtPeer));
+      if (event?.to === 'node' && event.event.type === 'boot') known.set(daemon, new Set(event.event.stopFailedAtPeer));
       let failedStops = known.get(daemon);
       for (const group of node.groups) {
         const { key } = group.configuration;

@@ -70,5 +70,5 @@ function isTakenUnfenced(node: NodeState, key: string): boolean {
 /** Returns whether a daemon died after an unfenced start, before it had written that fact to disk. */
 function hasForgotten({ daemon }: Machine, { group, sinceUs, unprotected }: Instance): boolean {
   if (daemon === undefined) return true;
-  return unprotected && daemon.bootedUs > sinceUs && !daemon.written.takenOnSilence.includes(group);
+  return unprotected && daemon.bootedUs > sinceUs && !daemon.written.takenUnfenced.includes(group);
 }

@@ -54,7 +54,7 @@ function carryOut(world: World, machine: Machine, { verb, scope = 'all', group, 
   else if (verb === 'acknowledgeSplit') machine.daemon?.command({ verb });
   else {
     const waits = ({ daemon }: Machine) =>
-      daemon?.engine.node.groups.some(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer) === true;
+      daemon?.engine.node.groups.some(({ stopFailedAtPeer }) => stopFailedAtPeer) === true;
     const where = whereNeeded === true ? (world.machines.find(waits) ?? machine) : machine;
     const { groups } = world.files;
     cleanUp(world, where, group === undefined ? undefined : groups[group % groups.length]!.key);

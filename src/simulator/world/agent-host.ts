@@ -103,7 +103,7 @@ export class AgentHost {
 
   /** The stop order that a daemon last sent. The guardian knows only configurations that a daemon has read. */
   get stopOrder(): StopOrderTable | undefined {
-    return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#stopOrder;
+    return this.daemon?.engine.node.options.crm?.stopOrder ?? this.#stopOrder;
   }
 
   /**
@@ -115,12 +115,12 @@ export class AgentHost {
     this.hasStartingDaemon = false;
     this.sender.daemonConnected(daemon.guardianCredentials);
     const inventory = markLeftRunning([...this.inventory.values()], this.stopOrder);
-    const lettingGo = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.stopOrder : undefined;
+    const stopOrder = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.stopOrder : undefined;
     const hello = {
       hostPid: 1,
       adopted,
       inventory,
-      ...(lettingGo === undefined ? {} : { lettingGo }),
+      ...(stopOrder === undefined ? {} : { stopOrder }),
       guardianActed: this.#guardian.hasActedSinceKeepalive() || this.sender.isIncarnationEnded(),
       lastBeatUs: this.lastBeatUs,
       promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),

@@ -30,8 +30,8 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     firstStart: generation === 1,
     peerNeverHeard: machine.disk.peers.length === 0,
     stickyStopFailures: written.stickyStopFailures,
-    takenOnSilence: written.takenOnSilence,
-    stuckAtPeer: written.stuckAtPeer,
+    takenUnfenced: written.takenUnfenced,
+    stopFailedAtPeer: written.stopFailedAtPeer,
     splitGroups: written.splitGroups,
     unmanaged: written.unmanaged,
     ...(written.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: written.unmanagedAtPeer }),
@@ -58,7 +58,7 @@ export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
     cable: isOut ? ('lost' as const) : ('connected' as const),
     missing: [],
   }));
-  return { type: 'network', nowUs: machine.clock(), outlook: { groups, cutOff: [] } };
+  return { type: 'network', nowUs: machine.clock(), reachability: { groups, cutOff: [] } };
 }
 
 export function describeBoot(generation: number, { inventory }: HostHello): string {
@@ -75,8 +75,8 @@ export function wouldConfirmFalsely({ machine, engine }: Daemon, group: string |
   // A cleanup counts as such a confirmation only while the peer is offline.
   if (engine.node.peer.presence === 'up') return false;
   return engine.node.groups.some(
-    ({ configuration: { key }, stopFailedAtPeer: stuckAtPeer }) =>
-      stuckAtPeer && (group === undefined || group === key) && world.truth.ofGroup(other.index, key).length > 0,
+    ({ configuration: { key }, stopFailedAtPeer }) =>
+      stopFailedAtPeer && (group === undefined || group === key) && world.truth.ofGroup(other.index, key).length > 0,
   );
 }
 

@@ -326,8 +326,12 @@ export class Daemon {
         return machine.host?.keepaliveSent();
       case 'ownDeadtime':
         return machine.host?.setDeadtime(effect.deadtimeMs);
-      case 'guardianVoice':
-        this.guardianCredentials = { ...effect.voice, authentication: this.engine.transport.authentication, links: [] };
+      case 'guardianIdentity':
+        this.guardianCredentials = {
+          ...effect.identity,
+          authentication: this.engine.transport.authentication,
+          links: [],
+        };
         return machine.host?.setGuardianCredentials(this.guardianCredentials);
       case 'keep':
         // These resources were found running, and the agent host adds them to its inventory.

@@ -89,7 +89,7 @@ export class SimDisk {
     return this.#peers;
   }
 
-  savePeer({ node, uuid, generation, life: incarnationId }: PersistedPeer, then: (ok: boolean) => void): void {
+  savePeer({ node, uuid, generation, incarnationId }: PersistedPeer, then: (ok: boolean) => void): void {
     this.#peers = withPeer(this.#peers, node, uuid, generation, incarnationId);
     this.#write(peersFile, peersContent(this.#peers), then);
   }

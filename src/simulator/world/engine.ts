@@ -56,7 +56,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
  * `roleOf` marks the Promoted role of the instance that it names.
  */
 function crmConfiguration(files: Setup): CrmConfiguration {
-  const { groups, startTimeoutMs, stopTimeoutMs, fencing, crmDigest, lettingGo } = files;
+  const { groups, startTimeoutMs, stopTimeoutMs, fencing, crmDigest, stopOrder } = files;
   return {
     digest: crmDigest ?? '0123456789abcdef0123456789abcdef',
     resources: groups.map(({ key, isShared, roleOf }) => ({
@@ -70,7 +70,7 @@ function crmConfiguration(files: Setup): CrmConfiguration {
     })),
     requiresFencing: fencing !== undefined,
     isStartFailureFatal: true,
-    ...(lettingGo === undefined ? {} : { lettingGo }),
+    ...(stopOrder === undefined ? {} : { stopOrder }),
   };
 }
 

@@ -75,7 +75,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     sharedKeepaliveUs: () => undefined,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
-    lettingGo: () => host.stopOrder,
+    stopOrder: () => host.stopOrder,
     log: () => undefined,
     // Called once the addresses are released, with the resources that are still being stopped or are left running.
     acted(remaining) {

@@ -15,12 +15,14 @@ export interface NodeMaintenance {
 export function withMaintenance(crm: CrmConfiguration, here: NodeMaintenance | undefined): CrmConfiguration {
   if (here === undefined) return crm;
   const { unmanaged, maintenance } = here;
-  const marked = <Item extends object>(id: string, item: Item): Item =>
+  const withUnmanagedFlag = <Item extends object>(id: string, item: Item): Item =>
     unmanaged.includes(id) ? { ...item, isUnmanaged: true } : item;
   return {
     ...crm,
-    resources: crm.resources.map((resource) => marked(resource.id, resource)),
-    lettingGo: Object.fromEntries(Object.entries(crm.lettingGo ?? {}).map(([id, entry]) => [id, marked(id, entry)])),
+    resources: crm.resources.map((resource) => withUnmanagedFlag(resource.id, resource)),
+    stopOrder: Object.fromEntries(
+      Object.entries(crm.stopOrder ?? {}).map(([id, entry]) => [id, withUnmanagedFlag(id, entry)]),
+    ),
     ...(maintenance === undefined ? {} : { maintenance }),
   };
 }

@@ -35,7 +35,7 @@ export interface Setup {
   /** The digest of the CIB version that `groups` come from. Requests to the planner refer to it. */
   readonly crmDigest?: string;
   /** The stop order of that CIB version. Resources start in the reverse order. */
-  readonly lettingGo?: StopOrderTable;
+  readonly stopOrder?: StopOrderTable;
   /** The resources that this CIB version makes unmanaged, by node. */
   readonly maintenance?: Readonly<Record<string, NodeMaintenance>>;
   /** The order constraints, for the checkers: `then` starts only where `first` runs, and stops before it. */

@@ -69,14 +69,14 @@ beforeEach(() => {
 describe('the guardian', () => {
   it('reports 300 groups in datagrams that fit the path, and the peer reads all of them', () => {
     const pair = new Pair({ capabilities: ['guardian', 'parts'] }).start('node1', 'node2').run(ms(500));
-    const given = pair.members.node1.effects.findLast((effect) => effect.type === 'guardianVoice');
+    const given = pair.members.node1.effects.findLast((effect) => effect.type === 'guardianIdentity');
     groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
     const sender = createSender();
-    sender.setCredentials({ ...credentials, ...given?.voice });
+    sender.setCredentials({ ...credentials, ...given?.identity });
     sender.begin();
     expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(1232);
     for (const bytes of sent) pair.arrive('node2', { from: 'node1', link: linkA, bytes });
-    expect(pair.heard('node2', 'guardianSaid')).toMatchObject([{ event: { certain: true, holds: { length: 300 } } }]);
+    expect(pair.heard('node2', 'guardianReport')).toMatchObject([{ event: { certain: true, holds: { length: 300 } } }]);
   });
 
   it('reports the remaining groups at each change, and repeats the final empty report', () => {

@@ -57,7 +57,7 @@ beforeEach(() => {
     sharedKeepaliveUs: () => sharedUs,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => 1000,
-    lettingGo: () => chains,
+    stopOrder: () => chains,
     log: () => undefined,
     acted: () => void actions.push('acted'),
     deadlinePassed: () => void actions.push('silent'),

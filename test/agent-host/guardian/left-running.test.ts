@@ -10,7 +10,7 @@ import { script } from '../../contract/agent-host-contract.ts';
 import { isAlive, openRealHarness, type RealHarness, until } from '../../io/agent-host/real-harness.ts';
 
 const longDeadtime = { deadtimeMs: 600_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
-const lettingGo = { g: { after: [], timeoutMs: 10_000, isUnmanaged: true } } as const;
+const stopOrder = { g: { after: [], timeoutMs: 10_000, isUnmanaged: true } } as const;
 const web = script('web');
 const nothing = (): void => undefined;
 let harness: RealHarness;
@@ -44,7 +44,7 @@ it.each([
 ])('exits when its daemon %s, leaves the resource running, and its successor inherits it', async (_, end) => {
   const host = harness.createHost();
   const { hostPid } = await runWeb(host);
-  host.reconfigure({ lettingGo });
+  host.reconfigure({ stopOrder });
   end(host);
   await until(() => !isAlive(hostPid));
   expect(harness.runs(web)).toBe(true);
@@ -56,13 +56,13 @@ it.each([
 it('reports the resources that were left running to a daemon that has no unmanaged ones', async () => {
   const host = harness.createHost();
   const { hostPid } = await runWeb(host);
-  host.reconfigure({ calls: {}, lettingGo });
+  host.reconfigure({ calls: {}, stopOrder });
   host.dismiss(false);
   await until(() => !isAlive(hostPid));
   const { directory, runDir, haDir } = harness;
   const managed = { g: { after: [], timeoutMs: 10_000 } };
   const places = { runDir, haDir, stateDir: directory, hostEntry: builtHostEntry };
-  const next = createAgentHost({ ...places, environment: {}, calls: {}, lettingGo: managed, log: { write: nothing } });
+  const next = createAgentHost({ ...places, environment: {}, calls: {}, stopOrder: managed, log: { write: nothing } });
   try {
     const handlers = { result: nothing, lost: nothing, ready: nothing, guardianActed: nothing };
     expect((await next.connect(longDeadtime, handlers)).inventory).toMatchObject([{ group: 'g', isLeftRunning: true }]);
@@ -97,7 +97,7 @@ it('an older agent host is replaced when a resource becomes unmanaged, and not b
     await runWeb(host, (hello) => successors.push(hello));
     host.keepaliveSent(harness.nowUs());
     expect(logged).not.toContain('host-replaced-for-maintenance');
-    host.reconfigure({ lettingGo });
+    host.reconfigure({ stopOrder });
     host.keepaliveSent(harness.nowUs());
     await until(() => successors.length > 0);
     host.keepaliveSent(harness.nowUs());

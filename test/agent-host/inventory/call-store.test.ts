@@ -68,9 +68,9 @@ it('continues from memory if the file cannot be written', () => {
 
 it('keeps the stop order of resources that are no longer configured', () => {
   const stops = (...after: string[]) => ({ after, timeoutMs: 1000 });
-  const chained = { ...settings('first', '80'), lettingGo: { disk: stops('web'), web: stops() } };
+  const chained = { ...settings('first', '80'), stopOrder: { disk: stops('web'), web: stops() } };
   createCallStore(file(), () => [], fail)(chained);
   const next = createCallStore(file(), () => [runsBy('first')], fail);
-  const order = next({ ...settings('second', '81'), lettingGo: { disk: stops() } }).lettingGo;
+  const order = next({ ...settings('second', '81'), stopOrder: { disk: stops() } }).stopOrder;
   expect(order).toMatchObject({ disk: { after: ['web'] }, web: { after: [] } });
 });

@@ -55,7 +55,7 @@ it('a group that is stopping during a stall is released like the others', () => 
   node.answer = answering({ 'stop vip#1': 'hold' });
   node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
   expect(node.states).toBe('stopping stopped');
-  node.forget().dispatch({ type: 'ownPause', gapUs: ms(500) });
+  node.forget().dispatch({ type: 'stall', gapUs: ms(500) });
   const released = node.ofType('releaseAddresses').flatMap(({ operations }) => operations);
   expect(released.map(({ resource }) => resource.written)).toEqual(['10.0.0.1']);
 });

@@ -98,7 +98,7 @@ describe('boot', () => {
   });
 
   it('remembers a failed stop on the peer, and an unacknowledged split brain', () => {
-    const node = new LoneNode().boot({}, { stuckAtPeer: ['web'], splitGroups: ['vip'] });
+    const node = new LoneNode().boot({}, { stopFailedAtPeer: ['web'], splitGroups: ['vip'] });
     expect(node.state.split?.groups).toEqual(['vip']);
     expect(node.pass(1000).states).toBe('running stopped');
     expect(node.command({ verb: 'cleanup', group: 'web' }).states).toBe('running running');
@@ -107,7 +107,7 @@ describe('boot', () => {
 
   it('remembers which adopted groups were taken over without fencing', () => {
     const node = new LoneNode();
-    node.boot(guarded(node), { takenOnSilence: ['vip', 'web', 'gone'] });
+    node.boot(guarded(node), { takenUnfenced: ['vip', 'web', 'gone'] });
     expect(node.state.groups.map(({ takenUnfenced }) => takenUnfenced)).toEqual([true, false]);
     expect(node.persisted('taken-on-silence.json')).toEqual(['{"groups":["vip"]}']);
   });
@@ -188,7 +188,7 @@ describe('the agent host', () => {
 describe('a stall', () => {
   const paused = (): LoneNode => {
     const node = LoneNode.settled();
-    node.dispatch({ type: 'ownPause', gapUs: ms(900) });
+    node.dispatch({ type: 'stall', gapUs: ms(900) });
     return node;
   };
 
@@ -231,7 +231,7 @@ describe('a stall', () => {
   it('rejoins only after all stops have ended, even if one has failed', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'hold' });
-    node.dispatch({ type: 'ownPause', gapUs: ms(900) });
+    node.dispatch({ type: 'stall', gapUs: ms(900) });
     expect(node.ofType('rejoin')).toHaveLength(0);
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.result(node.held[0]!, 'failed');
@@ -250,7 +250,7 @@ describe('a stall', () => {
 
   it('also makes the node wait for a peer that had left, since it may have returned', () => {
     const node = LoneNode.settled().message({ fields: [{ name: 't', value: 'shutdone' }] });
-    node.dispatch({ type: 'ownPause', gapUs: ms(900) });
+    node.dispatch({ type: 'stall', gapUs: ms(900) });
     node.dispatch({ type: 'rejoined', generation: 101 });
     expect(node.states).toBe('stopped stopped');
   });

@@ -84,7 +84,7 @@ describe('a graceful stop', () => {
     joining.dispatch({ type: 'stopRequested' });
     expect(joining.stage).toBe('left');
     const paused = LoneNode.settled();
-    paused.dispatch({ type: 'ownPause', gapUs: 900_000 });
+    paused.dispatch({ type: 'stall', gapUs: 900_000 });
     paused.dispatch({ type: 'stopRequested' });
     paused.dispatch({ type: 'rejoined', generation: 101 });
     expect(paused.stage).toBe('left');

@@ -138,7 +138,7 @@ export class LoneNode {
   boot(
     hello: Partial<HostHello> = {},
     more: Partial<
-      Record<'stickyStopFailures' | 'takenOnSilence' | 'stuckAtPeer' | 'splitGroups', readonly string[]>
+      Record<'stickyStopFailures' | 'takenUnfenced' | 'stopFailedAtPeer' | 'splitGroups', readonly string[]>
     > & {
       readonly unmanaged?: readonly UnmanagedGroup[];
       readonly firstStart?: boolean;

@@ -79,7 +79,7 @@ describe('the report of this node', () => {
     expect(node.ofType('advertise').at(-1)!.status).toBe('up');
     node.heard().peerReports();
     expect(node.ofType('advertise').at(-1)!.status).toBe('active');
-    node.dispatch({ type: 'ownPause', gapUs: 900_000 });
+    node.dispatch({ type: 'stall', gapUs: 900_000 });
     expect(node.ofType('advertise').at(-1)!.status).toBe('up');
     node.dispatch({ type: 'stopRequested' });
     expect(node.ofType('advertise').at(-1)!.status).toBe('dead');

@@ -21,7 +21,7 @@ describe('keepalives', () => {
     const state = createTransport(optionsFor('node1'));
     expect(transportDeadline(state)).toBeUndefined();
     const effects = step(state, { type: 'start', nowUs: ms(1000) });
-    expect(effects.map((effect) => effect.type)).toEqual(['transmit', 'keepaliveSent', 'guardianVoice']);
+    expect(effects.map((effect) => effect.type)).toEqual(['transmit', 'keepaliveSent', 'guardianIdentity']);
     const [status] = sentMessages(effects);
     expect(status!.fields.map(({ name }) => name)).toEqual(
       't st dt protocol pbver pbcaps pbto pblife pbsees pbkeys pbinc src srcuuid seq hg ts ld ttl'.split(' '),

@@ -138,8 +138,9 @@ describe('the records in the state directory', () => {
     }));
   const isRemembered = (records: Awaited<ReturnType<typeof open>>, file: string): boolean => {
     if (!records.ok) return false;
-    const { persistedPeers, stickyStopFailures, takenOnSilence, splitGroups, stuckAtPeer, unmanaged } = records.value;
-    const all = [persistedPeers, stickyStopFailures, takenOnSilence, splitGroups, stuckAtPeer, unmanaged];
+    const { persistedPeers, stickyStopFailures, takenUnfenced, splitGroups, stopFailedAtPeer, unmanaged } =
+      records.value;
+    const all = [persistedPeers, stickyStopFailures, takenUnfenced, splitGroups, stopFailedAtPeer, unmanaged];
     return all[files.indexOf(file)]!.length === 1;
   };
   const each = files.flatMap((file) => damageNames.map((damage) => [file, damage] as const));

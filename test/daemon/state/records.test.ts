@@ -31,7 +31,7 @@ describe('records', () => {
     expect(records).toMatchObject({
       persistedPeers: [],
       stickyStopFailures: [],
-      takenOnSilence: [],
+      takenUnfenced: [],
       splitGroups: [],
     });
     expect(await records.nextGeneration()).toEqual(success(101));
@@ -51,7 +51,7 @@ describe('records', () => {
     expect(await opened(fake.disk(directory))).toMatchObject({
       persistedPeers: [{ node: 'node2', uuid: uuid(2), generation: 7 }],
       stickyStopFailures: ['database'],
-      takenOnSilence: ['web'],
+      takenUnfenced: ['web'],
       splitGroups: ['mail'],
     });
   });
@@ -61,7 +61,7 @@ describe('records', () => {
     const disk = fake.disk(directory);
     const earlier = new TextEncoder().encode(JSON.stringify({ bootId: 'an earlier boot', groups: ['web'] }));
     for (const name of ['failed-stops.json', 'taken-on-silence.json', 'split.json']) await disk.write(name, earlier);
-    expect(await opened(disk)).toMatchObject({ stickyStopFailures: [], takenOnSilence: [], splitGroups: ['web'] });
+    expect(await opened(disk)).toMatchObject({ stickyStopFailures: [], takenUnfenced: [], splitGroups: ['web'] });
   });
 
   it('of unmanaged groups last for one boot, with the operator and the time', async () => {

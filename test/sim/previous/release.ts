@@ -2,6 +2,8 @@
  * Adapts the frozen core of the previous release to the simulator, for a node that is not upgraded yet. It filters out
  * the events and commands that this release does not know.
  */
+import type { EngineEvent } from '../../../src/core/engine.ts';
+import { recordedEvents } from '../../../src/core/journal/recorded-names.ts';
 import { formerNames } from '../../../src/core/journal/recording/former-names.ts';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
 import { createFencing } from '../../../src/core/node/fencing/fencing-state.ts';
@@ -39,9 +41,16 @@ function withPresentGroupNames<Args extends [{ node: { groups: object[] } }, ...
   };
 }
 
+/** Wraps `stepEngine` so that it gets each event under the names of its release, which are those of the journal. */
+function withFormerEventNames<Engine, Result>(
+  step: (engine: Engine, first: unknown, nowUs: number) => Result,
+): (engine: Engine, first: EngineEvent, nowUs: number) => Result {
+  return (engine, { to, event }, nowUs) => step(engine, { to, event: recordedEvents.encode(event) }, nowUs);
+}
+
 export const previousCore = {
   ...previous,
-  stepEngine: withPresentGroupNames(previous.stepEngine),
+  stepEngine: withFormerEventNames(withPresentGroupNames(previous.stepEngine)),
   stepTimers: withPresentGroupNames(previous.stepTimers),
   // The checkers read the fencing state, which this release does not have.
   createNode: (options: NodeOptions, generation: number) =>

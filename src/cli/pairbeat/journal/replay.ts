@@ -5,9 +5,12 @@
  * The core is the daemon's decision logic: it takes events, and returns effects. The journal is the daemon's recording
  * of both. A difference gives exit code 104 (`exitCodes.digest`).
  */
+
 import type { Command } from 'commander';
+import { recordedEffects, recordedEvents } from '../../../core/journal/recorded-names.ts';
 import {
   createReplay,
+  type Divergence,
   isDecision,
   type ReplayedStep,
   type ReplayReport,
@@ -61,9 +64,23 @@ async function runReplay(path: string | undefined, options: ReplayCommandOptions
     const versions = report.versions.filter((name) => name !== '').join(', ') || 'not named';
     return fail(invocation, { code: 'journal-without-steps', fields: { path: journalPath, versions, version } });
   }
-  const data = { replay: { path: journalPath, version, ...report }, ...(options.decisions ? { decisions } : {}) };
+  const divergence = report.divergence === undefined ? undefined : withRecordedNames(report.divergence);
+  const data = {
+    replay: { path: journalPath, version, ...report, divergence },
+    ...(options.decisions ? { decisions } : {}),
+  };
   const code = report.divergence === undefined ? exitCodes.ok : exitCodes.digest;
   return succeed(invocation, data, () => replayText(terminal, report, version), code);
+}
+
+/** Returns the divergence for `--json`, which shows events and effects under the names that they have in the journal. */
+function withRecordedNames(divergence: Divergence): object {
+  return {
+    ...divergence,
+    event: recordedEvents.encode(divergence.event),
+    recorded: divergence.recorded?.map((effect) => recordedEffects.encode(effect)),
+    replayed: divergence.replayed.map((effect) => recordedEffects.encode(effect)),
+  };
 }
 
 async function replayEntries(

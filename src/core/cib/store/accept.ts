@@ -60,11 +60,11 @@ function follows({ state }: StoreStep, { base }: Incoming, { entry }: VersionFil
 function neededVersion(
   step: StoreStep,
   incoming: Incoming,
-  { settled, trial }: VersionEntry,
+  { settled, unconfirmed }: VersionEntry,
 ): readonly LoadedVersion[] | 'awaited' {
   const { state, nowUs } = step;
   const { current, options } = state;
-  const needed = settled?.lost ?? trial?.before;
+  const needed = settled?.lost ?? unconfirmed?.before;
   if (needed === undefined) return [];
   // This node's own version lost, so no copy has to be fetched.
   if (current?.entry.digest === settled?.lost && current !== undefined) return [current];

@@ -166,23 +166,23 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
  * reverted with it.
  */
 function confirmationFields(
-  { confirmWithinMs, endsTrial, who }: Candidate,
+  { confirmWithinMs, resolvesUnconfirmed, who }: Candidate,
   version: Version,
   current: VersionEntry | undefined,
-): Pick<VersionEntry, 'trial' | 'endsTrial'> {
-  if (endsTrial === true) return { endsTrial };
+): Pick<VersionEntry, 'unconfirmed' | 'resolvesUnconfirmed'> {
+  if (resolvesUnconfirmed === true) return { resolvesUnconfirmed };
   if (confirmWithinMs === undefined || current === undefined)
-    return current?.trial === undefined ? {} : { trial: current.trial };
-  const { before, beforeVersion } = current.trial ?? { before: current.digest, beforeVersion: current.version };
-  return { trial: { before, beforeVersion, version, withinMs: confirmWithinMs, who: sanitizeName(who) } };
+    return current?.unconfirmed === undefined ? {} : { unconfirmed: current.unconfirmed };
+  const { before, beforeVersion } = current.unconfirmed ?? { before: current.digest, beforeVersion: current.version };
+  return { unconfirmed: { before, beforeVersion, version, withinMs: confirmWithinMs, who: sanitizeName(who) } };
 }
 
 /**
  * Returns whether the candidate equals the current version. Raising admin_epoch, or ending a pending confirmation,
  * counts as a change.
  */
-function changesNothing({ document, endsTrial }: Candidate, current: LoadedVersion): boolean {
-  if (endsTrial === true && current.entry.trial !== undefined) return false;
+function changesNothing({ document, resolvesUnconfirmed }: Candidate, current: LoadedVersion): boolean {
+  if (resolvesUnconfirmed === true && current.entry.unconfirmed !== undefined) return false;
   if (readRootVersion(document)!.adminEpoch > current.entry.version.adminEpoch) return false;
   return withoutRootVersion(document) === withoutRootVersion(documentText(current));
 }

@@ -85,7 +85,7 @@ function buildSettlementVersion(
       node: state.options.node,
       difference: lineDifference(documentText(lost), document),
       settled: settlement,
-      ...(won.entry.trial === undefined ? {} : { trial: won.entry.trial }),
+      ...(won.entry.unconfirmed === undefined ? {} : { unconfirmed: won.entry.unconfirmed }),
     },
     state.options.sha256,
   );

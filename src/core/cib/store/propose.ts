@@ -81,10 +81,10 @@ function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
   const file = decodeVersionFile(bytes, state.options.sha256);
   const document = file === undefined ? undefined : decodeDocument(file.document);
   if (file === undefined || document === undefined) return;
-  const { parent, who, when, tool, node, trial, endsTrial } = file.entry;
+  const { parent, who, when, tool, node, unconfirmed, resolvesUnconfirmed } = file.entry;
   const confirmation = {
-    ...(trial === undefined ? {} : { confirmWithinMs: trial.withinMs }),
-    ...(endsTrial === undefined ? {} : { endsTrial }),
+    ...(unconfirmed === undefined ? {} : { confirmWithinMs: unconfirmed.withinMs }),
+    ...(resolvesUnconfirmed === undefined ? {} : { resolvesUnconfirmed }),
   };
   enqueue(step, { document, parent, who, when, tool, ...confirmation }, { from: 'peer', request, node });
 }
@@ -95,14 +95,14 @@ function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
  */
 function requestedConfirmation(
   state: StoreState,
-  { confirmWithinMs, endsTrial, who }: QueuedCommit['candidate'],
+  { confirmWithinMs, resolvesUnconfirmed, who }: QueuedCommit['candidate'],
 ): Partial<VersionEntry> {
   const current = activeVersion(state);
-  if (endsTrial === true) return { endsTrial };
+  if (resolvesUnconfirmed === true) return { resolvesUnconfirmed };
   if (confirmWithinMs === undefined || current === undefined) return {};
   const { digest, version } = current.entry;
   return {
-    trial: { before: digest, beforeVersion: version, version, withinMs: confirmWithinMs, who: sanitizeName(who) },
+    unconfirmed: { before: digest, beforeVersion: version, version, withinMs: confirmWithinMs, who: sanitizeName(who) },
   };
 }
 

@@ -43,7 +43,7 @@ export interface Candidate {
   /** If set, the commit is reverted after this time unless it is confirmed. */
   readonly confirmWithinMs?: number;
   /** Set if this commit confirms or reverts a commit that awaits confirmation. */
-  readonly endsTrial?: true;
+  readonly resolvesUnconfirmed?: true;
 }
 
 export interface Committed {

@@ -8,6 +8,7 @@
  *     <cib ...> ... </cib>
  *     <!-- pairbeat {"version":"0.18.0","digest":"...","parent":"...","who":"root","when":"...", ...} 0f3a... -->
  */
+import { createTranslation } from '../../base/format-names.ts';
 import { jsonParser } from '../../base/json.ts';
 import { decodeText, hasTextAt } from '../../transport/codec/bytes.ts';
 import { parseVersion, type Version, versionText } from './version.ts';
@@ -76,9 +77,9 @@ export interface VersionEntry {
   readonly alone?: PrecedenceFacts;
   /** Set if this version ends a divergence, in which both nodes had committed during a partition. */
   readonly settled?: Settlement;
-  readonly trial?: PendingConfirmation;
-  /** Set if this version confirms or reverts the commit that `trial` described in its parent. */
-  readonly endsTrial?: true;
+  readonly unconfirmed?: PendingConfirmation;
+  /** Set if this version confirms or reverts the commit that `unconfirmed` described in its parent. */
+  readonly resolvesUnconfirmed?: true;
 }
 
 export interface VersionFile {
@@ -142,9 +143,14 @@ function startOfTrailer(bytes: Uint8Array): number | undefined {
   return undefined;
 }
 
+/** The names that these properties have in the file. Other releases read it, so they must never change. */
+const entryNames = createTranslation({
+  fields: { unconfirmed: { as: 'trial' }, resolvesUnconfirmed: { as: 'endsTrial' } },
+});
+
 /** Encodes an entry as JSON. Double hyphens are escaped, because an XML comment cannot contain them. */
 function entryJson(entry: VersionEntry): string {
-  const { alone, settled, trial, ...plain } = entry;
+  const { alone, settled, unconfirmed, ...plain } = entry;
   const written = {
     ...plain,
     version: versionText(entry.version),
@@ -158,17 +164,17 @@ function entryJson(entry: VersionEntry): string {
             lostVersion: versionText(settled.lostVersion),
           },
         }),
-    ...(trial === undefined
+    ...(unconfirmed === undefined
       ? {}
       : {
-          trial: {
-            ...trial,
-            beforeVersion: versionText(trial.beforeVersion),
-            version: versionText(trial.version),
+          unconfirmed: {
+            ...unconfirmed,
+            beforeVersion: versionText(unconfirmed.beforeVersion),
+            version: versionText(unconfirmed.version),
           },
         }),
   };
-  return JSON.stringify(written).replaceAll('--', '-\\u002d').replaceAll('--', '-\\u002d');
+  return JSON.stringify(entryNames.encode(written)).replaceAll('--', '-\\u002d').replaceAll('--', '-\\u002d');
 }
 
 function checksum(json: string, sha256: Sha256): string {
@@ -179,7 +185,7 @@ type UnknownObject = Readonly<Record<string, unknown>>;
 
 /** Parses an entry and checks every field, because even an authenticated peer may send an invalid one. */
 function entryFromJson(json: string): VersionEntry | undefined {
-  const raw = parseObject(json);
+  const raw = entryNames.decode(parseObject(json)) as UnknownObject | undefined;
   if (raw === undefined) return undefined;
   const { digest, parent, who, when, tool, node, difference, request } = raw;
   const version = versionIn(raw, 'version');
@@ -190,10 +196,10 @@ function entryFromJson(json: string): VersionEntry | undefined {
   // An optional field may be absent, but must be valid if it is present.
   const settled = settlementFrom(raw['settled']);
   const alone = precedenceFrom(raw['alone']);
-  const trial = pendingConfirmationFrom(raw['trial']);
+  const unconfirmed = pendingConfirmationFrom(raw['unconfirmed']);
   if (raw['settled'] !== undefined && settled === undefined) return undefined;
   if (raw['alone'] !== undefined && alone === undefined) return undefined;
-  if (raw['trial'] !== undefined && trial === undefined) return undefined;
+  if (raw['unconfirmed'] !== undefined && unconfirmed === undefined) return undefined;
   if (request !== undefined && !isDigest(request)) return undefined;
   return {
     version,
@@ -207,8 +213,8 @@ function entryFromJson(json: string): VersionEntry | undefined {
     ...(request === undefined ? {} : { request }),
     ...(alone === undefined ? {} : { alone }),
     ...(settled === undefined ? {} : { settled }),
-    ...(trial === undefined ? {} : { trial }),
-    ...(raw['endsTrial'] === true ? { endsTrial: true } : {}),
+    ...(unconfirmed === undefined ? {} : { unconfirmed }),
+    ...(raw['resolvesUnconfirmed'] === true ? { resolvesUnconfirmed: true } : {}),
   };
 }
 

@@ -142,7 +142,7 @@ function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly
   // `lastAtPeer` does not survive a restart, so also keep the newest version that was made with the peer present.
   const lastShared = entriesOf(state.files, isRingFile).find(({ alone }) => alone === undefined);
   const atPeer = [state.lastAtPeer, lastShared?.digest ?? ''];
-  return [currentDigest(state), entry.digest, entry.trial?.before ?? '', ...atPeer];
+  return [currentDigest(state), entry.digest, entry.unconfirmed?.before ?? '', ...atPeer];
 }
 
 /**

@@ -10,7 +10,7 @@ export type NoProofReason = keyof typeof noProofTexts;
 
 export const noProofTexts = {
   pretends: 'it reports success without doing anything',
-  looks: 'it only tests the network from this node, and powers nothing off',
+  probes: 'it only tests the network from this node, and powers nothing off',
   asks: 'it asks the peer to reboot itself, and reports success if the peer is unreachable',
   fabric: 'it cuts off storage or network, while the peer keeps running with its addresses',
 } as const;
@@ -19,8 +19,8 @@ export const noProofTexts = {
 const agents: Readonly<Record<string, NoProofReason>> = {
   fence_dummy: 'pretends',
   fence_watchdog: 'pretends',
-  fence_heuristics_ping: 'looks',
-  fence_crosslink: 'looks',
+  fence_heuristics_ping: 'probes',
+  fence_crosslink: 'probes',
   fence_scsi: 'fabric',
   fence_mpath: 'fabric',
   fence_brocade: 'fabric',

@@ -9,7 +9,7 @@ export interface StopOrderEntry {
   readonly after: readonly string[];
   readonly timeoutMs: number;
   /** The resources that must run on the same node before this one starts. */
-  readonly restsOn?: readonly string[];
+  readonly dependsOn?: readonly string[];
   /** The resource is in maintenance or has `is-managed=false`, so it is left running. */
   readonly isUnmanaged?: true;
 }

@@ -90,7 +90,7 @@ export function decodeEscapedBytes(text: string): string {
  * bytes, and the line endings of classic Mac OS are converted.
  */
 export function readText(bytes: Uint8Array): string {
-  const marked = decodeEscapedBytes(decodeText(bytes));
-  const text = marked.startsWith(byteOrderMark) ? marked.slice(1) : marked;
+  const decoded = decodeEscapedBytes(decodeText(bytes));
+  const text = decoded.startsWith(byteOrderMark) ? decoded.slice(1) : decoded;
   return text.includes('\n') ? text : text.replaceAll('\r', '\n');
 }

@@ -5,7 +5,7 @@
  * To rename a field, append one line. Never change, reorder or remove a released line: a checkpoint records how many lines
  * existed when it was written, and only the later ones are applied to it, in order. So `in` uses the names that were current
  * when its line was added. Lines under `options` also apply to the settings of a recorded `reconfigure` event. Other events
- * and all effects are not translated, so their properties cannot be renamed.
+ * and all effects keep their recorded names for ever (`../recorded-names.ts`).
  *
  * Examples:
  *   { in: 'peer', from: 'old', to: 'new' }                        renames a property
@@ -99,6 +99,26 @@ export const formerNames: readonly Rename[] = [
   { in: 'peer.heartbeat3', from: 'startingSaidUs', to: 'startingSentUs' },
   { in: 'peer.heartbeat3', from: 'lettingGo', to: 'releasing' },
   { in: '', from: 'stuckUnnamed', to: 'deferredFailedStops' },
+  { in: 'options.crm', from: 'lettingGo', to: 'stopOrder' },
+  { in: 'options.crm.stopOrder.*', from: 'restsOn', to: 'dependsOn' },
+  { in: 'formerOrder.*', from: 'restsOn', to: 'dependsOn' },
+  { in: 'options.crm.resources.*', from: 'rivals', to: 'exclusiveWith' },
+  { in: 'options.crm.resources.*', from: 'isSwitchedOff', to: 'isDisabled' },
+  { in: 'options.groups.*', from: 'rivals', to: 'exclusiveWith' },
+  { in: 'groups.*.configuration', from: 'rivals', to: 'exclusiveWith' },
+  { in: 'groups.*.wanted', from: 'rivals', to: 'exclusiveWith' },
+  { in: 'groups.*.inFlight', from: 'told', to: 'metaAttributes' },
+  { in: 'crm.plan', from: 'notices', to: 'notifications' },
+  { in: 'crm.abortedPlan', from: 'notices', to: 'notifications' },
+  { in: 'crm.plansToNotify.*', from: 'notices', to: 'notifications' },
+  { in: 'peer.report.crm', from: 'notices', to: 'notifications' },
+  { in: 'peer.latestReport.crm', from: 'notices', to: 'notifications' },
+  { in: 'published.report.crm', from: 'notices', to: 'notifications' },
+  { in: 'crm.calls.*', from: 'words', to: 'signature' },
+  { in: 'fencing.devices.*', from: 'saidUs', to: 'repliedUs' },
+  { in: 'fencing.power', from: 'saidUs', to: 'repliedUs' },
+  { in: 'fencing.peerReport', from: 'saidUs', to: 'repliedUs' },
+  { in: '', from: 'twins', to: 'resourceHolderHistory' },
 ];
 
 /** Returns the lines for a decoded report, which used to hold the letters of the wire format. Like a released line, it must never change. */

@@ -9,6 +9,7 @@ import type { NodeEffect } from '../../node/effects.ts';
 import type { NodeEvent } from '../../node/events.ts';
 import type { NodeState } from '../../node/state.ts';
 import { stepNode } from '../../node/step.ts';
+import { recordedEffects } from '../recorded-names.ts';
 import type { CheckpointRecord, JournalRecord, QuietStepsRecord, SegmentRecord, StepRecord } from '../records.ts';
 import { isStep, wallSecondsOf } from '../records.ts';
 import { predatesAddedEffects, withoutAddedEffects } from './added-effects.ts';
@@ -209,7 +210,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     noteStatus(last, event);
     if (unfinished) state = undefined;
     if (effects === undefined) return;
-    if (digestOf([effects, summaryOf(state!)]) !== (record.digest ?? digestOf([record.effects, record.said])))
+    if (!matchesRecord(record, effects, summaryOf(state!)))
       return diverge({
         step: stepNumber,
         us: record.us,
@@ -280,6 +281,13 @@ export function createReplay(options: ReplayOptions = {}): Replay {
       divergence,
     }),
   };
+}
+
+/** Returns whether a replayed step had the recorded effects and left the recorded state summary. */
+function matchesRecord(record: StepRecord, effects: readonly NodeEffect[], summary: string): boolean {
+  if (record.digest === undefined) return digestOf([effects, summary]) === digestOf([record.effects, record.said]);
+  // Only older releases wrote a digest, and they computed it over the recorded names.
+  return digestOf([effects.map((effect) => recordedEffects.encode(effect)), summary]) === record.digest;
 }
 
 function unpackEvent(state: NodeState, event: NodeEvent, namesVersion: number): NodeEvent {

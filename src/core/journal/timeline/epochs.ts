@@ -143,7 +143,7 @@ export function createEpochReader(): EpochReader {
         });
       case 'message':
         return noteReceivedMessage(epoch, event);
-      case 'ownPause':
+      case 'stall':
         return note(epoch, us, 'detect', 'moment-own-pause', { ms: event.gapUs / usPerMs });
       case 'command':
         // These two only send a script's message, or ask whether a client runs on the peer. They decide nothing.

@@ -16,7 +16,7 @@ export type ScriptRequest =
   | { readonly kind: 'command'; readonly command: NodeCommand }
   | { readonly kind: 'nodes'; readonly verb: 'addNode' | 'deleteNode'; readonly nodes: readonly string[] }
   | { readonly kind: 'node'; readonly node: string; readonly weight?: string; readonly site?: string }
-  | { readonly kind: 'permanent'; readonly wish: PermanentChange };
+  | { readonly kind: 'permanent'; readonly change: PermanentChange };
 
 /** Sets a permanent node attribute or, without `node`, a cluster option. It is the `wish` of a `permanent` request. */
 export interface PermanentChange {
@@ -48,7 +48,7 @@ export function readScriptMessage(message: Message): Result<ScriptRequest> {
       return success({ kind: 'command', command: { verb: 'attribute', ...attributeIn(message) } });
     case 'pbpermanent': {
       const change = permanentIn(message);
-      return change === undefined ? refused(type, 'attribute') : success({ kind: 'permanent', wish: change });
+      return change === undefined ? refused(type, 'attribute') : success({ kind: 'permanent', change });
     }
     case 'addnode':
     case 'delnode':

@@ -14,19 +14,22 @@ import type { NodeState } from '../state.ts';
 
 const messageType = 'pbcleanup';
 
+/** The wire name of `reprobe`. */
+const reprobeField = 'looks';
+
 type Cleanup = Extract<NodeCommand, { verb: 'cleanup' }>;
 
 /** Sends the cleanup to the peer if it concerns the peer. Returns true if it was meant for the peer alone. */
-export function forwardCleanup(state: NodeState, { group, node, looks }: Cleanup): boolean {
+export function forwardCleanup(state: NodeState, { group, node, reprobe }: Cleanup): boolean {
   const { self, peer, crm } = state.options;
   const isForUs = node === self;
   // A refresh for this node is sent too if `shutdown-lock` is on, because the peer also remembers this node's locks.
-  if (state.crm === undefined || (isForUs && (looks !== true || crm?.locksOnShutdown !== true))) return false;
+  if (state.crm === undefined || (isForUs && (reprobe !== true || crm?.locksOnShutdown !== true))) return false;
   // An absent peer needs no message, because its fail counts end with it.
   if (state.peer.presence === 'up') {
     const message = messageOf(messageType, {
       ...(group === undefined ? {} : { group }),
-      ...(looks === true ? { looks: '1' } : {}),
+      ...(reprobe === true ? { [reprobeField]: '1' } : {}),
       ...(isForUs ? { node } : {}),
     });
     state.effects.push({ type: 'send', message, dest: peer });
@@ -41,13 +44,13 @@ export function forwardCleanup(state: NodeState, { group, node, looks }: Cleanup
 export function readCleanupRequest(
   { crm }: NodeState,
   message: Message,
-): Pick<Cleanup, 'group' | 'looks' | 'node'> | undefined {
+): Pick<Cleanup, 'group' | 'reprobe' | 'node'> | undefined {
   if (textOf(message, 't') !== messageType || crm === undefined) return undefined;
   const [group, node] = [textOf(message, 'group'), textOf(message, 'node')];
   return {
     ...(group === undefined ? {} : { group }),
     ...(node === undefined ? {} : { node }),
-    looks: textOf(message, 'looks') === '1',
+    reprobe: textOf(message, reprobeField) === '1',
   };
 }
 

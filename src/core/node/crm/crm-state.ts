@@ -89,10 +89,10 @@ export interface CrmState extends UnmanagedAtPeerStore {
   /** The instances whose monitors the last plan suspends until the next answer (suspended-monitors.ts). */
   suspendedMonitors?: readonly { readonly instance: string; readonly node: string }[];
   /**
-   * The notification calls on this node by ID. A value holds the operation in flight and, as `words`, the text that
+   * The notification calls on this node by ID. A value holds the operation in flight and, as `signature`, the text that
    * identifies equal calls. It is `undefined` once the call has finished.
    */
-  readonly calls: Map<string, { readonly operation: number; readonly words: string } | undefined>;
+  readonly calls: Map<string, { readonly operation: number; readonly signature: string } | undefined>;
   /** The generation of the coordinator that assigned the IDs in `calls`. */
   callsGeneration: number;
   /** The time since which the peer has had a different configuration. */

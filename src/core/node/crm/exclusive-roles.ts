@@ -1,7 +1,7 @@
 /**
  * Keeps a globally unique clone from being promoted twice, for plan-runner.ts. With `globally-unique=true` each
  * instance has a Promoted role with its own key, so the ownership gate sees different groups. If only one instance may
- * be promoted, these roles exclude each other, and the configuration lists the others as `rivals`. A node may then
+ * be promoted, these roles exclude each other, and the configuration lists the others as `exclusiveWith`. A node may then
  * start a role only if it is equally sure that none of the others runs, and the peer is offered only one at a time.
  *
  * Terms:
@@ -19,7 +19,7 @@ import type { NodeState } from '../state.ts';
 
 const exclusiveGroupsOf = (
   { groups }: NodeState,
-  { configuration: { rivals: exclusiveKeys = [] } }: GroupState,
+  { configuration: { exclusiveWith: exclusiveKeys = [] } }: GroupState,
 ): readonly GroupState[] =>
   exclusiveKeys.length === 0 ? [] : groups.filter(({ key }) => exclusiveKeys.some((exclusive) => exclusive === key));
 

@@ -23,7 +23,7 @@ export function stopInOrderOnLeave(state: NodeState): void {
   // An older release orders unmanaged resources stopped, and waits for that before it orders the rest.
   if (isPlanned && !peerReport.stops.some((key) => isUnmanaged(state, { key }))) return;
   const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
-  const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.lettingGo);
+  const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.stopOrder);
   const group = held.find(({ key }) => key === next);
   if (group?.ownership === 'running') stopGroup(state, group, 'stopped');
 }
@@ -38,7 +38,7 @@ export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   if (presence !== 'up' || report?.stage !== 'leaving' || crm.plan !== undefined) return [];
   // The scheduler goes first: wait until it has answered for the current state of the cluster.
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
-  const table = state.options.crm?.lettingGo;
+  const table = state.options.crm?.stopOrder;
   const held = new Set(
     report.groups.filter((group) => isYetToStop(group) && group.staysRunning !== true).map(({ key }) => key),
   );

@@ -81,7 +81,7 @@ export const crm: Manager = {
     handleFailCountRequest(state, message);
     const request = readCleanupRequest(state, message);
     if (request === undefined) return;
-    if (request.looks === true) clearShutdownLocks(state, request.group);
+    if (request.reprobe === true) clearShutdownLocks(state, request.group);
     // No client waits for a forwarded cleanup, so its request ID is 0.
     if (request.node === undefined) cleanup(state, request, 0, state.options.peer, crm);
   },
@@ -163,7 +163,7 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   // The same question is not asked again, even if the plan changes nothing.
   crm.settledBasis = basis;
   crm.suspendedMonitors = instancesToSuspend(state, plan);
-  setNotifyVariables(state, plan.notices ?? {});
+  setNotifyVariables(state, plan.notifications ?? {});
   forgetCalls(crm);
   if (plan.tasks.length > 0)
     crm.plan = { ...plan, situation, ran: runningNow(state), begun: new Set(), done: new Set() };
@@ -194,7 +194,7 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
   };
 }
 
-type OrderFields = Pick<CrmReport, 'stops' | 'starts' | 'moves' | 'calls' | 'notices' | 'answered'>;
+type OrderFields = Pick<CrmReport, 'stops' | 'starts' | 'moves' | 'calls' | 'notifications' | 'answered'>;
 
 /** Returns the coordinator's orders to the peer. */
 function coordinatorFields(state: NodeState, crm: CrmState): OrderFields {
@@ -211,7 +211,7 @@ function coordinatorFields(state: NodeState, crm: CrmState): OrderFields {
 
 /** The other node gives no orders, and reports only the notifications that it has finished. */
 function followerFields(crm: CrmState): OrderFields {
-  return { stops: [], starts: [], moves: [], calls: [], notices: {}, answered: finishedCalls(crm) };
+  return { stops: [], starts: [], moves: [], calls: [], notifications: {}, answered: finishedCalls(crm) };
 }
 
 function outdatedHere(state: NodeState): Pick<CrmReport, 'outdated'> {
@@ -290,7 +290,7 @@ function followCoordinator(state: NodeState, crm: CrmState): void {
   const orders = peerCrmReport(state);
   suspendMonitors(state, orders?.suspendedMonitors ?? []);
   if (orders === undefined || orders.coordinator !== crm.coordinator || !hasSameConfiguration(state)) return;
-  setNotifyVariables(state, orders.notices);
+  setNotifyVariables(state, orders.notifications);
   followCalls(state, crm, orders);
   const [stops, starts, moves] = [setOf(orders.stops), setOf(orders.starts), setOf(orders.moves)];
   for (const group of state.groups) {

@@ -96,7 +96,7 @@ function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, ope
   }
   const notify = operationFor(state, group, 0, 'notify');
   const variables = {
-    ...notify.told,
+    ...notify.metaAttributes,
     notify_type: type,
     notify_operation: operation,
     notify_key_type: type,
@@ -105,11 +105,11 @@ function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, ope
   const signature = JSON.stringify([resource, variables]);
   // Agents often set attributes, and each change causes a new plan. So a notification that is already in flight is not
   // sent again.
-  const same = [...crm.calls.values()].find((call) => call?.words === signature);
-  crm.calls.set(id, same ?? { operation: notify.id, words: signature });
+  const same = [...crm.calls.values()].find((call) => call?.signature === signature);
+  crm.calls.set(id, same ?? { operation: notify.id, signature });
   if (same !== undefined) return;
   postponeChecks(state, group.configuration.key);
-  state.effects.push({ type: 'operation', operation: { ...notify, told: variables } });
+  state.effects.push({ type: 'operation', operation: { ...notify, metaAttributes: variables } });
 }
 
 export const finishedCalls = (crm: CrmState): string[] => [...crm.calls.keys()].filter((id) => isFinished(crm, id));
@@ -124,11 +124,11 @@ export function handleNotifyResult({ crm }: NodeState, { id }: Pick<OperationRes
 }
 
 /** Gives each group the notification variables of its clone. */
-export function setNotifyVariables(state: NodeState, notices: Readonly<Record<string, CrmNotification>>): void {
+export function setNotifyVariables(state: NodeState, notifications: Readonly<Record<string, CrmNotification>>): void {
   const { self, peer } = state.options;
   const allNodes = [self, peer].sort(compareText).join(' ');
   for (const group of state.groups) {
-    const notification = notices[group.configuration.roleOf ?? group.key];
+    const notification = notifications[group.configuration.roleOf ?? group.key];
     group.notifyVariables =
       notification === undefined
         ? undefined
@@ -171,6 +171,6 @@ export function notificationsForPeer(
   const concerned = plan?.tasks.filter(isFor).map(({ resource }) => resource) ?? [];
   const keys = concerned.map((resource) => findGroup(state, resource)?.configuration.roleOf ?? resource);
   return Object.fromEntries(
-    Object.entries(plan?.notices ?? {}).filter(([key]) => keys.some((concernedKey) => concernedKey === key)),
+    Object.entries(plan?.notifications ?? {}).filter(([key]) => keys.some((concernedKey) => concernedKey === key)),
   );
 }

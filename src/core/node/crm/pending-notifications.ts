@@ -55,10 +55,10 @@ export function settlePendingNotifications(state: NodeState, crm: CrmState): voi
 export function notificationOrders(
   state: NodeState,
   { plan, plansToNotify = [] }: CrmState,
-): { readonly calls: NotifyCall[]; readonly notices: Readonly<Record<string, CrmNotification>> } {
+): { readonly calls: NotifyCall[]; readonly notifications: Readonly<Record<string, CrmNotification>> } {
   const plans: readonly (RunningPlan | undefined)[] = [plan, ...plansToNotify];
   return {
     calls: plans.flatMap((earlierPlan) => callsAtPeer(state, earlierPlan)),
-    notices: Object.assign({}, ...plans.map((earlierPlan) => notificationsForPeer(state, earlierPlan))),
+    notifications: Object.assign({}, ...plans.map((earlierPlan) => notificationsForPeer(state, earlierPlan))),
   };
 }

@@ -74,10 +74,10 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
 }
 
 /** The action that is shown for each state. `look` is a probe. */
-const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'look'>>> = {
+const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'probe'>>> = {
   starting: 'start',
   stopping: 'stop',
-  unknown: 'look',
+  unknown: 'probe',
 };
 
 function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underWay']> {

@@ -68,7 +68,7 @@ function idleReason({ crm }: NodeState, key: string): string | undefined {
 function completeSettings(state: NodeState, settings: NodeSettings): NodeSettings {
   if (settings.crm === undefined) return settings;
   const present = state.options.crm;
-  const formerOrder = present === undefined ? state.formerOrder : present.lettingGo;
+  const formerOrder = present === undefined ? state.formerOrder : present.stopOrder;
   return { ...settings, crm: withOrderOfRemoved(state, settings.crm, formerOrder) };
 }
 
@@ -85,8 +85,8 @@ function withOrderOfRemoved(
 ): CrmConfiguration {
   const configured = new Set(configuration.resources.map(({ id }) => id));
   const removed = new Set<string>(groups.flatMap(({ key }) => (configured.has(key) ? [] : [key])));
-  if (removed.size === 0 || configuration.lettingGo === undefined) return configuration;
-  return { ...configuration, lettingGo: withRemovedResources(configuration.lettingGo, formerOrder, removed) };
+  if (removed.size === 0 || configuration.stopOrder === undefined) return configuration;
+  return { ...configuration, stopOrder: withRemovedResources(configuration.stopOrder, formerOrder, removed) };
 }
 
 function groupRenamed({ crm }: NodeState, from: string, to: string): void {

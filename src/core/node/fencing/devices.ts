@@ -65,7 +65,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
   const settings = state.options.fencing;
   if (settings?.devices.some(({ name }) => name === device) !== true) return;
   if (healthOf(state.fencing, device).state === 'lied') return;
-  state.fencing.devices.set(device, { state: ok ? 'ok' : 'failing', saidUs: state.nowUs, detail });
+  state.fencing.devices.set(device, { state: ok ? 'ok' : 'failing', repliedUs: state.nowUs, detail });
   const problem = { code: 'fence-device-failing', fields: { device, peer: state.options.peer, detail } };
   const known = hasAlarm(state, problem.code, device);
   if (ok) {
@@ -84,7 +84,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
 export function distrustDevice(state: NodeState, device: string): void {
   const { peer } = state.options;
   const detail = `it said that ${peer} was off, and ${peer} was alive`;
-  state.fencing.devices.set(device, { state: 'lied', saidUs: state.nowUs, detail });
+  state.fencing.devices.set(device, { state: 'lied', repliedUs: state.nowUs, detail });
   const problem = { code: 'fence-device-lied', fields: { device, peer } };
   raiseAlarm(state, problem, device);
   log(state, 'critical', problem.code, problem.fields);

@@ -21,7 +21,7 @@ export interface FencingReport {
   /** The device that `ability` refers to, or empty. */
   readonly device: string;
   /** When that device last replied, or 0. */
-  readonly saidUs: Microseconds;
+  readonly repliedUs: Microseconds;
 }
 
 /** The peer's report. `untold`: the peer runs Heartbeat 3 or a release that sends none. */

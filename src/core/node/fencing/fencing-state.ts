@@ -121,7 +121,7 @@ export interface FencingState {
 export interface DeviceHealth {
   /** `lied`: the device confirmed that the peer was off, but the peer was alive. */
   readonly state: 'unknown' | 'ok' | 'failing' | 'lied';
-  readonly saidUs: Microseconds;
+  readonly repliedUs: Microseconds;
   readonly detail: string;
 }
 
@@ -193,9 +193,9 @@ export interface ManualConfirmation {
 export interface SeenPower {
   readonly is: 'on' | 'off';
   readonly device: string;
-  readonly saidUs: Microseconds;
+  readonly repliedUs: Microseconds;
 }
 
 export function healthOf({ devices }: FencingState, device: string): DeviceHealth {
-  return devices.get(device) ?? { state: 'unknown', saidUs: 0, detail: '' };
+  return devices.get(device) ?? { state: 'unknown', repliedUs: 0, detail: '' };
 }

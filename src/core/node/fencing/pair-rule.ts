@@ -25,7 +25,7 @@ import { healthOf } from './fencing-state.ts';
  */
 export function ownFencingReport(state: NodeState): FencingReport {
   const settings = state.options.fencing;
-  const report = { needsProof: needsProof(state), device: '', saidUs: 0 };
+  const report = { needsProof: needsProof(state), device: '', repliedUs: 0 };
   if (settings === undefined) return { ...report, ability: 'unconfigured' };
   const health = settings.devices.map(({ name }) => ({ name, ...healthOf(state.fencing, name) }));
   for (const [deviceState, ability] of [
@@ -35,7 +35,7 @@ export function ownFencingReport(state: NodeState): FencingReport {
     ['lied', 'lied'],
   ] as const) {
     const device = health.find((candidate) => candidate.state === deviceState);
-    if (device !== undefined) return { ...report, ability, device: device.name, saidUs: device.saidUs };
+    if (device !== undefined) return { ...report, ability, device: device.name, repliedUs: device.repliedUs };
   }
   return { ...report, ability: 'none' };
 }
@@ -51,16 +51,16 @@ export function fencingFields(state: NodeState): Field[] {
  * of the device's last reply in seconds.
  */
 function ruleText(state: NodeState): string {
-  const { needsProof: proof, ability, device, saidUs } = ownFencingReport(state);
+  const { needsProof: proof, ability, device, repliedUs } = ownFencingReport(state);
   if (!proof) return 'silence';
-  const age = saidUs === 0 ? '-' : String(Math.floor((state.nowUs - saidUs) / usPerSecond));
+  const age = repliedUs === 0 ? '-' : String(Math.floor((state.nowUs - repliedUs) / usPerSecond));
   return `proof ${ability} ${age} ${device}`.trimEnd();
 }
 
 /** Returns the report without the growing age of the device's last reply, to detect whether it has changed. */
 export function fencingReportKey(state: NodeState): string {
-  const { needsProof: proof, ability, device, saidUs } = ownFencingReport(state);
-  return `${proof} ${ability} ${device} ${saidUs} ${state.fencing.survivedGeneration}`;
+  const { needsProof: proof, ability, device, repliedUs } = ownFencingReport(state);
+  return `${proof} ${ability} ${device} ${repliedUs} ${state.fencing.survivedGeneration}`;
 }
 
 /** Reads the fencing report from a status of the peer's current incarnation. */
@@ -98,12 +98,12 @@ const isConfigured = (report: PeerFencingReport): boolean =>
   report.ability !== 'unconfigured' && report.ability !== 'untold';
 
 function decode(text: string | undefined, nowUs: Microseconds): PeerFencingReport {
-  if (text === 'silence') return { needsProof: false, ability: 'unconfigured', device: '', saidUs: 0 };
+  if (text === 'silence') return { needsProof: false, ability: 'unconfigured', device: '', repliedUs: 0 };
   const match = /^proof ([a-z]+) (-|\d{1,9})(?: ([!-~]{1,200}))?$/.exec(text ?? '');
   const ability = abilities.find((name) => name === match?.[1]);
   if (match === null || ability === undefined) return { ability: 'untold' };
-  const saidUs = match[2] === '-' ? 0 : Math.max(1, nowUs - Number(match[2]) * usPerSecond);
-  return { needsProof: true, ability, device: match[3] ?? '', saidUs };
+  const repliedUs = match[2] === '-' ? 0 : Math.max(1, nowUs - Number(match[2]) * usPerSecond);
+  return { needsProof: true, ability, device: match[3] ?? '', repliedUs };
 }
 
 /**

@@ -52,12 +52,12 @@ export function pollPower(state: NodeState): void {
 /** Returns whether a device reports power on a peer that was confirmed off and has not been heard since. */
 export function hasPowerAgain({ fencing }: NodeState): boolean {
   const { proof, power } = fencing;
-  return proof !== undefined && power?.is === 'on' && power.saidUs > proof.confirmedUs;
+  return proof !== undefined && power?.is === 'on' && power.repliedUs > proof.confirmedUs;
 }
 
 export function powerAnswered(state: NodeState, device: string, is: FencePower): void {
   const { fencing } = state;
   if (!trustedDevices(state).includes(device)) return;
   fencing.confirmation?.answers?.set(device, is);
-  if (is !== 'unknown') fencing.power = { is, device, saidUs: state.nowUs };
+  if (is !== 'unknown') fencing.power = { is, device, repliedUs: state.nowUs };
 }

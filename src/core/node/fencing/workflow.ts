@@ -192,15 +192,15 @@ function settleJoining(state: NodeState): void {
 }
 
 /** Accepts a device's report that the peer has no power as proof. When the peer boots, it waits for this node. */
-function foundOff(state: NodeState, { device, saidUs }: SeenPower): void {
+function foundOff(state: NodeState, { device, repliedUs }: SeenPower): void {
   record(state, {
     by: 'device',
     name: device,
     action: 'off',
     verified: true,
     peerGeneration: lastPeerGeneration(state),
-    requestedUs: saidUs,
-    confirmedUs: saidUs,
+    requestedUs: repliedUs,
+    confirmedUs: repliedUs,
   });
   // Despite its name, this event stands for any confirmation that needs no attempt.
   step(state, { type: 'operatorConfirmed' });

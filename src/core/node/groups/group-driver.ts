@@ -150,7 +150,7 @@ function hasActiveDependents({ groups, options }: NodeState, { key }: GroupState
   const isUp = ({ ownership }: GroupState): boolean =>
     ownership === 'running' || ownership === 'unknown' || ownership === 'stopping';
   const up = new Set<string>(groups.filter(isUp).map((group) => group.key));
-  return heldStoppingBefore(key, up, options.crm?.lettingGo).length > 0;
+  return heldStoppingBefore(key, up, options.crm?.stopOrder).length > 0;
 }
 
 /**
@@ -184,7 +184,8 @@ export function operationFor(state: NodeState, group: GroupState, index: number,
   let timeoutMs = statusTimeoutMs;
   if (action === 'start') timeoutMs = startTimeoutMs;
   if (action === 'stop') timeoutMs = stopTimeoutMs;
-  const variables = group.notifyVariables === undefined || action === 'status' ? {} : { told: group.notifyVariables };
+  const variables =
+    group.notifyVariables === undefined || action === 'status' ? {} : { metaAttributes: group.notifyVariables };
   return {
     id: state.nextOperationId++,
     group: group.configuration.key,
@@ -281,7 +282,10 @@ function migrate(
   target: string,
 ): void {
   const usual = operationFor(state, group, 0, action);
-  const operation = { ...usual, told: { ...usual.told, migrate_source: source, migrate_target: target } };
+  const operation = {
+    ...usual,
+    metaAttributes: { ...usual.metaAttributes, migrate_source: source, migrate_target: target },
+  };
   group.inFlight = operation;
   group.inFlightSinceUs = state.nowUs;
   if (action === 'migrate_from') state.effects.push(authorizeStart(operation, group.evidence));

@@ -324,7 +324,7 @@ function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
     !isUnmanaged(state, group) &&
     (group.ownership === 'running' ? group.unmanaged === undefined : group.probe !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((group) => (isUp(group) ? [[group.key, group]] : [])));
-  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), options.crm?.lettingGo);
+  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), options.crm?.stopOrder);
   for (const name of dependents) markForStop(state, up.get(name)!);
   return dependents.length > 0;
 }
@@ -340,7 +340,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
       ? group.ownership === 'stopping' || group.ownership === 'unknown'
       : !group.probe.isReported || decideVerdict(state, group, group.probe) === 'release';
   const stopping = new Set<string>(state.groups.filter(isAboutToStop).map(({ key }) => key));
-  const table = state.options.crm?.lettingGo;
+  const table = state.options.crm?.stopOrder;
   // In a cycle of orders, the first resource waits for nothing.
   const earlier = inStopOrder(stopping, table);
   return heldStoppingBefore(base.key, stopping, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));

@@ -138,8 +138,8 @@ export function recordIdenticalResources(state: NodeState, configured: readonly 
   if (holders.size === 0) return;
   // A repeated entry is stored once, because an unmanaged resource keeps its former parameters through any number of
   // unrelated commits.
-  const others = (state.twins ?? []).filter((known) => textOfHolders(known) !== textOfHolders(holders));
-  state.twins = [...others, holders].slice(-configurationsKept);
+  const others = (state.resourceHolderHistory ?? []).filter((known) => textOfHolders(known) !== textOfHolders(holders));
+  state.resourceHolderHistory = [...others, holders].slice(-configurationsKept);
 }
 
 const textOfHolders = (holders: ReadonlyMap<string, ReadonlySet<string>>): string =>
@@ -149,7 +149,7 @@ const textOfHolders = (holders: ReadonlyMap<string, ReadonlySet<string>>): strin
  * Returns whether a recent configuration gave both groups this resource, so that they are two resources and not one.
  */
 export const areIdenticalResources = (
-  { twins: history = [] }: NodeState,
+  { resourceHolderHistory: history = [] }: NodeState,
   id: string,
   first: string,
   other: string,

@@ -90,7 +90,7 @@ export function settleDisputes(state: NodeState): void {
 export function competingPeerStatement(state: NodeState, group: GroupState): GroupStatement | undefined {
   const own = peerStatementOf(state, group);
   if (isHeld(own?.ownership ?? 'stopped')) return own;
-  const { rivals: exclusiveKeys = [] } = group.configuration;
+  const { exclusiveWith: exclusiveKeys = [] } = group.configuration;
   const peerStatement = exclusiveKeys.map((key) => peerStatementOf(state, { key }));
   const exclusive = peerStatement.find((statement) => statement !== undefined && isHeld(statement.ownership));
   return exclusive ?? splitBrainOfSameResource(state, group) ?? own;
@@ -144,7 +144,7 @@ function isHeldBehindOneWayLink(state: NodeState, group: GroupState): boolean {
   if (peer.presence !== 'up' || peer.fresh || peer.notReceivingSinceUs === undefined) return false;
   const ownState = group.ownership;
   if ((ownState !== 'starting' && ownState !== 'running') || !isLinkOneWay(state)) return false;
-  const { key: own, rivals: exclusiveKeys = [] } = group.configuration;
+  const { key: own, exclusiveWith: exclusiveKeys = [] } = group.configuration;
   return (peer.latestReport?.groups ?? []).some(
     (peerStatement) =>
       (peerStatement.ownership === 'starting' || peerStatement.ownership === 'running') &&

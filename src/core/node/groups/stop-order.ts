@@ -1,7 +1,7 @@
 /**
  * Orders the stops that happen without a plan of the scheduler in crm mode: after a stall, a split brain or a probe,
  * and for removed resources. The order is the same as the guardian's, by S10 (order): dependents stop before the
- * resources that they depend on, and a role before its instance. It comes from the table `lettingGo` of the
+ * resources that they depend on, and a role before its instance. It comes from the table `stopOrder` of the
  * configuration. In haresources mode groups are independent, and nothing here applies.
  *
  * Terms:
@@ -30,7 +30,7 @@ export function stopDependents(state: NodeState): void {
     group.ownership === 'running' && group.unmanaged === undefined && !isUnmanaged(state, group);
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
   for (const key of stopping)
-    for (const dependent of heldStoppingBefore(key, held, options.crm?.lettingGo)) stopping.add(dependent);
+    for (const dependent of heldStoppingBefore(key, held, options.crm?.stopOrder)) stopping.add(dependent);
   for (const group of groups)
     if (isUp(group) && stopping.has(group.key)) sendToGroup(state, group, { type: 'suspect' });
 }
@@ -41,9 +41,9 @@ export function stopDependents(state: NodeState): void {
  * waits.
  */
 export function dependencyStatus(state: NodeState, { key }: GroupState): DependencyStatus {
-  const table = state.options.crm?.lettingGo;
+  const table = state.options.crm?.stopOrder;
   let status: 'satisfied' | 'undecided' = 'satisfied';
-  for (const name of table?.[key]?.restsOn ?? []) {
+  for (const name of table?.[key]?.dependsOn ?? []) {
     const base = findGroup(state, name);
     if (
       base === undefined ||
@@ -80,17 +80,17 @@ export function waitingAmong(
   stoppingAtPeer: readonly string[] = [],
 ): ReadonlySet<string> {
   if (!traitsOf(state).hasStopOrder(state) || stopping.length + stoppingAtPeer.length < 2) return noGroups;
-  const lettingGo = state.options.crm?.lettingGo;
+  const stopOrder = state.options.crm?.stopOrder;
   const isUnordered = ({ key, configuration: { roleOf } }: GroupState): boolean =>
-    roleOf === undefined && (lettingGo?.[key]?.after.length ?? 0) === 0;
+    roleOf === undefined && (stopOrder?.[key]?.after.length ?? 0) === 0;
   if (stopping.every(isUnordered)) return noGroups;
   const waiting = new Set<string>(stopping.flatMap(({ configuration: { roleOf } }) => roleOf ?? []));
   // The keys are sorted so that both nodes begin with the same one if the orders form a cycle.
   const keys = new Set<string>([...stopping.map(({ key }) => key), ...stoppingAtPeer].sort());
   const earlier = new Set<string>();
-  for (const key of inStopOrder(keys, lettingGo)) {
+  for (const key of inStopOrder(keys, stopOrder)) {
     // In a cycle the first one waits for nothing.
-    if (heldStoppingBefore(key, keys, lettingGo).some((dependent) => earlier.has(dependent))) waiting.add(key);
+    if (heldStoppingBefore(key, keys, stopOrder).some((dependent) => earlier.has(dependent))) waiting.add(key);
     earlier.add(key);
   }
   return waiting;

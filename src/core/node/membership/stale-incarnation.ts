@@ -28,34 +28,34 @@ const ownCodes = ['own-state-is-old', 'own-identity-twice'] as const;
 const peerCodes = ['peer-state-is-old', 'peer-identity-twice'] as const;
 
 /**
- * Called each time the rejected peer proves that it is alive. `twin` means that the accepted incarnation is sending
+ * Called each time the rejected peer proves that it is alive. `isDuplicate` means that the accepted incarnation is sending
  * too.
  */
-export function refusedPeer(state: NodeState, { node, generation, twin }: EventOf<'refusedPeer'>): void {
+export function refusedPeer(state: NodeState, { node, generation, isDuplicate }: EventOf<'refusedPeer'>): void {
   const { peer, nowUs, options } = state;
   const [staleCode, duplicateCode] = peerCodes;
   raiseRefusalAlarm(
     state,
-    { code: twin ? duplicateCode : staleCode, fields: { peer: node, generation } },
-    twin ? staleCode : duplicateCode,
+    { code: isDuplicate ? duplicateCode : staleCode, fields: { peer: node, generation } },
+    isDuplicate ? staleCode : duplicateCode,
   );
   peer.refusedUntilUs = nowUs + Math.max(peer.deadtimeMs, options.deadtimeMs) * usPerMs;
   arm(state.timers, 'refused', peer.refusedUntilUs);
 }
 
 /** Called when the peer rejects this node. The peer is evidently alive, so its silence permits no start. */
-export function refusedHere(state: NodeState, { node, twin, invited }: EventOf<'refusedHere'>): void {
+export function refusedHere(state: NodeState, { node, isDuplicate, invited }: EventOf<'refusedHere'>): void {
   const { peer, nowUs, options } = state;
   const [staleCode, duplicateCode] = ownCodes;
   raiseRefusalAlarm(
     state,
-    { code: twin ? duplicateCode : staleCode, fields: { peer: node, node: options.self } },
-    twin ? staleCode : duplicateCode,
+    { code: isDuplicate ? duplicateCode : staleCode, fields: { peer: node, node: options.self } },
+    isDuplicate ? staleCode : duplicateCode,
   );
   endAlarm(state, 'peer-does-not-hear-us');
   // Another machine with our identity may run everything, even after the peer that reported it has gone.
-  peer.refusedUntilUs = twin ? Number.MAX_SAFE_INTEGER : nowUs + 2 * options.deadtimeMs * usPerMs;
-  if (!twin) arm(state.timers, 'refused', peer.refusedUntilUs);
+  peer.refusedUntilUs = isDuplicate ? Number.MAX_SAFE_INTEGER : nowUs + 2 * options.deadtimeMs * usPerMs;
+  if (!isDuplicate) arm(state.timers, 'refused', peer.refusedUntilUs);
   if (invited !== undefined) acceptInvitation(state, invited);
 }
 

@@ -14,16 +14,16 @@ import { textOf } from '../../transport/codec/message.ts';
 import { type CrmNotification, notificationKinds } from '../crm-plan.ts';
 import type { CrmReport, NotifyCall } from './report-state.ts';
 
-type NotificationFields = Pick<CrmReport, 'calls' | 'answered' | 'notices'>;
+type NotificationFields = Pick<CrmReport, 'calls' | 'answered' | 'notifications'>;
 
 /** The most items that are read from one field, which is more than a pair can have in progress. */
 const itemsMax = 512;
 
-export function encodeNotifications({ calls, answered, notices }: NotificationFields): Field[] {
+export function encodeNotifications({ calls, answered, notifications }: NotificationFields): Field[] {
   const values = {
     pbcrn: calls.map(({ id, resource, type, operation }) => [id, resource, type, operation].join('/')),
     pbcra: answered,
-    pbcrt: Object.entries(notices).map(([key, notification]) =>
+    pbcrt: Object.entries(notifications).map(([key, notification]) =>
       [key, ...notificationKinds.map((kind) => (notification[kind] ?? []).join(','))].join('|'),
     ),
   };
@@ -42,7 +42,7 @@ export function decodeNotifications(message: Message): NotificationFields {
   return {
     calls: items('pbcrn').flatMap((item) => decodeCall(item) ?? []),
     answered: items('pbcra'),
-    notices: Object.fromEntries(items('pbcrt').flatMap((item) => decodeNotification(item) ?? [])),
+    notifications: Object.fromEntries(items('pbcrt').flatMap((item) => decodeNotification(item) ?? [])),
   };
 }
 

@@ -28,7 +28,7 @@ import type { NodeState } from '../state.ts';
 import type { OwnershipRecord } from './ownership-record.ts';
 import { noteUnmanaged, unmanagedAtPeer } from './unmanaged-at-peer.ts';
 
-export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent, { type: 'guardianSaid' }>): void {
+export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent, { type: 'guardianReport' }>): void {
   const { peer, nowUs } = state;
   // A peer that has left cleanly holds nothing, and a peer that is up sends its own reports.
   const isExpected = event.certain

@@ -125,7 +125,7 @@ export interface CrmReport {
   /** The IDs of the receiver's notification calls that the sender has finished. */
   readonly answered: readonly string[];
   /** By instance, the notification variables for every operation on these clones on the receiver. */
-  readonly notices: Readonly<Record<string, CrmNotification>>;
+  readonly notifications: Readonly<Record<string, CrmNotification>>;
   /** The sender's failures. They carry no ages, so the receiver counts from when it first saw each one. */
   readonly failures: readonly Omit<CrmFailure, 'ageMs'>[];
   /** The resources that need a restart, usually because their parameters have changed. */

@@ -59,7 +59,7 @@ export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: Owner
   const record = storeOf(state)?.unmanagedAtPeer;
   if (record === undefined || isShared || state.peer.presence === 'up') return false;
   const { held, free } = setsOf(record);
-  const { rivals: exclusiveKeys = [] } = findGroup(state, key)?.configuration ?? {};
+  const { exclusiveWith: exclusiveKeys = [] } = findGroup(state, key)?.configuration ?? {};
   if (held.has(key) || exclusiveKeys.some((exclusiveKey) => held.has(exclusiveKey))) return true;
   // A resource that the peer never listed may be one of the held ones under a new name.
   return !free.has(key) && record.groups.some((name) => findGroup(state, name)?.wanted === undefined);

@@ -91,7 +91,7 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
     });
   if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
   // A resource that is configured to be stopped is not a problem.
-  if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
+  if (crmResource(state.options.crm, key)?.isDisabled === true) return undefined;
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
   const why =
@@ -122,7 +122,8 @@ function localGroupProblem(
   if (state.alarms.has(`address-unreachable ${group.configuration.key}`))
     return problemOf('down', 'condition-unreachable', { node });
   const dead = group.monitor.watches.find(
-    ({ lastResult: said, proven, unreliable }) => proven && !unreliable && (said === 'stopped' || said === 'failed'),
+    ({ lastResult, proven, unreliable }) =>
+      proven && !unreliable && (lastResult === 'stopped' || lastResult === 'failed'),
   );
   if (dead !== undefined && group.unmanaged === undefined)
     return problemOf('down', 'condition-resource-dead', { node, resource: dead.written });

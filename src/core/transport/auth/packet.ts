@@ -59,7 +59,7 @@ export interface OpenedPacket {
   readonly message: Message;
   readonly keyIndex: number;
   /** `sealed` is the encrypted format. */
-  readonly format: 'netstring' | 'classic' | 'sealed';
+  readonly format: 'netstring' | 'classic' | 'encrypted';
   /** The header of the last status, if this one differs from it only in its sequence number. */
   readonly again?: VerifiedPacket | undefined;
 }
@@ -157,7 +157,7 @@ function openEncrypted(bytes: Uint8Array, authentication: Authentication, hashes
   const plain = decryptBytes(found.value, key, hashes);
   if (plain === undefined) return failure('bad-mac');
   const decoded = decodeNetstring(plain, plain.length);
-  return decoded.ok ? success({ message: decoded.value, keyIndex, format: 'sealed' }) : decoded;
+  return decoded.ok ? success({ message: decoded.value, keyIndex, format: 'encrypted' }) : decoded;
 }
 
 /**

@@ -132,7 +132,7 @@ function requestPersist(context: StepContext, peer: TransportPeer, pending: Pend
     node: peer.name,
     uuid,
     generation,
-    ...(incarnationId === undefined ? {} : { life: incarnationId }),
+    ...(incarnationId === undefined ? {} : { incarnationId }),
     ...(isFarAhead(context.state, generation) ? { unwritten: true } : {}),
   });
 }

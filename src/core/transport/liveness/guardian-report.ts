@@ -70,7 +70,7 @@ export function updateGuardianIdentity(context: StepContext): void {
     ...(datagramBytes === undefined ? {} : { datagramBytes }),
     ...(peerReadsReports ? { listener: { node: peer.name, generation: listening } } : {}),
   };
-  context.effects.push({ type: 'guardianVoice', voice: identity });
+  context.effects.push({ type: 'guardianIdentity', identity });
 }
 
 /** Builds a report. `number` must be higher than that of any earlier report, even of a previous agent host. */
@@ -190,7 +190,7 @@ function deliverReport(
   const { incarnation, number, holds, unmanaged } = report;
   const { nowUs } = context;
   const event = {
-    type: 'guardianSaid',
+    type: 'guardianReport',
     nowUs,
     node: peer.name,
     generation,

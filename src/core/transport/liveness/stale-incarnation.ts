@@ -56,8 +56,11 @@ export function noteStaleIncarnation(
   // The next proof must echo a newer sequence number, so that a replay of this one does not count.
   refused.sequenceBeforeChallenge = state.sequence;
   refused.aliveUs = nowUs;
-  const twin = hasSentSince(state, peer, refused.firstUs);
-  context.effects.push({ type: 'toNode', event: { type: 'refusedPeer', nowUs, node: peer.name, generation, twin } });
+  const isDuplicate = hasSentSince(state, peer, refused.firstUs);
+  context.effects.push({
+    type: 'toNode',
+    event: { type: 'refusedPeer', nowUs, node: peer.name, generation, isDuplicate },
+  });
 }
 
 /** Returns the `pbold` and `pbread` fields for our status, while either node rejects the other. */
@@ -88,7 +91,7 @@ export function readRefusal(context: StepContext, peer: TransportPeer, packet: V
   if (before?.generation === packet.generation && before.sequence >= packet.sequence) return false;
   state.accounts.refusal = { generation: packet.generation, sequence: packet.sequence, atUs: nowUs };
   const invited = suffix === 'twin' ? undefined : parseHexNumber(suffix);
-  const event = { type: 'refusedHere', nowUs, node: peer.name, twin: suffix === 'twin' } as const;
+  const event = { type: 'refusedHere', nowUs, node: peer.name, isDuplicate: suffix === 'twin' } as const;
   context.effects.push({ type: 'toNode', event: invited === undefined ? event : { ...event, invited } });
   return before === undefined;
 }

@@ -4,33 +4,33 @@ import { fileOfVersion } from '../../../../src/core/cib/store/history.ts';
 import { versionText } from '../../../../src/core/cib/store/version.ts';
 import { cib, OneStore, Pair } from './pair.ts';
 
-const trialOn = ({ state }: OneStore): string | undefined => {
-  const trial = state.current?.entry.trial;
-  return trial === undefined
+const unconfirmedOf = ({ state }: OneStore): string | undefined => {
+  const unconfirmed = state.current?.entry.unconfirmed;
+  return unconfirmed === undefined
     ? undefined
-    : `${versionText(trial.version)} back to ${versionText(trial.beforeVersion)} after ${trial.withinMs}`;
+    : `${versionText(unconfirmed.version)} back to ${versionText(unconfirmed.beforeVersion)} after ${unconfirmed.withinMs}`;
 };
 
 it('later commits are unconfirmed too, and revert to the same version', () => {
   const store = new OneStore('alpha', 0);
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
-  expect(trialOn(store)).toBe('0.4.0 back to 0.2.0 after 60000');
+  expect(unconfirmedOf(store)).toBe('0.4.0 back to 0.2.0 after 60000');
   store.commit(cib('<c/>'));
-  expect(trialOn(store)).toBe('0.4.0 back to 0.2.0 after 60000');
+  expect(unconfirmedOf(store)).toBe('0.4.0 back to 0.2.0 after 60000');
   store.commit(cib('<d/>'), { confirmWithinMs: 5000 });
   store.restart();
-  expect(trialOn(store)).toBe('0.8.0 back to 0.2.0 after 5000');
+  expect(unconfirmedOf(store)).toBe('0.8.0 back to 0.2.0 after 5000');
 });
 
 it('a confirmation creates a version although nothing else changes', () => {
   const store = new OneStore('alpha', 0);
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
-  store.commit(store.document, { endsTrial: true });
-  expect([trialOn(store), store.state.current?.entry.version.epoch]).toEqual([undefined, 6]);
+  store.commit(store.document, { resolvesUnconfirmed: true });
+  expect([unconfirmedOf(store), store.state.current?.entry.version.epoch]).toEqual([undefined, 6]);
   store.commit(cib('<c/>'));
-  expect(trialOn(store)).toBeUndefined();
+  expect(unconfirmedOf(store)).toBeUndefined();
 });
 
 it('both nodes know of an unconfirmed commit, and either can confirm it', () => {
@@ -40,10 +40,12 @@ it('both nodes know of an unconfirmed commit, and either can confirm it', () => 
   pair.run();
   pair.beta.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
   pair.run();
-  expect([trialOn(pair.alpha), trialOn(pair.beta)]).toEqual(Array(2).fill('0.4.0 back to 0.2.0 after 60000'));
-  pair.alpha.commit(pair.alpha.document, { endsTrial: true });
+  expect([unconfirmedOf(pair.alpha), unconfirmedOf(pair.beta)]).toEqual(
+    Array(2).fill('0.4.0 back to 0.2.0 after 60000'),
+  );
+  pair.alpha.commit(pair.alpha.document, { resolvesUnconfirmed: true });
   pair.run();
-  expect([trialOn(pair.alpha), trialOn(pair.beta)]).toEqual([undefined, undefined]);
+  expect([unconfirmedOf(pair.alpha), unconfirmedOf(pair.beta)]).toEqual([undefined, undefined]);
 });
 
 it('the version to revert to is kept, however many commits follow', () => {
@@ -51,7 +53,7 @@ it('the version to revert to is kept, however many commits follow', () => {
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
   for (let number = 0; number < 100; number++) store.commit(cib(`<c${number}/>`));
-  const { before } = store.state.current!.entry.trial!;
+  const { before } = store.state.current!.entry.unconfirmed!;
   expect([...store.state.files.values()].some(({ entry }) => entry.digest === before)).toBe(true);
 });
 
@@ -66,5 +68,5 @@ it.each([
   pair.run();
   const { current } = pair[later].state;
   expect(current?.entry.digest).toBe(pair[first].state.current?.entry.digest);
-  expect(fileOfVersion(pair[later].state, current!.entry.trial!.before)).toBeDefined();
+  expect(fileOfVersion(pair[later].state, current!.entry.unconfirmed!.before)).toBeDefined();
 });

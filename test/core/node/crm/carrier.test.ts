@@ -32,7 +32,7 @@ class Cables {
 
   set(node: Name, isUp: boolean, key = 'vip', more: readonly object[] = []): this {
     const groups = [{ key, device: 'eth0', cable: isUp ? 'connected' : 'lost', missing: [] }, ...more];
-    this.pair.nodes[node].dispatch({ type: 'network', outlook: { groups: groups as never, cutOff: [] } });
+    this.pair.nodes[node].dispatch({ type: 'network', reachability: { groups: groups as never, cutOff: [] } });
     return this;
   }
 

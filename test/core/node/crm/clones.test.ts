@@ -73,7 +73,7 @@ describe('a promotable clone', () => {
   it('is demoted before it stops when its node has stalled', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const node = pair.nodes.node1.forget();
-    node.dispatch({ type: 'ownPause', gapUs: 10_000_000 });
+    node.dispatch({ type: 'stall', gapUs: 10_000_000 });
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
 
@@ -165,9 +165,9 @@ describe('a clone with notify=true', () => {
   const calls = (pair: Pair, at: Name): string[] =>
     pair.nodes[at]
       .ofType('operation')
-      .map(({ operation: { group, action, told = {} } }) =>
+      .map(({ operation: { group, action, metaAttributes = {} } }) =>
         action === 'notify'
-          ? `${told['notify_type']}-${told['notify_operation']} ${told['notify_promote_uname']}`.trim()
+          ? `${metaAttributes['notify_type']}-${metaAttributes['notify_operation']} ${metaAttributes['notify_promote_uname']}`.trim()
           : `${action} ${group}`,
       );
 
@@ -262,7 +262,7 @@ describe('a clone with notify=true', () => {
     const pair = score(new Pair(notified), 'node2', '10').rounds(20);
     const operations = pair.nodes.node2.ofType('operation').map(({ operation }) => operation);
     const promote = operations.find(({ group, action }) => group === role && action === 'start');
-    expect(promote?.told).toMatchObject({
+    expect(promote?.metaAttributes).toMatchObject({
       notify_promote_resource: expect.stringMatching(/^db:[01]$/),
       notify_slave_uname: expect.stringMatching(/node1 node2|node2 node1/),
       notify_unpromoted_uname: expect.stringMatching(/node1 node2|node2 node1/),
@@ -276,7 +276,10 @@ describe('a clone with notify=true', () => {
     const pair = score(new Pair(notified), 'node1', '10').rounds(20);
     const keys = pair.nodes.node2
       .ofType('operation')
-      .map(({ operation: { told = {} } }) => `${told['notify_key_type']} ${told['notify_key_operation']}`);
+      .map(
+        ({ operation: { metaAttributes = {} } }) =>
+          `${metaAttributes['notify_key_type']} ${metaAttributes['notify_key_operation']}`,
+      );
     expect(keys.filter((key) => key.includes('promote'))).toEqual(['pre promote', 'post promoted']);
   });
 
@@ -284,7 +287,11 @@ describe('a clone with notify=true', () => {
     const plain = cibOf(`<clone id="all">${meta('notify', 'true')}${dummy('web')}</clone>`);
     const pair = new Pair(plain).rounds(20);
     pair.nodes.node1.dispatch({ type: 'stopRequested' });
-    const told = pair.rounds(60).nodes.node1.ofType('operation').at(-1)?.operation.told;
-    expect(told).toMatchObject({ notify_stop_uname: 'node1', notify_slave_uname: '', notify_unpromoted_uname: '' });
+    const metaAttributes = pair.rounds(60).nodes.node1.ofType('operation').at(-1)?.operation.metaAttributes;
+    expect(metaAttributes).toMatchObject({
+      notify_stop_uname: 'node1',
+      notify_slave_uname: '',
+      notify_unpromoted_uname: '',
+    });
   });
 });

@@ -104,7 +104,7 @@ it.each(['node1', 'node2'] as const)('waits until the guardian of %s has demoted
   const word = (number: number, keys: readonly string[]): void => {
     const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
     const holds = keys.map((key) => holdOf(key, 'stopping'));
-    left.dispatch({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
+    left.dispatch({ type: 'guardianReport', node: left.state.options.peer, ...said, holds });
   };
   pair.off.add(lost);
   word(1, held);

@@ -182,7 +182,7 @@ it.each([false, true])(
     pair.off.add('node2');
     const says = (number: number, ...holds: readonly GuardianHold[]): void => {
       const word = { generation: left.peerGeneration, incarnation: 'a', number, certain: true, holds };
-      left.dispatch({ type: 'guardianSaid', node: left.state.options.peer, ...word });
+      left.dispatch({ type: 'guardianReport', node: left.state.options.peer, ...word });
       pair.rounds(6);
     };
     says(1, holdOf('web', 'stopping'));

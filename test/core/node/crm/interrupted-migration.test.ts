@@ -76,7 +76,15 @@ describe('during a live migration', () => {
     source.pass(300).silent();
     const { generation } = source.state.peer;
     const node = source.state.options.peer;
-    source.dispatch({ type: 'guardianSaid', node, generation, incarnation: 'a', number: 1, certain: true, holds: [] });
+    source.dispatch({
+      type: 'guardianReport',
+      node,
+      generation,
+      incarnation: 'a',
+      number: 1,
+      certain: true,
+      holds: [],
+    });
     setDampenedAttribute(source.state, 'standby', 'off', 0);
     arrive();
     source.pass(10);

@@ -43,7 +43,7 @@ function daemonDies(primary: Name, notify: boolean, constraints = '') {
   ): void => {
     const holds = keys.map((key) => holdOf(groupKey(key), ownership));
     const node = survivor.state.options.peer;
-    survivor.dispatch({ type: 'guardianSaid', node, generation, incarnation: 'a', number: ++number, certain, holds });
+    survivor.dispatch({ type: 'guardianReport', node, generation, incarnation: 'a', number: ++number, certain, holds });
   };
   pair.off.add(primary);
   guardianReports(['db', role, 'slow']);

@@ -30,7 +30,7 @@ const word = (coordinator: typeof node1, more: Partial<CrmReport> = {}): { reado
     moves: [],
     calls: [],
     answered: [],
-    notices: {},
+    notifications: {},
     failures: [],
     ...more,
   },
@@ -230,10 +230,10 @@ describe('without a configuration', () => {
   });
 
   it('remembers a failed stop of the peer (S9)', () => {
-    const node = new LoneNode({ groups: [], awaitsCib: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
+    const node = new LoneNode({ groups: [], awaitsCib: true }).boot({}, { stopFailedAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
     node.dispatch({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
-    expect(node.state.groups.map(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer)).toEqual([true, false]);
+    expect(node.state.groups.map(({ stopFailedAtPeer }) => stopFailedAtPeer)).toEqual([true, false]);
   });
 
   it('stops everything when it leaves', () => {

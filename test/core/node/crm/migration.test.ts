@@ -36,7 +36,7 @@ describe('a resource with allow-migrate', () => {
     expect(actions(pair, there)).toEqual(['migrate_from']);
     const [arrival] = pair.nodes[there].ofType('operation').filter(({ operation }) => operation.action !== 'status');
     expect(arrival?.evidence?.kind).toBe('migration');
-    expect(arrival?.operation.told).toMatchObject({ migrate_source: home, migrate_target: there });
+    expect(arrival?.operation.metaAttributes).toMatchObject({ migrate_source: home, migrate_target: there });
     // It migrates back, with source and target exchanged.
     standby(pair, home, 'off');
     standby(pair, there);

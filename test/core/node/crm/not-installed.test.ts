@@ -25,7 +25,7 @@ const probed = (exitCode: number): LoneNode => {
   const node = new LoneNode({ crm: crmOf('db'), groups: [db] });
   node.boot().heard().peerReports();
   node.answer = () => 'hold';
-  node.command({ verb: 'cleanup', looks: true });
+  node.command({ verb: 'cleanup', reprobe: true });
   answerWith(node, exitCode);
   return node;
 };

@@ -34,7 +34,7 @@ describe('a resource on a node that is shut down', () => {
 
   it('stops waiting after a refresh', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
-    pair.nodes.node1.command({ verb: 'cleanup', group: 'web', looks: true });
+    pair.nodes.node1.command({ verb: 'cleanup', group: 'web', reprobe: true });
     expect(pair.rounds(30).held.node1).toEqual(['web']);
   });
 
@@ -45,7 +45,7 @@ describe('a resource on a node that is shut down', () => {
     node.message(messageOf('pbcleanup', { group: 'web' }));
     expect(awaitedBy(pair)).toEqual(['web']);
     const { node2 } = new Pair(cibOf(dummy('web'), { 'shutdown-lock': 'true' }, atNode2)).nodes;
-    node2.command({ verb: 'cleanup', group: 'web', node: 'node2', looks: true });
+    node2.command({ verb: 'cleanup', group: 'web', node: 'node2', reprobe: true });
     const said = node2.ofType('send').find(({ message }) => textOf(message, 't') === 'pbcleanup');
     node.forget().message(said!.message);
     expect(awaitedBy(pair)).toEqual([]);

@@ -35,21 +35,21 @@ describe('a node that has stalled', () => {
   it('stops the last member of a group first', () => {
     const node = running(chain);
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
-    node.dispatch({ type: 'ownPause', gapUs: 1_000_000 });
+    node.dispatch({ type: 'stall', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });
 
   it('stops unrelated resources at the same time', () => {
     const node = running(dummy('disk') + dummy('mail'));
     const both = node.state.groups.filter(({ ownership }) => ownership === 'running').map(({ key }) => key);
-    node.dispatch({ type: 'ownPause', gapUs: 1_000_000 });
+    node.dispatch({ type: 'stall', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual([both.join(' ')]);
   });
 
   it('continues past a resource that cannot be stopped', () => {
     const node = running(chain);
     node.answer = ({ action, group }) => (action !== 'stop' || group !== 'website' ? 'done' : 'failed');
-    node.dispatch({ type: 'ownPause', gapUs: 1_000_000 });
+    node.dispatch({ type: 'stall', gapUs: 1_000_000 });
     node.pass(1000);
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['stopped', 'stopped', 'stopFailed']);
   });
@@ -166,7 +166,7 @@ describe('a node that finds resources running at boot, and is asked to leave', (
 describe('a daemon that was killed while it stopped removed resources', () => {
   const all = running(chain).state.options;
   const inventory = all.groups.flatMap((group) => inventoryOf(group));
-  const stopOrder = all.crm?.lettingGo ?? {};
+  const stopOrder = all.crm?.stopOrder ?? {};
 
   it.each([
     ['the configuration', cibOf(dummy('beside'))],
@@ -175,7 +175,7 @@ describe('a daemon that was killed while it stopped removed resources', () => {
     const { crm, groups } = new Pair(cibOf(dummy('beside'))).nodes.node1.state.options;
     const node = new LoneNode(cib === undefined ? { groups: [], awaitsCib: true } : { crm: crm!, groups });
     node.answer = holdStops;
-    node.boot({ adopted: true, inventory, lettingGo: stopOrder, lastBeatUs: node.nowUs });
+    node.boot({ adopted: true, inventory, stopOrder, lastBeatUs: node.nowUs });
     if (cib === undefined)
       node.dispatch({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, awaitsCib: false } });
     node.heard().peerReports();

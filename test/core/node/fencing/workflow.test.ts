@@ -307,7 +307,7 @@ describe('the proof', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
     pair.power = () => 'on';
-    pair.sendEvent('node1', { type: 'ownPause', gapUs: 1_000_000 }).run(100);
+    pair.sendEvent('node1', { type: 'stall', gapUs: 1_000_000 }).run(100);
     expect(pair.members.node1.engine.node.fencing.proof).toBeUndefined();
     pair.run(3000);
     expect(fences(pair)).toHaveLength(2);

@@ -176,7 +176,7 @@ describe('a group that was found running', () => {
     leaving.dispatch({ type: 'stopRequested' });
     expect(leaving.changes).toEqual(['stop vip#1', 'stop vip#0']);
     const paused = finding(['vip#0']).boot();
-    paused.dispatch({ type: 'ownPause', gapUs: ms(400) });
+    paused.dispatch({ type: 'stall', gapUs: ms(400) });
     expect(paused.changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 

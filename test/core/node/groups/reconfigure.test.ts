@@ -129,7 +129,7 @@ describe('a running group that has to give up all its resources', () => {
       expect(node.state.groups[0]).toMatchObject({ ownership: 'stopped', isPending: true });
       node.forget();
       if (asked === 'stop') node.dispatch({ type: 'stopRequested' });
-      else node.dispatch({ type: 'ownPause', gapUs: 10_000_000 });
+      else node.dispatch({ type: 'stall', gapUs: 10_000_000 });
       expect(node.states).not.toContain('running');
       expect(node.operations).toEqual([]);
     },

@@ -90,7 +90,7 @@ describe('the end of unmanage', () => {
 
   it('a stall releases the group although it is unmanaged, because the peer may have taken it', () => {
     const node = unmanaged().forget();
-    node.dispatch({ type: 'ownPause', gapUs: ms(1000) });
+    node.dispatch({ type: 'stall', gapUs: ms(1000) });
     expect(node.states.split(' ')[0]).toBe('stopped');
     expect(node.state.groups[0]!.unmanaged).toBeUndefined();
   });

@@ -17,7 +17,7 @@ function settled(autoFailback = true): TwoNodes {
 }
 
 const see = (pair: TwoNodes, name: Name, cable: Cable | 'unknown'): TwoNodes =>
-  pair.sendEvent(name, { type: 'network', outlook: reachability(cable) });
+  pair.sendEvent(name, { type: 'network', reachability: reachability(cable) });
 
 const alarms = (pair: TwoNodes, name: Name): string[] =>
   [...pair.members[name].engine.node.alarms.values()].map(({ problem }) => problem.code);
@@ -89,12 +89,12 @@ describe('a node without any carrier', () => {
   });
 
   it('takes nothing over, and after a return only once the peer has had time to be heard', () => {
-    const pair = settled().sendEvent('node2', { type: 'network', outlook: cutOff(['eth0', 'eth1']) });
+    const pair = settled().sendEvent('node2', { type: 'network', reachability: cutOff(['eth0', 'eth1']) });
     pair.crash('node1').run(20_000);
     expect(peerStatus(pair.members.node2.engine.node)).toBe('dead');
     expect(pair.states.split(' | ')[1]).toBe('stopped running');
     expect(alarms(pair, 'node2')).toContain('no-carrier');
-    pair.sendEvent('node2', { type: 'network', outlook: cutOff([]) }).run(500);
+    pair.sendEvent('node2', { type: 'network', reachability: cutOff([]) }).run(500);
     expect(pair.states.split(' | ')[1]).toBe('stopped running');
     pair.run(200);
     expect(pair.states.split(' | ')[1]).toBe('running running');
@@ -103,7 +103,7 @@ describe('a node without any carrier', () => {
 });
 
 describe('an address that somebody removed', () => {
-  const gone = { type: 'network', outlook: reachability('connected', [0]) } as const;
+  const gone = { type: 'network', reachability: reachability('connected', [0]) } as const;
 
   it('is restarted in place, and the later resources of its group keep running', () => {
     const pair = settled();

@@ -66,7 +66,7 @@ describe('a node with a state directory from a backup', () => {
 
 describe('a node that is invited to a newer generation', () => {
   const invite = (node: LoneNode): LoneNode => {
-    node.dispatch({ type: 'refusedHere', node: node2, twin: false, invited: 200 });
+    node.dispatch({ type: 'refusedHere', node: node2, isDuplicate: false, invited: 200 });
     return node;
   };
 

@@ -6,7 +6,7 @@ import { LoneNode } from '../lone-node.ts';
 /** Delivers a report of the guardian of node1, whose daemon has died. */
 function guardianReports(node: LoneNode, holds: readonly GuardianHold[], certain = true): LoneNode {
   node.dispatch({
-    type: 'guardianSaid',
+    type: 'guardianReport',
     node: node.state.options.peer,
     generation: node.peerGeneration,
     incarnation: 'a',

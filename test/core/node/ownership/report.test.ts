@@ -180,7 +180,7 @@ describe('a malformed report', () => {
 it('carries the former names that agents receive', () => {
   const formerNames = { 'present:0': 'former:0', web: 'site' };
   const crmReport = { coordinator: nodeName('node1'), canCoordinate: true, configuration: 'c', formerNames };
-  const empty = { stops: [], starts: [], moves: [], calls: [], answered: [], notices: {}, failures: [] };
+  const empty = { stops: [], starts: [], moves: [], calls: [], answered: [], notifications: {}, failures: [] };
   const message = { fields: encodeReport({ ...example, crm: { ...crmReport, ...empty } }) };
   expect(decodeReport(message)?.crm?.formerNames).toEqual(formerNames);
 });
@@ -190,7 +190,7 @@ it('differs if the same name is listed for a start instead of a suspended monito
     coordinator: nodeName('node1'),
     canCoordinate: true,
     configuration: 'c',
-    ...{ stops: [], starts: [], moves: [], calls: [], answered: [], notices: {}, failures: [] },
+    ...{ stops: [], starts: [], moves: [], calls: [], answered: [], notifications: {}, failures: [] },
   };
   const alone = { ...crmReport, suspendedMonitors: ['db'] };
   const start = { ...crmReport, starts: ['db'] };

@@ -71,13 +71,13 @@ describe('the condition', () => {
 
   it('ignores a crm-mode resource that was stopped on purpose', () => {
     const resource = { id: 'web', agent: '', call: 'web', startTimeoutMs: 1000, stopTimeoutMs: 1000 };
-    const conditionOf = (more: { readonly isSwitchedOff?: true }): string[] => {
+    const conditionOf = (more: { readonly isDisabled?: true }): string[] => {
       const resources = [{ ...resource, ...more }];
       const crm = { digest: '0123456789abcdef', resources, requiresFencing: false, isStartFailureFatal: true };
       return say(new LoneNode({ crm, groups: [{ ...vip, key: groupKey('web') }] }).boot().heard().peerReports());
     };
     expect(conditionOf({})).toEqual(['down condition-nowhere']);
-    expect(conditionOf({ isSwitchedOff: true })).toEqual([]);
+    expect(conditionOf({ isDisabled: true })).toEqual([]);
   });
 
   it('is "down" when a group has failed on both nodes, and when it is unreachable', () => {

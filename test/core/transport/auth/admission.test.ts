@@ -141,8 +141,8 @@ describe('a flood of replayed genuine packets', () => {
     ['signed', 'an address of its own', '10.9.9.9:1', {}],
     ['classic', 'the address of the peer', 'node1:694', { messageFormat: 'classic' }],
     ['classic', 'an address of its own', '10.9.9.9:1', { messageFormat: 'classic' }],
-    ['sealed', 'the address of the peer', 'node1:694', encrypting],
-    ['sealed', 'an address of its own', '10.9.9.9:1', encrypting],
+    ['encrypted', 'the address of the peer', 'node1:694', encrypting],
+    ['encrypted', 'an address of its own', '10.9.9.9:1', encrypting],
   ] as const)(
     '%s, from %s, is not verified beyond the budget and does not hide the peer',
     (_form, _from, source, options) => {
@@ -220,8 +220,8 @@ describe('a peer whose keepalives are large', () => {
   it.each([
     ['netstrings', 2_200, {}],
     ['netstrings', 56_000, {}],
-    ['sealed', 2_200, encrypting],
-    ['sealed', 56_000, encrypting],
+    ['encrypted', 2_200, encrypting],
+    ['encrypted', 56_000, encrypting],
     ['classic', 200, classic],
     ['classic', 5_000, classic],
     ['compressed', 8_000, compressed],

@@ -38,7 +38,7 @@ describe.each(methods)('%s', (method) => {
     const sealed = encodePacket(message, authentication, hashes, 'netstring-with-auth', nonce);
     expect(sealed.ok && Buffer.from(sealed.value).toString('hex')).toBe(frozen[method]);
     const opened = openPacket(packetOf(method), authentication, hashes);
-    expect(opened).toMatchObject({ ok: true, value: { keyIndex: 7, format: 'sealed', message } });
+    expect(opened).toMatchObject({ ok: true, value: { keyIndex: 7, format: 'encrypted', message } });
   });
 
   it('reports why a packet cannot be decrypted', () => {

@@ -12,7 +12,7 @@ function connected(): Pair {
 
 function voiceOf(pair: Pair, name: 'node1' | 'node2' = 'node1'): GuardianIdentity {
   const voices = pair.members[name].effects.flatMap((effect) =>
-    effect.type === 'guardianVoice' ? [effect.voice] : [],
+    effect.type === 'guardianIdentity' ? [effect.identity] : [],
   );
   return voices.at(-1)!;
 }
@@ -48,7 +48,7 @@ describe('the identity given to the guardian', () => {
     const pair = connected();
     const authentication = keys('sha512', 'another');
     expect(pair.give('node1', { type: 'keysChanged', authentication }).map(({ type }) => type)).toEqual([
-      'guardianVoice',
+      'guardianIdentity',
     ]);
   });
 });
@@ -57,12 +57,12 @@ describe('a guardian report', () => {
   it('ends the incarnation that it names: the peer is silent at once, and its packets are rejected', () => {
     const pair = connected();
     const events = deliverReport(pair, voiceOf(pair), 1, [stopping]);
-    expect(events[0]).toMatchObject({ type: 'guardianSaid', certain: true, holds: [stopping] });
+    expect(events[0]).toMatchObject({ type: 'guardianReport', certain: true, holds: [stopping] });
     expect(events.at(-1)?.type).toBe('peerSilent');
     const heard = pair.heard('node2', 'peerHeard').length;
     pair.run(ms(1000));
     expect(pair.heard('node2', 'peerHeard')).toHaveLength(heard);
-    expect(deliverReport(pair, voiceOf(pair), 2).map(({ type }) => type)).toEqual(['guardianSaid']);
+    expect(deliverReport(pair, voiceOf(pair), 2).map(({ type }) => type)).toEqual(['guardianReport']);
   });
 
   it('counts once, and an older one not after a newer one', () => {
@@ -93,7 +93,7 @@ describe('a guardian report', () => {
     pair.pause('node1');
     pair.give('node2', { type: 'rejoin', nowUs: pair.nowUs, generation: 101 });
     expect(deliverReport(pair, identity, 1)).toEqual([]);
-    expect(deliverReport(pair, identity, 2, [stopping])).toMatchObject([{ type: 'guardianSaid', certain: false }]);
+    expect(deliverReport(pair, identity, 2, [stopping])).toMatchObject([{ type: 'guardianReport', certain: false }]);
     expect(deliverReport(pair, identity, 2, [stopping])).toEqual([]);
   });
 });

@@ -52,7 +52,7 @@ describe('while one link works', () => {
         });
         for (const name of names) {
           expect(pair.heard(name, 'peerHeard')).toHaveLength(1);
-          for (const type of ['peerSilent', 'lateHeartbeat', 'ownPause'] as const)
+          for (const type of ['peerSilent', 'lateHeartbeat', 'stall'] as const)
             expect(pair.heard(name, type)).toEqual([]);
           expect(pair.delivered(name, 'resource', 'n')).toEqual(phases.map((_, index) => String(index)));
         }

@@ -70,7 +70,7 @@ describe('silence of the peer', () => {
     pair.run(ms(1000));
     expect(pair.members.node2.effects.some(({ type }) => type === 'drainSockets')).toBe(true);
     expect(pair.heard('node2', 'peerSilent')).toEqual([]);
-    expect(pair.heard('node2', 'ownPause')).toEqual([]);
+    expect(pair.heard('node2', 'stall')).toEqual([]);
     expect(transportView(pair.members.node2.state).peer).toMatchObject({ heard: 'up' });
   });
 
@@ -161,7 +161,7 @@ describe('a stall of this node', () => {
     const pausedUs = state.lastKeepaliveUs;
     const nowUs = pausedUs + ms(300) + 1;
     const effects = step(state, { type: 'datagram', nowUs, link: linkA, bytes: datagram.bytes, source: 'node2:694' });
-    expect(effects[0]).toEqual({ type: 'toNode', event: { type: 'ownPause', nowUs, gapUs: ms(300) + 1 } });
+    expect(effects[0]).toEqual({ type: 'toNode', event: { type: 'stall', nowUs, gapUs: ms(300) + 1 } });
     expect(sentMessages(effects)).toEqual([]);
     expect(transportDeadline(state)).toBeUndefined();
     const send = { type: 'send', nowUs: nowUs + 1, message: messageOf('resource') } as const;
@@ -181,14 +181,14 @@ describe('a stall of this node', () => {
     const { pair } = joined();
     const { state } = pair.members.node1;
     const nowUs = state.lastKeepaliveUs + ms(301);
-    expect(typesOf(step(state, { type, nowUs, token: 1, message: messageOf('x') } as never))).toEqual(['ownPause']);
+    expect(typesOf(step(state, { type, nowUs, token: 1, message: messageOf('x') } as never))).toEqual(['stall']);
   });
 
   it('is not detected at exactly the deadtime', () => {
     const { pair } = joined();
     const { state } = pair.members.node1;
     const effects = step(state, { type: 'timer', nowUs: state.lastKeepaliveUs + ms(300) });
-    expect(typesOf(effects)).not.toContain('ownPause');
+    expect(typesOf(effects)).not.toContain('stall');
     expect(sentMessages(effects)).toHaveLength(1);
   });
 

@@ -62,7 +62,7 @@ describe('a copied machine', () => {
       const copy = new Copy(pair, generation).run(2000);
       const { peer } = pair.members.node2.state;
       expect([peer?.generation, peer?.incarnationId, peer?.heard]).toEqual([100, life, 'up']);
-      expect(pair.heard('node2', 'refusedPeer').at(-1)?.event).toMatchObject({ twin: true });
+      expect(pair.heard('node2', 'refusedPeer').at(-1)?.event).toMatchObject({ isDuplicate: true });
       expect(copy.heard).toContain('refusedHere');
       expect(copy.heard).not.toContain('peerHeard');
       expect(pair.heard('node2', 'peerSilent')).toEqual([]);

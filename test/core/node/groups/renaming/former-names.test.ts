@@ -21,10 +21,10 @@ describe('a resource that the peer has under a former name', () => {
   it.each(['stopping', 'stopFailed'] as const)('waits while the guardian of the peer reports it as %s', (ownership) => {
     const node = withRenamedGroupAtPeer('stopping');
     const said = { node: node2, generation: node.peerGeneration, incarnation: 'a', number: 1, certain: true };
-    node.dispatch({ type: 'guardianSaid', ...said, holds: [holdOf('former', ownership)] });
+    node.dispatch({ type: 'guardianReport', ...said, holds: [holdOf('former', ownership)] });
     node.silent();
     expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual([]);
-    node.dispatch({ type: 'guardianSaid', ...said, number: 2, holds: [] });
+    node.dispatch({ type: 'guardianReport', ...said, number: 2, holds: [] });
     expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual(['start web#0']);
   });
 });

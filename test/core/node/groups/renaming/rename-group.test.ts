@@ -373,7 +373,7 @@ describe('a resource that is renamed after the daemon on its node has died', () 
       number += 1;
       const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
       const holds = keys.map((key) => holdOf(key, 'stopping'));
-      left.dispatch({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
+      left.dispatch({ type: 'guardianReport', node: left.state.options.peer, ...said, holds });
       pair.rounds(6);
     };
     const starts = (): string[] =>

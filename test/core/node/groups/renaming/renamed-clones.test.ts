@@ -130,7 +130,7 @@ describe('the agents of a renamed database', () => {
     set(pair, 'node2', 'master-former', '20');
     pair.rounds(40);
     const promotion = pair.nodes.node2.ofType('operation').find(({ operation }) => operation.action === 'start');
-    expect(promotion?.operation.told?.['notify_promote_resource']).toMatch(/^former/);
+    expect(promotion?.operation.metaAttributes?.['notify_promote_resource']).toMatch(/^former/);
   });
 });
 
