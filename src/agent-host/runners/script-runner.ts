@@ -216,7 +216,7 @@ function actionResult(operation: Operation, end: ProcessResult): ScriptResult {
   const reason = summarizeOutput(end.output, end.errorOutput);
   if (end.kind === 'signalled') return { outcome: 'failed', reason: `ended by ${end.signal}` };
   if (end.kind === 'timeout') {
-    const suffix = reason === undefined ? '' : `Last output: ${reason}`;
+    const suffix = reason === undefined ? '' : ` Last output: ${reason}`;
     return { outcome: 'timeout', reason: `${operation.action} timed out after ${operation.timeoutMs} ms.${suffix}` };
   }
   const { exitCode } = end;

@@ -11,9 +11,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { withoutFenceSecrets } from '../../../core/config/parse/fence-line.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { sourceOf } from '../../../core/config/syntax/lexer.ts';
+import { withoutSecrets } from '../../../core/config/syntax/mask-secrets.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
@@ -169,7 +169,7 @@ const lastLines = (text: string): string => text.trim().split('\n').slice(-3).jo
 function masked(name: FileName, line: string): string {
   if (name !== 'ha.cf') return line;
   // The first two characters are the `+ ` or `- ` of the difference.
-  return line.slice(0, 2) + sourceOf(withoutFenceSecrets({ file: name, number: 1, text: line.slice(2) }));
+  return line.slice(0, 2) + sourceOf(withoutSecrets({ file: name, number: 1, text: line.slice(2) }));
 }
 
 /** Returns the lines that only one of the two texts has, in their original order. */

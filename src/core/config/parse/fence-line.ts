@@ -2,10 +2,9 @@
  * Parses the `stonith` and `stonith_host` lines of ha.cf, which define fence devices and the node that uses each. The
  * parameters after the type may contain passwords, so this file also masks them before a line is shown in a finding.
  */
-import { type Directive, findDirective } from '../directives.ts';
+import type { Directive } from '../directives.ts';
 import { type FenceParameters, fenceKindOf, readParameters } from '../fencing/fence-device.ts';
-import type { Line, Word } from '../syntax/lexer.ts';
-import { maxLineLength, sourceOf } from '../syntax/lexer.ts';
+import type { Word } from '../syntax/lexer.ts';
 import { readFenceFile } from './fence-file.ts';
 import type { ParserContext } from './parsed-directives.ts';
 
@@ -84,25 +83,3 @@ function parametersOf(
   // The parameters are empty if the file belongs to another machine and could not be read. That is not an error.
   return kind === 'agent' && parameters.form === 'positional' ? { form: 'named', values: {} } : parameters;
 }
-
-/**
- * Masks the secrets in the displayed form of a line: the parameters of `stonith_host`, and the arguments of an unknown
- * directive, which may be a misspelt `stonith_host`.
- */
-export function withoutFenceSecrets(line: Line): Line {
-  // A longer line is rejected, and only its beginning is shown.
-  const source = sourceOf(line).slice(0, maxLineLength + 1);
-  const match = /^(\s*stonith\S*\s+\S+\s+\S+\s+)\S.*$/.exec(source);
-  if (match !== null) return { ...line, source: `${match[1]}********` };
-  const [, name = '', rest = ''] = /^(\s*[^\s#]+)(.*)$/.exec(source) ?? [];
-  const known =
-    (line.file === 'ha.cf' || line.file === 'pairbeat.conf') && findDirective(line.file, name.trim()) !== undefined;
-  if (name === '' || known) return line;
-  return {
-    ...line,
-    source: name + rest.replace(/#.*$/, '').replace(/[^\s,]+/g, (word) => (isPlain(word) ? word : '********')),
-  };
-}
-
-/** Returns true for numbers, times and booleans, which most directives take and which are unlikely to be passwords. */
-const isPlain = (word: string): boolean => /^(?:\d{1,6}(?:\.\d+)?(?:ms|us|s)?|on|off|yes|no|true|false)$/i.test(word);

@@ -17,9 +17,9 @@ import {
   splitWords,
   withoutComment,
 } from '../syntax/lexer.ts';
+import { withoutSecrets } from '../syntax/mask-secrets.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { reportDirectiveStatus } from './directive-status.ts';
-import { withoutFenceSecrets } from './fence-line.ts';
 import { parseLineDirective } from './line-directive.ts';
 import { parseListItem } from './list-directive.ts';
 import type { ParsedDirectives, ParserContext } from './parsed-directives.ts';
@@ -37,7 +37,7 @@ export function parsePairbeatConf(text: string, host: HostFacts, reporter: Repor
 
 function parseDirectives(file: Directive['file'], text: string, host: HostFacts, reporter: Reporter): ParsedDirectives {
   const context: ParserContext = { host, reporter, result: emptyParsedDirectives() };
-  for (const line of splitLines(file, text).map(withoutFenceSecrets)) {
+  for (const line of splitLines(file, text).map(withoutSecrets)) {
     if (isReadable(line, reporter)) parseLine(context, withoutComment(line), file);
     else if (line.text.length <= maxLineLength) parseLine(context, withoutComment(asHeartbeatReads(line)), file);
   }

@@ -141,6 +141,6 @@ const unitsMs: Readonly<Record<string, number>> = {
 /** Parses a time in Pacemaker's syntax (`5`, `5s`, `500ms`, `2min`), which differs from that of ha.cf. */
 function readInterval(text: string): number | undefined {
   const match = /^(\d{1,9})([a-z]*)$/.exec(text);
-  const unit = match === null ? undefined : unitsMs[match[2]!];
+  const unit = match !== null && Object.hasOwn(unitsMs, match[2]!) ? unitsMs[match[2]!] : undefined;
   return match === null || unit === undefined ? undefined : Math.min(Number(match[1]) * unit, 2_147_483_647);
 }

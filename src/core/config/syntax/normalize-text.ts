@@ -10,7 +10,8 @@
 
 import type { ConfigurationFile, Reporter } from '../findings.ts';
 import { byteOrderMark, decodeEscapedBytes, escapedByte } from './decode-text.ts';
-import { maxLineLength } from './lexer.ts';
+import { maxLineLength, sourceOf } from './lexer.ts';
+import { withoutSecrets } from './mask-secrets.ts';
 
 export interface NormalizedText {
   /** The text as it looks on the screen. Pairbeat parses this. */
@@ -48,13 +49,18 @@ function normalizeLine(file: ConfigurationFile, line: string, number: number, re
   const decoded = decodeEscapedBytes(content);
   if (unusual === undefined) return [decoded + cleanComment, decoded + cleanComment];
   const normalized = file === 'authkeys' ? decoded : decoded.replace(unusualSpace, ' ').replace(invisible, '');
-  const source = file === 'authkeys' ? '********' : (normalized + cleanComment).replace(control, '?');
+  const source = displayedLine(file, number, (normalized + cleanComment).replace(control, '?'));
   const column = Math.min(unusual.index, source.length) + 1;
   const place = { file, line: number, column: file === 'authkeys' ? 1 : column, length: 1, source };
   if (file === 'authkeys') reporter.report('authkeys-character', place, { character: unusual.name });
   else if (unusual.isNotUtf8) reporter.report('text-not-utf8', place, { character: decoded.charAt(unusual.index) });
   else reporter.report('text-strange-blank', place, { character: unusual.name });
   return [normalized + cleanComment, decoded + cleanComment];
+}
+
+function displayedLine(file: ConfigurationFile, number: number, text: string): string {
+  if (file === 'authkeys') return '********';
+  return file === 'haresources' ? text : sourceOf(withoutSecrets({ file, number, text }));
 }
 
 interface UnusualCharacter {

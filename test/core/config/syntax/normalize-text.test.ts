@@ -72,3 +72,16 @@ test('readText returns no byte-order mark and no lone surrogates', () => {
   for (const bytes of [Buffer.from('\ufeffmüde=1'), Buffer.from('müde=1', 'latin1'), utf16('müde=1')])
     expect(readText(bytes)).toBe('müde=1');
 });
+
+describe('a finding about a line with a secret', () => {
+  test.each([
+    ['a non-breaking space', { haCf: `${baseHaCf}stonith_host *\u00a0fence_ipmilan ip=10.0.0.1 password=HUNTER2\n` }],
+    ['a misspelt directive', { haCf: `${baseHaCf}stoneth_host *\u00a0fence_ipmilan password=HUNTER2\n` }],
+    ['a malformed webhook', { pairbeatConf: 'alert_webhook htps://example.org/HUNTER2\n' }],
+    ['a pasted webhook', { pairbeatConf: 'alert_webhook\u00a0https://example.org/HUNTER2\n' }],
+  ])('does not show the secret: %s', (_case, files) => {
+    const { findings } = parse(files);
+    expect(findings.length).toBeGreaterThan(plain.findings.length);
+    expect(JSON.stringify(findings)).not.toContain('HUNTER2');
+  });
+});

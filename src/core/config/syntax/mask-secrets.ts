@@ -1,0 +1,31 @@
+/**
+ * Masks the secrets in a line of ha.cf or pairbeat.conf before a finding or a difference displays it. The parser still
+ * reads the original text.
+ */
+
+import { findDirective } from '../directives.ts';
+import { type Line, maxLineLength, sourceOf } from './lexer.ts';
+
+const mask = '********';
+
+/** The beginnings of lines whose remainder is secret: the parameters of a fence device, and the URL of a webhook. */
+const beforeSecret = /^(\s*(?:stonith\S*\s+\S+\s+\S+|alert_webhook)\s+)\S.*$/i;
+
+/** Returns the line with a masked `source`. The arguments of an unknown directive are masked too, since it may be misspelt. */
+export function withoutSecrets(line: Line): Line {
+  // A longer line is rejected, and only its beginning is shown.
+  const source = sourceOf(line).slice(0, maxLineLength + 1);
+  const match = beforeSecret.exec(source);
+  if (match !== null) return { ...line, source: `${match[1]}${mask}` };
+  const [, name = '', rest = ''] = /^(\s*[^\s#]+)(.*)$/.exec(source) ?? [];
+  const known =
+    (line.file === 'ha.cf' || line.file === 'pairbeat.conf') && findDirective(line.file, name.trim()) !== undefined;
+  if (name === '' || known) return line;
+  return {
+    ...line,
+    source: name + rest.replace(/#.*$/, '').replace(/[^\s,]+/g, (word) => (isPlain(word) ? word : mask)),
+  };
+}
+
+/** Returns true for numbers, times and booleans, which most directives take and which are unlikely to be passwords. */
+const isPlain = (word: string): boolean => /^(?:\d{1,6}(?:\.\d+)?(?:ms|us|s)?|on|off|yes|no|true|false)$/i.test(word);
