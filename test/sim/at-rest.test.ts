@@ -33,13 +33,12 @@ vi.mock('../../src/core/node/step.ts', async (importOriginal) => {
 });
 
 function forgetful({ state, event }: { state: NodeState; event: NodeEvent }): NodeState {
-  return Object.assign(state, {
-    nowUs: event.nowUs,
-    effects: [],
-    rest: undefined,
-    published: { ...state.published, report: undefined },
-    listsMemo: undefined,
-  });
+  state.nowUs = event.nowUs;
+  state.effects = [];
+  state.idle = undefined;
+  state.published.report = undefined;
+  state.listsMemo = undefined;
+  return state;
 }
 
 function compare(state: NodeState, effects: unknown, copy: NodeState, expected: unknown, event: NodeEvent): void {

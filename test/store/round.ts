@@ -181,7 +181,9 @@ function planFaults(world: World, lengthUs: number): void {
 export function endFaults(world: World): void {
   Object.assign(world.network, { isUp: true, loss: 0, duplicates: 0, delayUs: [50, 2000] });
   for (const node of world.nodes) {
-    Object.assign(node.disk, { fails: 0, slowness: 1, failNext: undefined });
+    node.disk.faults.fails = 0;
+    node.disk.faults.slowness = 1;
+    node.disk.failNext = undefined;
     node.cut = undefined;
     if (node.isPowered) node.start();
     else node.powerOn();

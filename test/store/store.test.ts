@@ -4,8 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { changedBy, mostRounds, roundsUntilCaught, storeMutants } from './mutants.ts';
-import { runRound } from './round.ts';
+import { endFaults, runRound, startBoth } from './round.ts';
 import { everyStep } from './steps.ts';
+import { World } from './world.ts';
 
 const rounds = 40;
 
@@ -40,5 +41,18 @@ describe('a mutant of the store is caught:', () => {
   it.each(storeMutants.map((mutant) => [mutant.name, mutant] as const))('%s', async (_, mutant) => {
     expect(changedBy(mutant).size).toBe(1);
     expect(await roundsUntilCaught(mutant, mostRounds)).toBeDefined();
+  });
+});
+
+describe('the simulated round', () => {
+  it('repairs both disks when its faults end', () => {
+    const world = new World(1);
+    startBoth(world);
+    for (const { disk } of world.nodes) {
+      disk.faults.fails = 0.5;
+      disk.faults.slowness = 100;
+    }
+    endFaults(world);
+    for (const { disk } of world.nodes) expect(disk.faults).toEqual({ fails: 0, slowness: 1 });
   });
 });
