@@ -7,7 +7,7 @@
  * One daemon is served at a time. The process imports little, because its memory size determines the cost of every
  * fork.
  *
- * In messages, `voice` carries the keys and links with which the guardian reports to the peer, `beat` reports a
+ * In messages, `credentials` carries the keys and links with which the guardian reports to the peer, `beat` reports a
  * keepalive, and `services` are the `respawn` and `failfast` programs of ha.cf. An incarnation is one run of a daemon;
  * once the guardian has reported it as ended, no start is accepted for it.
  */

@@ -47,7 +47,7 @@ function agentFor(alert: RawElement, recipient?: RawElement): AlertAgent | undef
 }
 
 /**
- * Converts `<select>`. `hears` lists the kinds of event that the agent receives, and `attributes` limits attribute
+ * Converts `<select>`. `eventKinds` lists the kinds of event that the agent receives, and `attributes` limits attribute
  * events to those names.
  */
 function eventFilter(select: RawElement): Pick<AlertAgent, 'eventKinds' | 'attributes'> {

@@ -6,7 +6,7 @@
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. A store holds the versions of the
  * CIB. The key is weak (`isStrong` is false) if authkeys is too insecure for accepting a configuration from the peer.
- * `peerLife` identifies the current run of the peer's daemon, and is empty while the peer is unreachable.
+ * `peerIncarnation` identifies the current run of the peer's daemon, and is empty while the peer is unreachable.
  */
 
 import { headOf } from '../core/cib/store/ancestry.ts';

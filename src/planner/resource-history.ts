@@ -104,7 +104,6 @@ function stateResults(
 ): Result[] {
   const pending = options.isForDisplay === true ? (node.underWay ?? {}) : {};
   if (pending[key] === 'start') return [{ task: 'start', isPending: true }];
-  // `look` is a probe.
   if (pending[key] === 'probe') return [{ task: 'monitor', isPending: true }];
   if (presence === 'stop-failed') return [{ task: 'start' }, { task: 'stop', rc: ocfExit.error }];
   // The failed start is among the past failures, and the daemon has stopped the resource since.

@@ -2,7 +2,7 @@
  * Rolls back a commit that is not confirmed in time (`crm configure commit --confirm`). The planners (on each node, the
  * process that stores the CIB) do this, not the command, so it works even if the administrator's connection is lost.
  * Each node counts from when it received the version, and then commits the previous document. The leading node goes
- * first, so normally its peer has nothing left to do. The store calls an unconfirmed commit a trial.
+ * first, so normally its peer has nothing left to do.
  */
 import type { Problem, Result } from '../core/base/result.ts';
 import { candidateFromVersion } from '../core/cib/store/history.ts';

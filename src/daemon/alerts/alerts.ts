@@ -65,7 +65,7 @@ const defaultAlertKinds: NonNullable<AlertAgent['eventKinds']> = ['node', 'fenci
 function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   if (target.kind !== 'agent')
     return alert.kind !== 'attribute' && (alert.kind !== 'resource' || reportsProblem(alert));
-  // `hears` lists the kinds of alert that the agent has selected, and `attributes` the attribute names.
+  // `eventKinds` lists the kinds of alert that the agent has selected, and `attributes` the attribute names.
   const { eventKinds = defaultAlertKinds, attributes } = target;
   if (!eventKinds.some((kind) => kind === alert.kind)) return false;
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);

@@ -119,9 +119,8 @@ export class EffectExecutor {
   }
 
   /**
-   * Stores the peer's generation. If the write fails, the transport gets no confirmation. `life` is the peer's
-   * incarnation ID. `unwritten` marks a generation that is implausibly far ahead, which is confirmed without being
-   * stored.
+   * Stores the peer's generation. If the write fails, the transport gets no confirmation. `unwritten` marks a
+   * generation that is implausibly far ahead, which is confirmed without being stored.
    */
   async #persistPeerGeneration(effect: EffectOf<'persistPeerGeneration'>): Promise<void> {
     const { ports, feed } = this.#parts;

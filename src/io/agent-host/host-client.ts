@@ -5,7 +5,7 @@
  * addresses and fencing.
  *
  * The host outlives the daemon, and its guardian stops the resources if the daemon dies or hangs. In messages to the
- * host, `voice` carries the keys and links with which the guardian then reports to the peer, and `services` are the
+ * host, `credentials` carries the keys and links with which the guardian then reports to the peer, and `services` are the
  * programs of the `respawn` and `failfast` lines of ha.cf.
  */
 

@@ -4,7 +4,7 @@
  * connection is closed, and `host-client.ts` replaces the host.
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
- * resources if the daemon dies or hangs. Some message names are historical: `beat` reports a keepalive, `voice` carries
+ * resources if the daemon dies or hangs. In messages, `beat` reports a keepalive, `credentials` carries
  * the guardian's keys and links, and `services` are the programs of the `respawn` and `failfast` lines of ha.cf.
  */
 

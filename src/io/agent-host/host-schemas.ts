@@ -36,7 +36,7 @@ const hostSettings = objectWith(
   { haDir: string, initDir: string, ocfRoot: string, agentStateDir: string, environment: anyObject },
   { fenceDevices: arrayOf(anyObject), calls: anyObject, stopOrder: anyObject },
 );
-/** What the guardian needs to report to the peer in place of a dead daemon. Messages carry it as `voice`. */
+/** What the guardian needs to report to the peer in place of a dead daemon. */
 const credentials = objectWith({ incarnation: string, authentication: anyObject, links: arrayOf(anyObject) });
 
 export const inventoryEntrySchema = objectWith({ group: string, index: number, resource, state: string });

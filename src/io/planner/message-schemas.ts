@@ -82,7 +82,7 @@ const validateFromPlanner: JsonValidator<FromPlanner> = jsonValidator(
 const validateToPlanner: JsonValidator<ToPlanner> = jsonValidator(
   messageSchema({
     ask: { question: questionSchema },
-    // `peerLife` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to accept a
+    // `peerIncarnation` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to accept a
     // configuration from it, and `held` counts the resources that run here.
     pair: { pair: objectWith({ peerIncarnation: text, isStrong: boolean, hasFenced: boolean, held: number }) },
     fromPeer: { body: text },

@@ -18,7 +18,7 @@ export type ScriptRequest =
   | { readonly kind: 'node'; readonly node: string; readonly weight?: string; readonly site?: string }
   | { readonly kind: 'permanent'; readonly change: PermanentChange };
 
-/** Sets a permanent node attribute or, without `node`, a cluster option. It is the `wish` of a `permanent` request. */
+/** Sets a permanent node attribute or, without `node`, a cluster option. */
 export interface PermanentChange {
   readonly node?: string;
   /** The ID of the attribute set in the CIB, if it matters. */

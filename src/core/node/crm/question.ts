@@ -73,7 +73,7 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   };
 }
 
-/** The action that is shown for each state. `look` is a probe. */
+/** The action that is shown for each state. */
 const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'probe'>>> = {
   starting: 'start',
   stopping: 'stop',

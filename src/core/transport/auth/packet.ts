@@ -58,7 +58,6 @@ export const packetStarts: readonly string[] = [netstringStart, classicStart, en
 export interface OpenedPacket {
   readonly message: Message;
   readonly keyIndex: number;
-  /** `sealed` is the encrypted format. */
   readonly format: 'netstring' | 'classic' | 'encrypted';
   /** The header of the last status, if this one differs from it only in its sequence number. */
   readonly again?: VerifiedPacket | undefined;

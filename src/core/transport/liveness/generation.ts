@@ -102,8 +102,7 @@ export function persistWhenDue(context: StepContext, peer: TransportPeer): void 
   if (pending === undefined || pending.askedUs !== undefined || context.nowUs < incarnationEndUs(context.state, peer))
     return;
   /**
-   * Asks for the write. `life` is the stored name of the incarnation ID. With `unwritten`, the request is only
-   * answered.
+   * Asks for the write. With `unwritten`, the request is only answered.
    */
   requestPersist(context, peer, pending);
 }
