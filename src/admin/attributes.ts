@@ -12,6 +12,7 @@ import { checkAttributeCharacters } from '../core/cib/characters.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { type MutableElement, toMutableTree, walk } from '../core/cib/mutable-tree.ts';
 import { type PairLocation, pairsIn, removePair, type Scope, setPair } from '../core/cib/nvpairs.ts';
+import { namesOf, optionNamed } from '../core/cib/options.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import { checkValue, type ValueScope } from './value-checks.ts';
 
@@ -42,11 +43,25 @@ export function checkAttributeValue({ location, name, value }: AttributeChange):
   return scope === undefined || value === undefined ? success(undefined) : checkValue(scope, name, value);
 }
 
-/** Applies a change to an XML tree in place. A deletion removes the name from every set. Returns whether anything changed. */
-export function applyAttributeChange(
-  root: MutableElement,
-  { location, name, value, pairId }: AttributeChange,
-): boolean {
+/**
+ * Applies a change to an XML tree in place, and returns whether anything changed. A deletion removes the name from every set.
+ * A cluster option that is also stored under another of its names is changed there too, because that pair could override it.
+ */
+export function applyAttributeChange(root: MutableElement, change: AttributeChange): boolean {
+  const storedNames = pairsIn(root, change.location).map(({ pair }) => pair.attributes['name']);
+  const synonyms = synonymsOf(change).filter((name) => storedNames.includes(name));
+  return [change.name, ...synonyms].map((name) => applyToName(root, { ...change, name })).includes(true);
+}
+
+/** Returns the other names of a cluster option, including the spelling with underscores that old CIBs use. */
+function synonymsOf({ location, name, pairId }: AttributeChange): readonly string[] {
+  const option = location.scope === 'crm_config' && pairId === undefined ? optionNamed('cluster', name) : undefined;
+  if (option === undefined) return [];
+  const spellings = new Set(namesOf(option).flatMap((known) => [known, known.replaceAll('-', '_')]));
+  return [...spellings].filter((spelling) => spelling !== name);
+}
+
+function applyToName(root: MutableElement, { location, name, value, pairId }: AttributeChange): boolean {
   const pairsNamed = () => pairsIn(root, location).filter(({ pair }) => pair.attributes['name'] === name);
   const existing = pairsNamed();
   const selected = existing.filter(({ pair }) => pairId === undefined || pair.attributes['id'] === pairId);

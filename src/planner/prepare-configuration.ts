@@ -13,6 +13,7 @@ import { parseBoolean } from '../core/cib/values.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
+import { upgradeOldOptions } from '../core/scheduler/cluster-state/upgrade.ts';
 import type { ClusterState } from '../core/scheduler/model.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';
 import { type PreparedFencing, prepareFencing } from './fence-devices.ts';
@@ -34,7 +35,8 @@ export function prepareConfiguration(
   node: string,
   environment: PreparationEnvironment,
 ): PreparedConfiguration {
-  const cibReader = new CibReader(cib, environment);
+  const upgraded = upgradeOldOptions(cib);
+  const cibReader = new CibReader(upgraded, environment);
   const { options } = cibReader;
   const cluster = readClusterState({ ...cib, status: { nodes: [], tickets: [] } }, environment);
   const maintenanceNodes = cluster.nodes
@@ -54,7 +56,7 @@ export function prepareConfiguration(
   const isClusterWide = options.maintenance || (resources.length > 0 && managedKeys.length === 0);
   // `onlyHere` lists the resources that are unmanaged only because this node is in maintenance.
   const maintenance = { isClusterWide, nodes: maintenanceNodes, ...(isInMaintenance ? { onlyHere: managedKeys } : {}) };
-  const properties = cibReader.pairs(cib.configuration.properties);
+  const properties = cibReader.pairs(upgraded.configuration.properties);
   return {
     configuration: {
       digest,

@@ -1,7 +1,7 @@
 /**
  * Converts cluster options of CIB schemas before 3.0 to their current form, as Pacemaker does when it loads such a CIB.
- * For example, `default-resource-stickiness` becomes a resource default. The scheduler applies this to its input; the
- * stored CIB is not changed.
+ * For example, `default-resource-stickiness` becomes a resource default. The scheduler and the planner's
+ * `prepareConfiguration` both apply this to their input, so that they agree. The stored CIB is not changed.
  */
 import type { Cib, NvPair, NvSet } from '../../cib/model.ts';
 import { compareVersions } from '../../cib/values.ts';
@@ -16,10 +16,13 @@ const movedToResourceDefaults: Readonly<Record<string, (value: string) => NvPair
 };
 
 export function upgradeOldOptions(cib: Cib): Cib {
-  const schema = /^pacemaker-(\d.*)$/.exec(cib.attributes['validate-with'] ?? '')?.[1];
+  const schemaName = cib.attributes['validate-with'];
+  const schema = /^pacemaker-(\d.*)$/.exec(schemaName ?? '')?.[1];
   if (schema !== undefined && compareVersions(schema, '3.0') >= 0) return cib;
   const { configuration } = cib;
-  const properties = configuration.properties.map(withDashes);
+  // The CIB of a new cluster names no schema. There, `maintenance_mode` is a typing mistake and not an old spelling.
+  const hasOldSpellings = schemaName !== undefined && schemaName !== 'pacemaker-next';
+  const properties = hasOldSpellings ? configuration.properties.map(withDashes) : configuration.properties;
   const pairs = properties
     .flatMap((set) => set.pairs)
     .flatMap(({ name, value }) => {
