@@ -3,12 +3,14 @@
  * Pacemaker's tools use: `cli-prefer-RESOURCE` for a move, and `cli-ban-RESOURCE-on-NODE` for a ban. A resource has at most
  * one move constraint, and at most one ban per node.
  */
+
 import { failure, type Result, success } from '../core/base/result.ts';
 import { removeById } from '../core/cib/edit.ts';
 import type { Cib, LocationConstraint } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import { isSameNodeName } from './nodes.ts';
 import type { ResourceLocation } from './resource-locations.ts';
+import { descendantsOf, findDefinition, outermostParentOf } from './resources.ts';
 
 export interface PlacementRequest {
   /** The ID of a resource or tag. The caller has checked that it exists. */
@@ -75,6 +77,22 @@ export function clearResource(
     .filter(({ role = '' }) => !onlyPromotedRole || /^(promoted|master)$/i.test(role))
     .map(({ id }) => id);
   return { cib: removed.reduce((before, id) => removeById(before, id), cib), removed };
+}
+
+/**
+ * Returns a warning for each other part of the resource's group or clone that still has a move or ban. Such a constraint
+ * keeps affecting the resource after its own constraints were cleared.
+ */
+export function remainingConstraintWarnings(cib: Cib, request: ClearRequest): readonly string[] {
+  const outermost = outermostParentOf(cib, request.resource) ?? findDefinition(cib, request.resource);
+  if (outermost === undefined) return [];
+  return [outermost, ...descendantsOf(outermost)].flatMap(({ id }) => {
+    const { removed } = clearResource(cib, { ...request, resource: id });
+    if (id === request.resource || removed.length === 0) return [];
+    return [
+      `A move or ban of ${id} (${removed.join(', ')}) still affects ${request.resource}. To remove it, run "crm resource clear ${id}".`,
+    ];
+  });
 }
 
 /** `cli-standby-RESOURCE` is the ID that Pacemaker 1.0 gave to a ban. */

@@ -10,7 +10,14 @@ import type { Cib, NvPair, NvSet } from '../core/cib/model.ts';
 import { namesOf, optionNamed } from '../core/cib/options.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import { scheduledOptionsOf } from './resource-locations.ts';
-import { descendantsOf, expandTags, noSuchObject, resourcesNamed } from './resources.ts';
+import {
+  descendantsOf,
+  expandTags,
+  findDefinition,
+  noSuchObject,
+  outermostParentOf,
+  resourcesNamed,
+} from './resources.ts';
 import { checkValue } from './value-checks.ts';
 
 export type OptionKind = 'params' | 'meta' | 'utilization';
@@ -73,6 +80,14 @@ const hasNoRule = ({ set }: StoredPair): boolean => set.rule === undefined;
 
 export const readOption = (cib: Cib, address: OptionAddress): string | undefined =>
   findOption(cib, address)[0]?.pair.value;
+
+/** Returns whether a parameter may still come from elsewhere: a set with a rule, a template, a parent or a member. */
+export function inheritsParameter(cib: Cib, address: OptionAddress): boolean {
+  const resource = findDefinition(cib, address.owner);
+  if (resource?.kind !== 'primitive') return true;
+  const owners = [resource.id, resource.template, outermostParentOf(cib, resource.id)?.id];
+  return owners.some((owner) => owner !== undefined && readOption(cib, { ...address, owner }) !== undefined);
+}
 
 /** Checks the value of a meta attribute or utilization. Only the agent knows which values a parameter accepts. */
 export function checkOptionValue({ kind, name }: OptionAddress, value: string): Result<void> {

@@ -65,6 +65,11 @@ export const shellMessages: MessageTable = {
     meaning: 'Nothing was changed, because the resource could not start without it.',
     advice: '"crm -F" deletes the parameter anyway.',
   },
+  'crm-runs-everywhere': {
+    what: '{resource} runs on both nodes, so there is no node to move it to.',
+    meaning: 'Nothing was changed.',
+    advice: 'To stop it on one node, run "crm resource ban {resource} NODE".',
+  },
   'crm-not-promotable': {
     what: '{resource} is not a promotable clone, so it has no promoted role.',
     meaning: 'Nothing was changed.',

@@ -144,6 +144,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'crm-simulate-output-format': 'no-such-object',
   'unknown-group': 'no-such-object',
   'no-such-group': 'no-such-object',
+  'crm-runs-everywhere': 'no-such-object',
   'explain-nothing': 'no-such-object',
   'no-split': 'no-such-object',
   'not-unmanaged': 'no-such-object',

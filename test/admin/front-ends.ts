@@ -21,6 +21,14 @@ import { type Run, run } from '../cli/run-command.ts';
 /** The group `g` (`vip`, `web`) runs on alpha, the promotable clone `ms` (`db`) runs on both nodes, and `d1` is stopped. */
 export const sampleCib = readFileSync(join(import.meta.dirname, 'cluster.xml'), 'utf8');
 
+const addressMetadata = '<parameter name="ip" unique="1" required="1"/><parameter name="nic" required="0"/>';
+const agents = async () => ({
+  ocfRoot: '/usr/lib/ocf',
+  command: () => undefined,
+  list: () => [],
+  metadata: (_class: string, _provider: string, type: string) => (type === 'IPaddr2' ? addressMetadata : undefined),
+});
+
 export class TestCluster {
   readonly shell = new ShellFixture();
   #daemon: FakeDaemon | undefined;
@@ -78,7 +86,7 @@ export class TestCluster {
       (terminal) => {
         if (program === 'pairbeat') return runPairbeat(argv, terminal, { version: '0' } as PairbeatServices);
         if (program !== 'crm')
-          return runCrmCommand(program, crmCommands[program]!, argv, { ...terminal, cluster: source });
+          return runCrmCommand(program, crmCommands[program]!, argv, { ...terminal, cluster: source, agents });
         const system = this.shell.systemAccess(terminal.out, terminal.error);
         if (!isLive) return runCrm(['-c', this.shell.cib, ...argv], system);
         return runCrm(argv, { ...system, openCib: async () => success(source) });

@@ -25,6 +25,7 @@ import type { Terminal } from '../terminal.ts';
 import { element } from './element.ts';
 import { exitCodeText } from './exit-code-texts.ts';
 import { helpText } from './help.ts';
+import { describePastedValue } from './pasted-values.ts';
 
 /** The Pacemaker version that these commands report. Scripts compare it to find out which features exist. */
 export const pacemakerVersion = '2.1.5';
@@ -193,6 +194,10 @@ export async function runCrmCommand(
     return exitCodes.usage;
   }
   for (const warning of optionWarnings(optionTable, options)) terminal.error(`${name}: warning: ${warning}\n`);
+  for (const { long, value } of options.order) {
+    const warning = describePastedValue(long, value);
+    if (warning !== undefined) terminal.error(`${name}: warning: ${warning}\n`);
+  }
 
   const callOn = (target: Terminal): Call =>
     new Call(command.reportsAs ?? name, argv, options, target, [name, ...argv].join(' '));

@@ -15,6 +15,7 @@ import {
   moveConstraintId,
   moveResource,
   type PlacementRequest,
+  remainingConstraintWarnings,
 } from '../../../admin/placement.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsIn, movableRoleOf } from '../../../admin/resource-locations.ts';
@@ -122,7 +123,8 @@ function moveRequestOf(
   if (namedNode === undefined && activeNodes.length === 0) return failure('crm-runs-nowhere', { resource });
   const pair = pairNodesOf(cib);
   const node = namedNode ?? pair.find((name) => !activeNodes.includes(name));
-  if (node === undefined || !pair.includes(node)) return noSuchObject(node ?? 'to move to', 'node');
+  if (node === undefined) return failure('crm-runs-everywhere', { resource });
+  if (!pair.includes(node)) return noSuchObject(node, 'node');
   if (activeNodes.includes(node)) return failure('crm-runs-there', { resource, node });
   return success({ resource, node, role, expiresAt });
 }
@@ -177,12 +179,15 @@ function clear(call: Call): Promise<number> {
   const [resource = '', nodeName] = call.words;
   return commitChange(call, (before) => {
     const node = nodeName === undefined ? undefined : requireNode(before, nodeName);
-    const { cib, removed } = clearResource(before, { resource, node: node?.ok ? node.value.uname : nodeName });
+    const request = { resource, node: node?.ok ? node.value.uname : nodeName };
+    const { cib, removed } = clearResource(before, request);
+    const warnings = remainingConstraintWarnings(cib, request);
     // A constraint can be cleared even if its resource or node no longer exists.
-    if (removed.length > 0) return success({ cib, message: `Removed: ${removed.join(', ')}.\n`, data: { removed } });
+    if (removed.length > 0)
+      return success({ cib, message: `Removed: ${removed.join(', ')}.\n`, data: { removed }, warnings });
     const known = resourcesNamed(before, resource);
     if (!known.ok) return known;
     if (node?.ok === false) return node;
-    return success({ cib, message: `There was nothing to clear for ${resource}.\n`, data: { removed } });
+    return success({ cib, message: `There was nothing to clear for ${resource}.\n`, data: { removed }, warnings });
   });
 }

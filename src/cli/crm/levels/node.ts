@@ -114,6 +114,10 @@ async function fence(call: Call): Promise<number> {
     words: [name = ''],
   } = call;
   if (!isForced(call) && !context.options.dryRun) {
+    // Do not ask the user to confirm a mistyped name.
+    const snapshot = await context.read();
+    const known = snapshot.ok ? requireNode(snapshot.value.cib, name) : undefined;
+    if (known?.ok === false) return call.refuse(known.problem);
     if (context.prompt === undefined)
       return call.refuse({ code: 'crm-needs-force', fields: { what: `${name} would be fenced` } });
     const reply = await context.prompt(`${name} will be fenced, whatever runs on it. Continue? [y/n] `);

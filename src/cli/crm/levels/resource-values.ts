@@ -3,18 +3,19 @@
  * takes effect at once, and a changed parameter restarts the resource. So names and values are checked first, as
  * `crm configure` checks them. `crm -F` skips the checks.
  */
+import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
 import {
   checkOptionValue,
   deleteOption,
+  inheritsParameter,
   type OptionAddress,
   type OptionKind,
   readOption,
   setOption,
 } from '../../../admin/resource-options.ts';
-import { findDefinition, noSuchObject, outermostParentOf, primitivesWithin } from '../../../admin/resources.ts';
+import { findDefinition, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { optionNamed } from '../../../core/cib/options.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import type { Call, Command } from '../context/command.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
@@ -34,8 +35,7 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
         const changed = changeResourceValue(call, cib, address, value);
         if (!changed.ok) return changed;
         // The table of clone options includes the meta attributes of all resources.
-        const isUnknownMeta = kind === 'meta' && value !== undefined && optionNamed('clone', name) === undefined;
-        const warnings = isUnknownMeta ? [`${owner}: unknown attribute '${name}'. The cluster does not use it.`] : [];
+        const warnings = value === undefined ? [] : metaAttributeWarnings(cib, address, value);
         return success({ cib: changed.value, message: '', warnings });
       });
     },
@@ -95,14 +95,6 @@ function checkChange(call: Call, changed: Cib, address: OptionAddress, value: st
   );
   const agent = [agents[0]?.class, agents[0]?.provider, agents[0]?.type].filter(Boolean).join(':');
   return failure('crm-parameter-unknown', { resource, name, agent, ...(nearest === undefined ? {} : { nearest }) });
-}
-
-/** Returns whether a parameter may still come from elsewhere: a set with a rule, a template, a parent or a member. */
-function inheritsParameter(cib: Cib, address: OptionAddress): boolean {
-  const resource = findDefinition(cib, address.owner);
-  if (resource?.kind !== 'primitive') return true;
-  const owners = [resource.id, resource.template, outermostParentOf(cib, resource.id)?.id];
-  return owners.some((owner) => owner !== undefined && readOption(cib, { ...address, owner }) !== undefined);
 }
 
 interface AgentName {

@@ -2,9 +2,11 @@
  * Queries, sets or deletes attributes for `crm_attribute`, `crm_standby` and `crm_master`, and prints Pacemaker's messages.
  * Each of those commands translates its options into an `AttributeRequest`. `src/admin/attributes.ts` makes the change.
  */
+
 import { applyAttributeChange, checkAttributeValue, setTransientAttribute } from '../../../admin/attributes.ts';
 import { type OpenTree, readTree } from '../../../admin/cib-session.ts';
 import { type CibNode, findNode } from '../../../admin/nodes.ts';
+import { unknownOptionWarning } from '../../../admin/option-warnings.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { type PairLocation, pairsIn, type Scope } from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -145,6 +147,8 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   const changes = names.map((attribute) => ({ location, name: attribute, value, pairId }));
   const invalid = changes.map(checkAttributeValue).find((checked) => !checked.ok);
   if (invalid !== undefined) return call.failWithProblem(invalid.problem);
+  const warning = name && value !== undefined ? unknownOptionWarning(location, name) : undefined;
+  if (warning !== undefined) call.warn(warning);
 
   if (tree.source.isLive && scope === 'status' && node !== undefined) {
     for (const attribute of names) {

@@ -77,7 +77,7 @@ const optionTable: OptionTable = [
     help: 'with -M, -B: let the constraint expire after this time, such as PT1H',
   },
   { long: 'timeout', short: 'T', value: 'TIME', help: 'with --wait, --restart, --force-*: give up after this time' },
-  { long: 'force', short: 'f', help: 'with -M: also ban the current node; with -p: store an invalid value' },
+  { long: 'force', short: 'f', help: 'with -M: also ban the current node; with -p, -d: skip the checks' },
   { long: 'quiet', short: 'Q', help: 'print less' },
   {
     long: 'resource-type',

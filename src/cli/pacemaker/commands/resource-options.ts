@@ -3,25 +3,20 @@
  * its meta attributes with `--meta`, or on its utilization with `--utilization`. `src/admin/resource-options.ts` makes the
  * change, and this file prints Pacemaker's messages.
  */
+
 import { findId, type MutableElement } from '../../../admin/cib-session.ts';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { instancesOf } from '../../../admin/resource-locations.ts';
-import {
-  checkOptionValue,
-  deleteOption,
-  findOption,
-  type OptionAddress,
-  type OptionKind,
-  pacemakerConventions,
-  readOption,
-  setOption,
-} from '../../../admin/resource-options.ts';
+import { checkOptionValue, deleteOption, findOption, type OptionAddress, type OptionKind, pacemakerConventions, readOption, setOption, inheritsParameter } from '../../../admin/resource-options.ts';
 import { outermostParentOf, withoutInstanceNumber } from '../../../admin/resources.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { usageError } from './argument-checks.ts';
+import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { describePastedValue } from '../../common/pacemaker/pasted-values.ts';
 
 const resourceElementNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 
@@ -59,11 +54,15 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
   const value = call.options.get('parameter-value');
   if (value === undefined) return usageError(call, 'You need to supply a value with the -v option');
   if (name === '') return usageError(call, 'The name of the parameter is empty');
+  // `runCrmCommand` has already printed the cause as a warning. A wrong parameter restarts the resource, so this refuses.
+  if (describePastedValue('parameter-value', value) !== undefined && !call.options.has('force'))
+    return usageError(call, 'Nothing was changed. To store the value as it is, add --force.');
   const address = addressOf(call, cluster, id, name);
   const checked = checkOptionValue(address, value);
   if (!checked.ok && !call.options.has('force')) return call.failWithProblem(checked.problem);
   if (address.kind === 'params') await warnOfUnknownParameter(call, cluster, address);
   const { cib } = cluster.tree;
+  for (const warning of metaAttributeWarnings(cib, address, value)) call.warn(warning);
   const changed = setOption(cib, address, value, pacemakerConventions);
   const code = await commitEditedCib(call, cluster.tree, changed);
   if (code !== exitCodes.ok || call.options.has('quiet')) return code;
@@ -75,19 +74,55 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
 
 /** Pacemaker stores any parameter, and agents store undeclared ones for themselves, so a likely typo only gets a warning. */
 async function warnOfUnknownParameter(call: Call, cluster: ClusterView, { owner, name }: OptionAddress): Promise<void> {
-  const { class: agentClass, provider = '', type = '' } = resourceElement(cluster, owner)?.attributes ?? {};
+  if (name === 'trace_ra') return;
+  const declared = await declaredParameters(call, cluster, owner);
+  if (declared.length > 0 && !declared.some((parameter) => parameter.name === name))
+    call.warn(
+      `the agent ${resourceElement(cluster, owner)?.attributes['type']} of ${owner} has no parameter "${name}"`,
+    );
+}
+
+interface DeclaredParameter {
+  readonly name: string | undefined;
+  readonly isRequired: boolean;
+}
+
+/** Returns the parameters in the metadata of a primitive's OCF agent. It returns none if the agent cannot be asked. */
+async function declaredParameters(call: Call, cluster: ClusterView, id: string): Promise<readonly DeclaredParameter[]> {
+  const { class: agentClass, provider = '', type = '' } = resourceElement(cluster, id)?.attributes ?? {};
   // `trace_ra` turns on tracing in every OCF shell agent, although none declares it.
-  if (agentClass !== 'ocf' || name === 'trace_ra') return;
+  if (agentClass !== 'ocf') return [];
   const metadata = (await call.terminal.agents?.())?.metadata(agentClass, provider, type) ?? '';
-  const declared = [...metadata.matchAll(/<parameter\s[^>]*?\bname=["']([^"']+)/g)].map(([, parameter]) => parameter);
-  if (declared.length > 0 && !declared.includes(name))
-    call.warn(`the agent ${type} of ${owner} has no parameter "${name}"`);
+  return [...metadata.matchAll(/<parameter\s[^>]*/g)].map(([tag]) => ({
+    name: /\bname=["']([^"']+)/.exec(tag)?.[1],
+    isRequired: /\brequired=["'](1|true)["']/.test(tag),
+  }));
+}
+
+/** Returns whether the agent requires a parameter that the resource does not have in `changed`. */
+async function lacksRequiredParameter(
+  call: Call,
+  cluster: ClusterView,
+  changed: Cib,
+  address: OptionAddress,
+): Promise<boolean> {
+  if (address.kind !== 'params' || inheritsParameter(changed, address)) return false;
+  const declared = await declaredParameters(call, cluster, address.owner);
+  return declared.some(({ name, isRequired }) => name === address.name && isRequired);
 }
 
 export async function runDeleteParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
   const address = addressOf(call, cluster, id, name);
   const { cib } = cluster.tree;
-  const code = await commitEditedCib(call, cluster.tree, deleteOption(cib, address, pacemakerConventions));
+  const changed = deleteOption(cib, address, pacemakerConventions);
+  // In a running cluster the resource would stop and fail to start. A file may be incomplete, as in Pacemaker.
+  const isChecked = cluster.tree.source.isLive && changed !== cib && !call.options.has('force');
+  if (isChecked && (await lacksRequiredParameter(call, cluster, changed, address)))
+    return usageError(
+      call,
+      `The agent of ${address.owner} requires the parameter "${name}". Nothing was changed. To delete it anyway, add --force.`,
+    );
+  const code = await commitEditedCib(call, cluster.tree, changed);
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const { pair } of findOption(cib, address))
       call.print(`Deleted '${address.owner}' option: id=${pair.id} name=${name}`);

@@ -2,6 +2,7 @@
  * `crm_resource --move`, `--ban` and `--clear`. This file reads their options and prints Pacemaker's messages.
  * `src/admin/placement.ts` builds the constraints.
  */
+
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { findNode } from '../../../admin/nodes.ts';
 import {
@@ -12,9 +13,12 @@ import {
   expiryOfLifetime,
   moveResource,
   type PlacementRequest,
+  remainingConstraintWarnings,
 } from '../../../admin/placement.ts';
-import { isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
+import { previewCluster } from '../../../admin/preview/preview.ts';
+import { activeNodesOf, isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
@@ -38,11 +42,21 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   const moved = moveResource(cluster.tree.cib, { ...request.value, node });
   const ban =
     call.options.has('force') && formerNode !== undefined ? { ...request.value, node: formerNode } : undefined;
-  const code = await commitEditedCib(call, cluster.tree, ban === undefined ? moved : banResource(moved, ban));
+  const changed = ban === undefined ? moved : banResource(moved, ban);
+  const code = await commitEditedCib(call, cluster.tree, changed);
   if (code !== exitCodes.ok) return code;
+  if (cluster.tree.source.isLive && !wouldBeActiveOn(changed, resource, node))
+    call.warn(
+      `the constraint is stored, but ${resource} will not run on ${node} for now. "crm explain ${resource} --on ${node}" shows the reason.`,
+    );
   printExpiry(call, request.value.expiresAt);
   if (ban !== undefined) printBanWarning(call, ban);
   return code;
+}
+
+function wouldBeActiveOn(cib: Cib, resource: string, node: string): boolean {
+  const preview = previewCluster(cib);
+  return preview.ok && activeNodesOf(preview.value.simulation.applied.cib, resource).includes(node);
 }
 
 export async function runBan(call: Call, cluster: ClusterView, resource: string): Promise<number> {
@@ -66,6 +80,7 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
 export async function runClear(call: Call, cluster: ClusterView, resource: string): Promise<number> {
   const request = { resource, node: requestedNode(call, cluster), onlyPromotedRole: call.options.has('promoted') };
   const { cib, removed } = clearResource(cluster.tree.cib, request);
+  for (const warning of remainingConstraintWarnings(cib, request)) call.warn(warning);
   const code = await commitEditedCib(call, cluster.tree, cib);
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const id of removed) call.print(`Removing constraint: ${id}`);

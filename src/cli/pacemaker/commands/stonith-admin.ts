@@ -161,7 +161,10 @@ async function answerFromStatus(call: Call, action: string, value: string): Prom
   if (!status.ok) return refuse(call, status.problem);
   const takesNode = ['history', 'last', 'list'].includes(action) && !(value === '*' && action !== 'list');
   if (takesNode && !status.value.nodes.some(({ name }) => name === value))
-    return call.fail(exitCodes['no-such-object']);
+    return failNotFound(
+      call,
+      `There is no node ${value}. The nodes are: ${status.value.nodes.map(({ name }) => name).join(' ')}.`,
+    );
   if (takesNode && action !== 'list' && value === status.value.node)
     call.warn(`only ${peerIn(status.value)} records when ${value} was fenced; run the command there`);
   if (action === 'history') return printHistory(call, status.value, value);
@@ -173,7 +176,7 @@ async function answerFromStatus(call: Call, action: string, value: string): Prom
   const others = fencing?.peer?.device === undefined ? [] : [fencing.peer.device];
   if (action === 'list-targets') {
     const targets = [...(own.includes(value) ? [peer] : []), ...(others.includes(value) ? [node] : [])];
-    if (targets.length === 0) return call.fail(exitCodes['no-such-object']);
+    if (targets.length === 0) return failNotFound(call, noSuchDevice(value));
     return printList(call, 'Fence Targets', targets, ['No targets found', 'fence target']);
   }
   if (action === 'list-registered')
@@ -213,11 +216,20 @@ async function requestFencing(call: Call, node: string, action: 'reset' | 'off' 
   return done.problem.code === 'answer-timeout' ? call.fail(exitCodes.timeout) : refuse(call, done.problem);
 }
 
+const noSuchDevice = (device: string): string =>
+  `This node does not use a fence device named ${device}. "stonith_admin -L" lists the devices.`;
+
+/** Prints the reason, followed by the line that Pacemaker prints. */
+function failNotFound(call: Call, reason: string): number {
+  call.printError(`${call.name}: ${reason}`);
+  return call.fail(exitCodes['no-such-object']);
+}
+
 async function query(call: Call, device: string): Promise<number> {
   const answer = await ask(call.runDir, 'probeFence', {}, { timeoutMs: timeoutOf(call) });
   if (!answer.ok) return refuse(call, answer.problem);
   const found = answer.value.devices.find(({ name }) => name === device);
-  if (found === undefined) return call.fail(exitCodes['no-such-object']);
+  if (found === undefined) return failNotFound(call, noSuchDevice(device));
   if (found.ok) return exitCodes.ok;
   call.printError(`${device}: ${found.detail}`);
   return exitCodes.error;
