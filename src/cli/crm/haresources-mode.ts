@@ -82,7 +82,9 @@ export async function runInHaresourcesMode(level: Level, keyword: string, call: 
     const node = status.nodes.find((known) => (name === undefined ? known.self : known.name === name.toLowerCase()));
     if (node === undefined)
       return call.refuse({ code: 'crm-no-such-object', fields: { id: name ?? '', kind: 'node' } });
-    return runProgram(call, node.self ? translation.local : translation.peer);
+    const programCall = node.self ? translation.local : translation.peer;
+    const waitsForHandover = call.context.options.wait && programCall !== showStatus;
+    return runProgram(call, waitsForHandover ? [...programCall, '--wait'] : programCall);
   }
   if (translation.argument === 'group' && name === undefined) return call.misuse('The group is missing');
   return runProgram(call, translation.argument === 'none' ? translation.run : [...translation.run, ...call.words]);

@@ -32,6 +32,8 @@ it.each([
   ['status', 'pairbeat status'],
   ['node standby', 'hb_standby all'],
   ['node standby beta', 'hb_takeover all'],
+  ['-w node standby', 'hb_standby all --wait'],
+  ['-w node standby beta', 'hb_takeover all --wait'],
   ['node standby ALPHA', 'hb_standby all'],
   ['node online beta', 'hb_standby foreign'],
   ['resource cleanup web', 'pairbeat cleanup web'],

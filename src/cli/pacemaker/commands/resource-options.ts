@@ -6,17 +6,27 @@
 
 import { findId, type MutableElement } from '../../../admin/cib-session.ts';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
+import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
 import { instancesOf } from '../../../admin/resource-locations.ts';
-import { checkOptionValue, deleteOption, findOption, type OptionAddress, type OptionKind, pacemakerConventions, readOption, setOption, inheritsParameter } from '../../../admin/resource-options.ts';
+import {
+  checkOptionValue,
+  deleteOption,
+  findOption,
+  inheritsParameter,
+  type OptionAddress,
+  type OptionKind,
+  pacemakerConventions,
+  readOption,
+  setOption,
+} from '../../../admin/resource-options.ts';
 import { outermostParentOf, withoutInstanceNumber } from '../../../admin/resources.ts';
+import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
-import { usageError } from './argument-checks.ts';
-import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
-import type { Cib } from '../../../core/cib/model.ts';
 import { describePastedValue } from '../../common/pacemaker/pasted-values.ts';
+import { usageError } from './argument-checks.ts';
 
 const resourceElementNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 
