@@ -64,7 +64,7 @@ export function loadPreferences(system: SystemAccess): Preferences {
   } catch {
     return preferences;
   }
-  for (const [, name = '', value = ''] of text.matchAll(/^\s*([\w-]+)\s*=\s*(.*?)\s*$/gm))
+  for (const [, name = '', value = ''] of text.matchAll(/^[ \t]*([\w-]+)[ \t]*=[ \t]*(.*?)[ \t]*$/gm))
     if (isPreference(name)) preferences[name] = value;
   return preferences;
 }

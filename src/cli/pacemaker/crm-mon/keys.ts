@@ -1,6 +1,6 @@
 /**
  * The keyboard of an interactive `crm_mon`. Most keys toggle one command-line option, and so show or hide a part of the
- * status. `?` lists the keys, and `q` quits.
+ * status. The caller handles `?`, which lists the keys, and `q`, which quits.
  */
 import type { ReadStream } from 'node:tty';
 import { type ParsedOptions, parsedOptionsOf } from '../../common/options.ts';
@@ -60,12 +60,14 @@ export class Keyboard {
   async next(waitMs: number, signal: AbortSignal): Promise<string | undefined> {
     if (this.#pressed.length === 0 && !signal.aborted)
       await new Promise<void>((resolve) => {
-        const timer = setTimeout(resolve, waitMs);
-        signal.addEventListener('abort', () => resolve(), { once: true });
-        this.#wake = () => {
+        const wake = (): void => {
           clearTimeout(timer);
+          signal.removeEventListener('abort', wake);
           resolve();
         };
+        const timer = setTimeout(wake, waitMs);
+        signal.addEventListener('abort', wake);
+        this.#wake = wake;
       });
     return this.#pressed.shift();
   }
