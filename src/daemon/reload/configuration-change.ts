@@ -34,6 +34,7 @@ import { createStartCheck } from './start-check.ts';
 
 export interface ConfigurationChangeParts
   extends Pick<ReloadParts, 'live' | 'engine' | 'network' | 'ping' | 'log' | 'reloadKeys' | 'openPing'> {
+  /** The active configuration. It is the same object as `live.configuration`, and a reload updates it in place. */
   readonly configuration: Configuration;
   readonly directories: Directories;
   readonly clock: Clock;
@@ -49,7 +50,10 @@ export interface ConfigurationChangeParts
 
 export interface ConfigurationChange {
   reload(options: ReloadOptions): Promise<Result<ReloadReport>>;
-  /** Makes the core use and announce another deadtime. The rest of the configuration is unchanged. */
+  /**
+   * Makes the core use and announce another deadtime. A restart announces a longer one first, so that the peer does not
+   * declare this node dead while the new process starts.
+   */
   advertise(deadtimeMs: number): void;
   /** Restarts the daemon in place. On success the answer is sent first, and then the process is replaced. */
   restart(who: string): Promise<Result<CommandReport>>;
@@ -104,6 +108,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
       return failure('reload-refused', { who, errors });
+    // An obstacle is a resource that cannot start here, such as an address on a missing device.
     const obstacle = await findObstacle(parts.engine.node, loaded.configuration.groups, whyCannotStart);
     if (obstacle !== undefined) return failure('reload-cannot-start', { who, ...obstacle });
     const ready = await prepareRestart({
@@ -128,13 +133,14 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
 }
 
 /**
- * Replaces this process by a new daemon. The peer is not notified and sees only a short silence, and the agent host
- * keeps the resources running.
+ * Replaces this process by a new daemon. No shutdown message is sent, so the peer sees only a short silence. The agent
+ * host keeps the resources running.
  */
 function reexecute(parts: ConfigurationChangeParts): void {
   const { driver, host, network, journal, log, pidFiles, fault } = parts;
   parts.runRecord.end('restart');
   driver.close();
+  // `true` tells the agent host to stay for the next daemon.
   host.dismiss(true);
   network.close();
   for (const file of pidFiles) rmSync(file, { force: true });

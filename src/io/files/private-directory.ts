@@ -1,7 +1,7 @@
 /**
  * Secures the directory of the cluster configuration (CIB) before it is used. Anyone who can write there can run
  * programs as root on both nodes, and the checksums in the files are no protection against that. So the directory gets
- * the cluster's user as its owner and mode 0700, and files of other users are renamed to `NAME.foreign-UID`.
+ * the user of this process as its owner and mode 0700, and files of other users are renamed to `NAME.foreign-UID`.
  */
 import { chmodSync, chownSync, lchownSync, lstatSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';

@@ -67,7 +67,7 @@ function echoSocket(
     if (echo === undefined || source === undefined || (kind === 'raw' && echo.identifier !== identifier)) return;
     onReply(source, echo);
   };
-  // If the event loop cannot watch the socket, replies are read when the next request is sent.
+  // If the event loop cannot watch the socket, the caller collects the replies with `read`.
   const watched = watchSocket(native, fd);
   const watcher = watched.ok ? watched.value.watcher : undefined;
   watcher?.on('message', (bytes, { address }) => handlePacket(bytes, targetAddress(address.replace(/%.*/, ''))?.bytes));

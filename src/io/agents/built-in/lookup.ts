@@ -6,7 +6,10 @@
  *
  * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. A resource of the kind `script` is an
  * ordinary haresources entry, and one of the kind `ocf` is written `OCF::type::instance`. For a `call`, the first
- * argument names its agent and parameters in the table `calls`.
+ * argument names its agent and parameters in the table `calls`. The daemon manages the Promoted role of a clone instance
+ * as a resource of its own, which is a `call` with a second argument.
+ *
+ * In the registry, `builtInAgent` returns only the address agents, and `fallbackAgent` the others.
  */
 
 import { statSync } from 'node:fs';
@@ -58,6 +61,7 @@ export function usesFallbackAgent(resource: ResourceConfiguration, settings: Age
       resource.kind === 'call' ? resource.type.startsWith('ocf:pairbeat:') : builtInAgent(resource.type) === builtIn;
     return !isNamed;
   }
+  // A missing script can also be replaced by an installed OCF agent or systemd unit of the same purpose.
   if (resource.kind !== 'script') return false;
   const found = findAgentFile(resource, settings);
   return found.ok && found.value.isFallback === true;
