@@ -15,7 +15,7 @@ function scene(groups: object[], more: object = {}) {
   const objections: string[] = [];
   const world = { violate: (_: string, text: string) => objections.push(text), truth: { ofGroup: () => [1] } };
   const machine = { name: 'node1', index: 0, host: { alive: true }, files: { orders: [['disk', 'db']] } };
-  const node = { groups, life: { value: 'member' }, peer: {}, options: { self: 'node1' }, ...more };
+  const node = { groups, membership: { value: 'member' }, peer: {}, options: { self: 'node1' }, ...more };
   return { objections, world: world as never, daemon: { machine, engine: { node } } as never };
 }
 
@@ -48,12 +48,16 @@ it('S21: an earlier lost split brain does not excuse a stop when the group is un
 });
 
 const tasks = [{ task: 'stop', resource: 'disk', node: 'node1' }];
-const life = { value: 'leaving' };
+const membership = { value: 'leaving' };
 
 it.each([
-  ['by the plan of a node that leaves', { life, crm: { plan: { tasks, begun: new Set([0]) } } }, 1],
-  ['by order of the other node, while this one leaves', { life, peer: { report: { crm: { stops: ['disk'] } } } }, 1],
-  ['because it has to give way', { life }, 0],
+  ['by the plan of a node that leaves', { membership, crm: { plan: { tasks, begun: new Set([0]) } } }, 1],
+  [
+    'by order of the other node, while this one leaves',
+    { membership, peer: { report: { crm: { stops: ['disk'] } } } },
+    1,
+  ],
+  ['because it has to give way', { membership }, 0],
 ])('S10: a disk that is stopped %s under an unmanaged database', (_, more, count) => {
   const { objections, world, daemon } = scene([group('disk'), group('db', inHand)], more);
   createConstraintOrderChecker().effect!(world, daemon, stop('disk') as never);

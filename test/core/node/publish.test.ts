@@ -132,6 +132,6 @@ describe('the start of a stop for a handover', () => {
     const node = giving('10.0.0.1');
     expect([saidOf(node), holdsOf(node)]).toEqual([['stopping false'], []]);
     node.result(node.held[0]!, 'done');
-    expect([saidOf(node), holdsOf(node)]).toEqual([['stopping false', 'o true'], ['none 1']]);
+    expect([saidOf(node), holdsOf(node)]).toEqual([['stopping false', 'offered true'], ['none 1']]);
   });
 });
