@@ -51,6 +51,7 @@ const otherHyphenatedWords = new Set(
     acknowledge-split
     pairbeat-serve
     aes-256-gcm
+    agent-host
     chacha20-poly1305
     changed-packet-accepted
     generation-waiting
@@ -62,6 +63,7 @@ const otherHyphenatedWords = new Set(
     lha-snmpagent
     longest-silence
     line-ends
+    list-unit-files
     lost-track
     meta-data
     missing-segment
