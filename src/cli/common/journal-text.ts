@@ -34,10 +34,12 @@ export function eventText(event: NodeEvent): string {
       return `command ${event.command.verb} from ${event.who}`;
     case 'boot':
       return `the daemon starts, generation ${event.generation}`;
+    // A stall is a time in which the daemon did not run, for example because the machine was frozen.
     case 'stall':
       return `this node stalled for ${(event.gapUs / 1000).toFixed(0)} ms`;
     case 'linkState':
       return `link ${event.link} to ${event.node} is ${event.up ? 'up' : 'dead'}`;
+    // The answer to a `persist` effect, which writes a small state file.
     case 'recordPersisted':
       return `record ${event.recordId} is ${event.ok ? '' : 'not '}on disk`;
     default:
@@ -47,6 +49,7 @@ export function eventText(event: NodeEvent): string {
 
 export function effectText(effect: NodeEffect, peer: string): string {
   switch (effect.type) {
+    // `written` is the resource as haresources spells it.
     case 'operation': {
       const { action, resource, group } = effect.operation;
       const why = effect.evidence === undefined ? '' : `: ${evidenceText(effect.evidence, peer)}`;
@@ -58,12 +61,15 @@ export function effectText(effect: NodeEffect, peer: string): string {
       return `log ${effect.level}: ${describeLine(effect.message)}`;
     case 'send':
       return `say "${textOf(effect.message, 't') ?? '?'}"${detail(effect.message.fields)}`;
+    // Sets the status and the fields that this node's keepalives carry from now on.
     case 'advertise':
       return `advertise to the peer: ${effect.status}${detail(effect.fields)}`;
     case 'persist':
       return `write ${effect.name}: ${effect.content}`;
+    // The answer to an operator's command. One that is not `final` only says that the work has begun.
     case 'reply':
       return `answer request ${effect.requestId}: ${effect.ok ? 'ok' : (effect.problem?.code ?? 'no')}${effect.final ? '' : ' (accepted)'}`;
+    // A note of an important step, which the timeline shows.
     case 'record':
       return `milestone ${effect.record.kind}`;
     case 'exit':

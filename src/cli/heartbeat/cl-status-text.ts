@@ -79,6 +79,7 @@ function ownLinks(status: StatusReport, node: ListedNode): NodeReport['links'] {
   return node.self ? (status.nodes.find((other) => !other.self)?.links ?? []) : [];
 }
 
+/** Formats a node and its links for `-v`. `human` is the option `-m`. */
 export function nodeBlock(status: StatusReport, node: ListedNode, human: boolean): string {
   const lines = links(status, node).map(({ name, state }) => `\t${name}\t${state}\n`);
   const heading = human ? '\tthis node has the following heartbeat links:\n' : '';

@@ -81,6 +81,7 @@ async function badOption(reason: string, terminal: Terminal): Promise<number> {
 interface Call {
   readonly terminal: Terminal;
   readonly options: ToolOptions;
+  /** `-m`: prints sentences instead of single words. */
   readonly human: boolean;
 }
 
@@ -130,6 +131,7 @@ function unknownSubcommand(name: string): string {
   return `${plainText(name)}: invalid sub-command. ${advice}`;
 }
 
+/** Prints whether the daemon is running. With `-v`, it prints the version, the nodes and their links instead. */
 async function hbstatus(call: Call): Promise<number> {
   const { terminal, options } = call;
   const status = await askStatus(call);
@@ -245,6 +247,10 @@ async function withStatus(
   return status.ok ? answer(status.value) : failWithProblem(call.terminal, status.problem);
 }
 
+/**
+ * Calls `answer` with the node that the first parameter names. As in Heartbeat, the exit code for an unknown node
+ * depends on the subcommand.
+ */
 function withNode(
   call: Call,
   answer: (node: ListedNode, status: StatusReport) => number,

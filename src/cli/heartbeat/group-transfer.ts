@@ -2,6 +2,9 @@
  * `ResourceManager takegroup` and `givegroup`, and `req_resource`: they ask the daemon to fetch one haresources group
  * from the peer, or to hand it over. Without a daemon nothing is started, because the peer might be running the group.
  * `givegroup --force` can still stop it, because a stop never makes a resource run twice.
+ *
+ * A group is one line of haresources, and its `key` is its name. In the daemon's status, `holdings` is the group's
+ * state on each node, and `status.node` is this node.
  */
 import { ask } from '../../client/connection.ts';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
@@ -98,6 +101,10 @@ async function withDaemon(
   return act(group, status.value);
 }
 
+/**
+ * Asks the daemon to give this one group to the peer (`standby`) or to fetch it (`takeover`), and waits for the move.
+ * The scope `all` allows that whichever node the group prefers.
+ */
 async function handOver(call: Call, verb: 'standby' | 'takeover', key: string): Promise<number> {
   // The command has no timeout of its own, because the daemon limits each operation.
   const answer = await ask(

@@ -2,6 +2,9 @@
  * `ResourceManager`, `req_resource` and `mach_down`, for scripts that call these internal programs of Heartbeat.
  * Heartbeat's versions started resources themselves. Here every move is a request to the daemon (group-transfer.ts).
  * Queries are answered from haresources and from the resources' status actions, so they also work without a daemon.
+ *
+ * A group is one line of haresources. Its `key` is its name, its `owner` is the node that the line names, and
+ * `holdings` is its current state on each node. `written` is a resource as the line spells it.
  */
 import { ask } from '../../client/connection.ts';
 import { failure } from '../../core/base/result.ts';

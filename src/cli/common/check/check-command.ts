@@ -39,6 +39,7 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   const { haDir } = directoriesFrom({ haDir: options.directory }, process.env);
   const loaded = await loadConfiguration({ haDir }, options.node === undefined ? {} : { node: options.node });
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
+  // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
   if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, code), undefined, 2)}\n`);
   else {
@@ -50,7 +51,10 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   return code;
 }
 
-/** Returns true if this node has a stored CIB, so that crm mode has resources to run. */
+/**
+ * Returns true if this node has a stored CIB, so that crm mode has resources to run. `configuredProtection` uses this
+ * to judge from the files whether a takeover would be fenced, unfenced or impossible.
+ */
 const hasCib = (): boolean => existsSync(join(directoriesFrom({}, process.env).stateDir, 'crm', 'cib.xml'));
 
 function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptions): string {
@@ -74,6 +78,7 @@ function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptio
   return parts.join('');
 }
 
+/** Lists the findings that would stop Heartbeat (`refusals`), and those that it would only treat differently. */
 function heartbeatText(loaded: LoadedConfiguration): string {
   const { loads, refusals, differences } = heartbeatVerdictOf(loaded.findings);
   const parts = [
@@ -135,7 +140,10 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
   };
 }
 
-/** Returns only the names and types of the devices, because their parameters contain passwords. */
+/**
+ * Omits the parameters of the devices, because they contain passwords. `lines` are the fencing lines of ha.cf, already
+ * without their parameters.
+ */
 function fencingAnswer(fencing: FencingConfiguration | undefined): object {
   if (fencing === undefined) return {};
   return { fencing: { lines: fencing.lines, devices: fencing.devices.map(({ name, type }) => ({ name, type })) } };
@@ -153,6 +161,7 @@ function jsonFinding(finding: Finding): object {
     fields: finding.fields,
     problem: text.problem(finding.fields),
     advice: text.advice?.(finding.fields).trim() ?? '',
+    // How Heartbeat 3.0.6 treats the same text, such as `refuses` or `accepts`.
     heartbeat: text.heartbeat,
   };
 }

@@ -45,6 +45,7 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
     .join('');
 }
 
+/** With `waitForAll`, a node that boots alone never takes over by itself, so no time is given for the boot. */
 function takeoverText({ timing, fencing, tuning }: Configuration): string {
   const silence = `after ${duration(timing.deadtimeMs)} of silence`;
   const boot = `at boot after ${duration(timing.initdeadMs)}`;
@@ -115,6 +116,7 @@ function failbackText({ autoFailback, groups, resourceManager }: Configuration):
     : 'groups move back when their preferred node returns';
 }
 
+/** Describes the ping nodes, and the helpers ipfail, dopd and pingd, which are built into Pairbeat's daemon. */
 function connectivityRows({
   pingNodes,
   builtInPrograms: helpers,
@@ -179,6 +181,7 @@ function watchdogText({ watchdog = '', timing }: Configuration): string {
   return `${watchdog} resets this machine after ${seconds} s without a keepalive\nthis does not replace fencing: the peer does not rely on it`;
 }
 
+/** Names the key of authkeys that signs outgoing packets (`sendIndex`), and the other keys that are accepted. */
 function signatureText({ authentication }: Configuration): string {
   const { sendIndex, keys } = authentication;
   const others = keys.filter((key) => key.index !== sendIndex).map((key) => key.index);

@@ -18,6 +18,7 @@ export interface ResourceOperations {
   readonly id: string;
   /** The resource has a history, but is no longer configured. */
   readonly orphan: boolean;
+  /** The `migration-threshold`: the fail count at which the resource must leave the node. */
   readonly threshold: number;
   readonly failCount: string | undefined;
   readonly lastFailure: string | undefined;
@@ -46,10 +47,13 @@ export interface Failure {
   readonly node: string;
   readonly task: string;
   readonly intervalMs: number;
+  /** The agent's OCF exit code. */
   readonly code: number;
   readonly reason: string;
   readonly call: string;
+  /** Whether the agent could be run to its end, such as `complete` or `Timed Out`. */
   readonly status: string;
+  /** The time of the failure in seconds since 1970, or 0 if it is not recorded. */
   readonly changedS: number;
   readonly execMs: string;
   readonly queueMs: string;
@@ -62,6 +66,7 @@ export function historiesIn(cib: Cib, cluster: ClusterState): NodeHistory[] {
     if (node?.online !== true) return [];
     const resources = state.history.flatMap((history): ResourceOperations[] => {
       const primitive = primitiveOf(cluster, history);
+      // `historyName` is the ID in the status section. An instance of an anonymous clone has no number there.
       const id = primitive === undefined ? history.id : historyName(primitive);
       const operations = operationsInCallOrder(history).filter(isShown).map(shownOperationOf);
       const failed = counted.find((candidate) => candidate.node === node.name && candidate.resource === id);
@@ -70,6 +75,7 @@ export function historiesIn(cib: Cib, cluster: ClusterState): NodeHistory[] {
         {
           id,
           orphan: primitive?.removed ?? true,
+          // 1,000,000 is Pacemaker's INFINITY.
           threshold: primitive?.options.migrationThreshold ?? 1_000_000,
           failCount: failed === undefined ? undefined : String(failed.count),
           lastFailure: failed === undefined || failed.lastS === 0 ? undefined : ctime(failed.lastS),

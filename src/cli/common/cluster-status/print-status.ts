@@ -135,6 +135,7 @@ export const outputFile = ({ options }: Call): string | undefined => {
 export const intervalMs = ({ options }: Call): number =>
   Math.max(1000, parseMilliseconds(options.get('interval') ?? '5') ?? 5000);
 
+/** Reads the CIB of the running cluster or of `CIB_file`, and keeps only what `--node` and `--resource` select. */
 export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
   const source = await call.openRunning();
   const cluster = source.ok ? await readCluster(source.value) : source;
@@ -153,6 +154,7 @@ export function renderStatus(call: Call, format: Format, snapshot: Snapshot, sho
     detailed: options.has('show-detail'),
     timing: options.has('timing-details'),
   };
+  // The time after which a browser reloads the HTML page. A one-shot page has none, except with `--as-html`.
   const refreshS = options.has('one-shot') && !options.has('as-html') ? undefined : intervalMs(call) / 1000;
   if (format === 'text') return textOfStatus(snapshot, show);
   if (format === 'json') return jsonOf(call, snapshot, shown);
@@ -207,6 +209,7 @@ export function writeStatusOutput(call: Call, text: string): boolean {
 
 const refused = 'Connection to cluster failed: Connection refused';
 
+/** Reports why the status could not be read. A stopped daemon gets Pacemaker's wording, which scripts look for. */
 function notConnected(call: Call, format: Format, { problem }: Extract<Result<never>, { ok: false }>): number {
   const isOtherProblem = problem.code !== 'daemon-not-running';
   const text = isOtherProblem ? describeLine(problem) : refused;

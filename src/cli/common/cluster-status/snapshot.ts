@@ -13,6 +13,7 @@ import { ctime } from '../pacemaker/operation-history.ts';
 import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histories.ts';
 
 export interface Snapshot {
+  /** The nodes and resources with their current states. */
   readonly view: StatusView;
   /** The number of all nodes, even if `--node` has removed some from `view`. */
   readonly nodesConfigured: number;
@@ -93,6 +94,8 @@ export function snapshotOf({ tree, clusterState: cluster, view }: ClusterView): 
   return {
     view,
     nodesConfigured: view.nodes.length,
+    // `isLive` means that the CIB comes from the running cluster, and not from a file. Only then is the stack known to
+    // be Pairbeat.
     stack: option('cluster-infrastructure') ?? (tree.source.isLive ? 'heartbeat' : 'unknown'),
     dc:
       dc === undefined

@@ -16,11 +16,15 @@ export interface TextOptions {
   readonly sections: ReadonlySet<string>;
   /** Only bans whose IDs begin with this are shown. */
   readonly bansPrefix: string;
+  /** `-n`: lists the active resources under their nodes. The resource section then has only the inactive ones. */
   readonly byNode: boolean;
+  /** `-r`: also shows stopped resources. */
   readonly inactive: boolean;
   /** `-b`: counts the resources of each agent instead of listing them. */
   readonly brief: boolean;
+  /** `-R`: shows node IDs, each clone instance, and the raw fields of a failure. */
   readonly detailed: boolean;
+  /** `-t`: adds times and exit codes to the operation history. */
   readonly timing: boolean;
 }
 
@@ -188,6 +192,7 @@ function writeAttributes(outline: Outline, { view, pings }: Snapshot): void {
   });
 }
 
+/** `expected` is the value of a ping attribute while every host answers. It is undefined for other attributes. */
 function connectivityText(value: string, expected: number | undefined): string {
   if (expected === undefined || Number(value) >= expected) return '';
   return Number(value) <= 0 ? '\t: Connectivity is lost' : `\t: Connectivity is degraded (Expected=${expected})`;

@@ -12,6 +12,7 @@ import type { Failure } from './histories.ts';
 import type { SelectedSections } from './sections.ts';
 import type { Snapshot } from './snapshot.ts';
 
+/** With `byNode` (`crm_mon -n`), active resources are children of their nodes, and `<resources>` has only the rest. */
 export function elementsOfStatus(
   snapshot: Snapshot,
   { sections, bansPrefix }: SelectedSections,
@@ -125,6 +126,7 @@ function withResources(node: NodeView, { view }: Snapshot): RawElement {
   return { ...nodeElement(node), children: here.map(resourceElement) };
 }
 
+/** A ping attribute also gets `expected`, the value that it has while every host answers. */
 function attributesOf({ view, pings }: Snapshot): RawElement[] {
   return view.nodes
     .filter(({ online, attributes }) => online && attributes.length > 0)
@@ -165,10 +167,11 @@ function failureElement(failure: Failure): RawElement {
     failure;
   const changed = new Date(changedS * 1000).toISOString().slice(0, 19).replace('T', ' ');
   return element('failure', {
-    // Histories written by old versions have no operation key.
+    // Histories written by old versions have no operation key. `key` is then the entry's XML ID.
     ...(hasKey ? { op_key: key } : { id: key }),
     node,
     exitstatus: ocfExitText(code),
+    // `hasReason` tells an empty `exit-reason`, which stays empty, from a missing one.
     exitreason: reason === '' && !hasReason ? 'none' : reason,
     exitcode: code,
     call,

@@ -141,6 +141,7 @@ export class Call {
   async open(file?: string): Promise<Result<CibSource>> {
     const path = file || this.terminal.environment['CIB_file'];
     if (path && !existsSync(path)) return failure('cib-file-missing', { path });
+    // `terminal.cluster` is set if the command runs inside the process that stores the CIB.
     if (!path && this.terminal.cluster !== undefined) return success(this.terminal.cluster);
     return openCib({ environment: this.terminal.environment, file });
   }
@@ -148,6 +149,8 @@ export class Call {
   /** Like `open`, but fails if the cluster is stopped, because its stored CIB does not describe the present status. */
   async openRunning(): Promise<Result<CibSource>> {
     const source = await this.open();
+    // `isLive` means that the CIB comes from the running cluster, and not from a file. A file that the user named is
+    // also accepted.
     const isNamed = Boolean(this.terminal.environment['CIB_file']);
     return !source.ok || source.value.isLive || isNamed ? source : failure(notRunning, { directory: this.runDir });
   }

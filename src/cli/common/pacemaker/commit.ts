@@ -1,6 +1,9 @@
 /**
  * Commits on behalf of a Pacemaker-compatible command, and prints the outcome: an error, or a warning if the change is
  * stored on this node only. The commit itself is made by `src/admin/cib-session.ts`.
+ *
+ * A `tree` is the CIB as it was read, with an XML tree that the command may edit. The `kind` of a change decides which
+ * version number rises: `epoch` for `configuration`, and `num_updates` for `status`.
  */
 import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';

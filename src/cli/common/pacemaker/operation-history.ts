@@ -24,7 +24,9 @@ export function failcountsIn({ nodes, primitives }: ClusterState): FailcountLine
   return nodes.flatMap((node) => {
     const seen = new Set<string>();
     return primitives.flatMap((primitive) => {
+      // The instances of an anonymous clone share one name and one fail count, so `seen` lists them only once.
       const name = historyName(primitive);
+      // `shownCount` stays until a cleanup, even if changed parameters have reset the count that the scheduler uses.
       const { shownCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
       if (count === 0 || seen.has(name)) return [];
       seen.add(name);

@@ -102,6 +102,7 @@ export function primitiveText(view: PrimitiveView, { withoutNodes = false }: Res
   ].join('');
 }
 
+/** `pending` is the operation in progress. `pendingRoles` turns it into a word such as "Starting". */
 function stateLabels({ failed, isPromoted, pending, role }: PrimitiveView): string[] {
   if (failed) return ['FAILED', ...(isPromoted ? ['Promoted'] : [])];
   return [(pending === undefined ? undefined : pendingRoles[pending]) ?? role];
@@ -175,6 +176,7 @@ function writeInstance(
 ): void {
   const members = instance.kind === 'group' ? instance.members : [instance];
   const active = members.filter((member) => member.active);
+  // Writes the instance on its own lines instead of adding it to the summary.
   const full = () =>
     instance.kind === 'group' ? writeGroup(outline, instance, show) : outline.item(primitiveText(instance, show));
   if (clone.unique) {
@@ -187,6 +189,7 @@ function writeInstance(
   else {
     const [first] = members;
     const [where] = first?.nodes ?? [];
+    // Only an instance that runs completely on one node can be summarized by that node's name.
     const isOne = members.every(({ nodes }) => nodes.length === 1 && nodes[0] === where);
     if (where === undefined || !isOne || (!where.online && where.unclean)) full();
     else (members.some(({ isPromoted }) => isPromoted) ? summary.promoted : summary.started).push(where.name);

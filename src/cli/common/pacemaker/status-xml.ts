@@ -1,6 +1,10 @@
 /**
  * Converts nodes and resources to the elements of Pacemaker's XML output (API version 2.25), for `crm_mon`,
  * `crm_resource` and `crm_simulate`.
+ *
+ * The attributes have Pacemaker's meanings. `expected_up` says that a node has not announced a shutdown, `orphaned`
+ * that a resource has a history but is no longer configured, and `blocked` that the cluster may not act on it, for
+ * example after a failed stop. `pending` is the operation in progress, as a word such as "Starting".
  */
 
 import type { NodeView, PrimitiveView, ResourceView, StatusView } from '../../../admin/status-view.ts';

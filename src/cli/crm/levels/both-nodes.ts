@@ -114,6 +114,7 @@ async function diffFile(call: Call): Promise<number> {
   if (remoteCopy.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
   const labels = ['--label', `${node}:${path}`, '--label', `${system.localNode}:${path}`];
   const { code, output } = await system.programOutput('diff', ['-u', ...labels, '--', '-', path], remoteCopy.output);
+  // `diff` exits with 1 if the files differ, and with more if it has failed.
   if (code > 1) return code;
   return call.answer({ node, path, isSame: code === 0, difference: output }, output, code);
 }

@@ -2,6 +2,8 @@
  * The crm shell's `cib` level, which manages shadow CIBs. A shadow is a named copy of the CIB in a file. While one is
  * in use, all commands read and change it instead of the cluster, until `cib commit` makes its configuration the real
  * one.
+ *
+ * A command with `hasNoDryRun` writes or deletes a file directly, so the shell does not run it under `--dry-run`.
  */
 
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
@@ -239,6 +241,7 @@ function replaceConfiguration(call: Call, name: string, { configuration }: Cib):
     const committed = await context.commit(snapshot, { ...snapshot.cib, configuration }, request);
     if (!committed.ok) return call.refuse(committed.problem);
     const { difference, notice } = committed.value;
+    // `notice` is a warning that the commit is stored on this node only.
     printWarning(context, notice);
     const text = context.options.dryRun ? dryRunText(difference) : `The shadow ${name} is now the configuration.\n`;
     return answerAfterWaiting(call, committed.value, committed.value, text);

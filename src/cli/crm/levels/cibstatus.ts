@@ -2,6 +2,10 @@
  * The crm shell's `cibstatus` level, which builds a hypothetical cluster state (a scenario) step by step. Its commands
  * inject node failures, operation results, quorum and tickets into a copy of the CIB that exists only in this shell.
  * `run` then shows what the scheduler would do. The real cluster is never changed.
+ *
+ * `previewCluster` runs the scheduler on a CIB without changing anything. In its report, `nodesBefore` and `current`
+ * are the states of the nodes and resources before the planned `actions`. A node with several states has them joined by
+ * `+`.
  */
 
 import { existsSync } from 'node:fs';

@@ -58,6 +58,7 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
   }
 
   const runOn = (node: string): Promise<number> => runOnNode(call, node, commandLine);
+  // The nodes stop one after the other, so that a failure on the first leaves the second running.
   const isSequential = verb === 'stop' || verb === 'restart';
   const ordered = isSequential ? await leastBusyFirst(call, nodes) : nodes;
   const codes = isSequential ? await inSequence(ordered, runOn) : await Promise.all(ordered.map(runOn));

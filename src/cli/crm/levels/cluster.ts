@@ -1,6 +1,9 @@
 /**
  * The command table of the crm shell's `cluster` level. Its commands set up a pair, start and stop the cluster service,
  * work on both nodes over ssh, and test a failover. Most of them are defined in the neighbouring files.
+ *
+ * A `delegated` command runs the program `pairbeat` with `argv`. `bothNodes` holds `run`, `copy` and `diff`, and
+ * `setupCommands` holds `init` and `join`. `commitChange` applies an edit to the current CIB, and commits it.
  */
 
 import { success } from '../../../core/base/result.ts';

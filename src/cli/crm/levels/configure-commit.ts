@@ -36,7 +36,9 @@ export async function commit(call: Call): Promise<number> {
   const { reading: snapshot, workingCopy } = editing;
   const isForced = options.force || words.includes('force') || words.includes('--force');
   const { errors, remarks } = workingCopy.validate(system);
+  // `after` is undefined if the draft is not a readable CIB. Not even `force` can commit that.
   const after = workingCopy.document();
+  // `deferredRemarks` are the warnings of a single statement under `--json`, kept for this one JSON document.
   const warnings = [...(context.deferredRemarks ?? []), ...remarks].map(({ text }) => text);
   if (!options.json) printRemarks(context, remarks, errors);
   if (after !== undefined && errors.length > 0 && !isForced && !options.json)
@@ -67,7 +69,9 @@ export async function commit(call: Call): Promise<number> {
   const isForCluster = source.ok && source.value.confirm !== undefined;
   const rollbackTimer = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
   const done = await context.commit(snapshot, after.cib, 'crm configure', {
+    // The token marks this commit in the undo history, so that the background process can find it.
     token: rollbackTimer?.token,
+    // The draft's XML tree, with its attributes in the order in which they were written.
     root: after.root,
     confirmWithinMs: isForCluster ? confirmMs : undefined,
   });
@@ -79,6 +83,7 @@ export async function commit(call: Call): Promise<number> {
     return code;
   }
   context.editing = undefined;
+  // `notice` is a warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);
   if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));
   return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');
@@ -103,6 +108,10 @@ interface CommitPreview {
   readonly idle: readonly string[];
 }
 
+/**
+ * Runs the scheduler on the old and the new CIB, and keeps the actions that only the new one causes. The list of
+ * changes is limited to 40 lines.
+ */
 export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): CommitPreview {
   const difference = differenceLines(configurationDifferences(cib, after), 40);
   const [old, next] = [previewCluster(cib), previewCluster(after)];

@@ -5,6 +5,8 @@
  * the change if it deleted one. `load` is an explicit request for the file's contents, so it only warns.
  *
  * The draft is the configuration with the changes that are not yet committed.
+ *
+ * `before` is the draft's XML tree from before the command.
  */
 import { deletedRunningResources } from '../../../admin/deletion.ts';
 import type { RawElement } from '../../../core/cib/model.ts';

@@ -99,6 +99,8 @@ async function applyEditedText(
   const before = session.draft.root;
   // An object that the user has removed from the text is deleted, except a node.
   const editedIds = selected?.filter(({ name }) => name !== 'node').map(idOf);
+  // `replace` makes the text the whole configuration, and `update` changes only the objects in `editedIds` or in the
+  // text. `faults` are errors, and `remarks` are warnings.
   const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text, editedIds);
   for (const { fault, line } of faults) reportLineError(context, fault, { file, line });
   if (faults.length > 0) return false;

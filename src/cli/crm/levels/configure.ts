@@ -5,6 +5,10 @@
  * This file defines the commands that need files, programs or the cluster, such as `commit`, `verify`, `load` and
  * `save`. The shell passes every other line of this level to `runConfigureLine`, which executes it in the session of
  * ../configure/session.ts.
+ *
+ * The working copy holds the draft, and the `session` that edits it. Its `document()` is the draft as a CIB, or
+ * undefined if the draft is invalid. `context.editing.reading` is the CIB from which the draft was made. `remarks` are
+ * warnings.
  */
 
 import { readFileSync } from 'node:fs';
@@ -59,6 +63,7 @@ export const configure: Level = {
       summary: 'check the draft against the schema and the resource agents',
       examples: ['verify'],
       run: withWorkingCopy((call, workingCopy) => {
+        // `true` also checks the primitives that have not changed, and repeats existing warnings.
         const { errors, remarks } = workingCopy.validate(call.context.system, true);
         if (!call.context.options.json) printRemarks(call.context, remarks, errors);
         const warnings = remarks.map(({ text }) => text);
@@ -191,6 +196,7 @@ export async function runConfigureLine(context: ShellContext, line: string): Pro
   const before = session.draft.root;
   const { output, error, remarks } = session.run(line);
   if (error !== undefined) return reportLineError(context, error, sourceOfLine(line));
+  // `erase`, and `delete` without `force`, are reverted if they have removed a running resource.
   const refusal = isUnforcedDeletion(line) ? await keepRunningResources(context, session.draft, before) : undefined;
   if (refusal !== undefined) return reportLineError(context, refusal, sourceOfLine(line));
   // `crm --json` with a single statement: the commit that follows prints the warnings, in its one JSON document.
@@ -251,6 +257,8 @@ function saveFile(call: Call, workingCopy: WorkingCopy): number {
   const chosen = selection(call, workingCopy.session, ids);
   if (typeof chosen === 'number') return chosen;
   const { selected } = chosen;
+  // `reveal` prints passwords. `isWhole` prints every inner ID that is referred to, so that the file can be loaded
+  // again.
   const text = isXml
     ? (selected ?? [draft.root]).map((object) => writeXml(object)).join('')
     : configurationText(draft, { selected, reveal: true, isWhole: true, isSorted: workingCopy.session.isSorted });

@@ -4,6 +4,10 @@
  * Such a commit is rolled back unless it is confirmed in time, which protects an administrator who might lock
  * themselves out. A running cluster keeps the deadline itself, on both nodes. For a CIB file, the shell starts a
  * detached process before the commit, which rolls back even if the terminal is gone by then.
+ *
+ * `context.undo` is this user's history of commits, each with the CIB `before` and `after` it. A token is a random name
+ * that ties a commit in that history to its detached process, and `undo.pending()` lists the tokens that still await
+ * confirmation. `snapshot.pending` is the running cluster's own record of an unconfirmed commit.
  */
 
 import { randomBytes } from 'node:crypto';

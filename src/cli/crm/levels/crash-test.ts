@@ -41,6 +41,7 @@ async function runCrashTest(call: Call): Promise<number> {
   const kind = words[0]?.startsWith('--kill-') ? 'kill' : 'switchover';
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
+  // `isLive` means that the CIB comes from the running cluster, and not from a file.
   if (!source.value.isLive)
     return call.refuse({ code: 'crm-nothing-runs-here', fields: { source: source.value.name } });
   const { hasSystemd } = context.system;
@@ -77,6 +78,7 @@ async function runCrashTest(call: Call): Promise<number> {
  * Returns why the test must not start. On a pair that already has a problem, it would prove nothing and risk an outage.
  */
 function reasonNotReady(cib: Cib): string | undefined {
+  // This runs the scheduler without changing anything. `nodesBefore` has each node's current states, joined by `+`.
   const preview = previewCluster(cib);
   if (!preview.ok) return 'the scheduler cannot evaluate the configuration';
   const { nodesBefore, actions } = preview.value.simulation.report;
@@ -125,6 +127,7 @@ async function setStandby(
   const node = requireNode(cib, name);
   if (!node.ok) return refuse(node.problem);
   const changed = withAttributeChanges(cib, attributeChanges([node.value], 'nodes', 'standby', value));
+  // The test reverts this commit itself, so it is not recorded for `crm undo`.
   const done = await context.commit(snapshot.value, changed, request, { skipUndo: true });
   if (!done.ok) return refuse(done.problem);
   printWarning(context, done.value.notice);

@@ -77,8 +77,8 @@ interface TimelineEvent {
 }
 
 /**
- * Returns the text of an event. The timeline names a resource by its address, which is replaced here with the resource
- * ID.
+ * Returns the text of an event. The timeline writes a resource in haresources notation (`resource`), such as its IP
+ * address. That is replaced here with `group`, which in crm mode is the resource's ID.
  */
 function textOf({ text = '', fields: { resource, group } = {} }: TimelineEvent): string {
   return typeof resource === 'string' && typeof group === 'string' ? text.replaceAll(resource, group) : text;
@@ -127,6 +127,10 @@ function eventsCommand(keyword: string, placeholder: string, summary: string): C
   };
 }
 
+/**
+ * An episode in the journal, such as a crash. It begins at `fromWallSeconds` (seconds since 1970), and its `moments`
+ * are its events, each `atMs` after that.
+ */
 interface Incident {
   readonly fromWallSeconds: number;
   readonly moments: readonly (TimelineEvent & { readonly atMs: number })[];
@@ -140,7 +144,8 @@ function incidentsIn(output: string): readonly Incident[] | undefined {
 const timeText = (seconds: number): string => new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ');
 
 async function changes(call: Call): Promise<number> {
-  // The source is only needed for its name. It is read once, so that its connection is used and closed.
+  // The undo history is kept under the name of the CIB source. The CIB itself is not needed, but reading it closes the
+  // connection to the source.
   const snapshot = await call.context.read();
   const source = snapshot.ok ? await call.context.source() : snapshot;
   if (!source.ok) return call.refuse(source.problem);

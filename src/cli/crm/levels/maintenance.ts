@@ -38,6 +38,7 @@ export const maintenance: Level = {
 };
 
 function switchMaintenance(call: Call, isOn: boolean): Promise<number> {
+  // The last argument builds the command that a warning suggests if only some members of a group are named.
   if (call.words.length > 0) return changeMaintenance(call, call.words, isOn, (group) => `crm maintenance on ${group}`);
   const change = {
     location: { scope: 'crm_config' },

@@ -4,6 +4,10 @@
  * A forgotten move constraint keeps a resource from ever returning. So, unlike in crmsh, a plain `move` on a running cluster
  * removes its constraint once the resource has arrived. It keeps the constraint, and says so, if the resource would otherwise
  * move straight back.
+ *
+ * `isLive` means that the CIB comes from the running cluster, and not from a file. `--sticky` keeps the constraint
+ * until `clear`. A promotable clone is moved by its promoted role, so `movableRoleOf` returns only the promoted node
+ * for it.
  */
 import type { CibSnapshot } from '../../../admin/cib-session.ts';
 import { findNode, pairNodesOf, requireNode } from '../../../admin/nodes.ts';
@@ -132,6 +136,7 @@ function moveRequestOf(
 async function moveOnce(call: Call, before: CibSnapshot, request: PlacementRequest): Promise<number> {
   const { context } = call;
   const { resource, node, role } = request;
+  // The constraint is temporary, so neither commit is recorded for `crm undo`.
   const committed = await context.commit(before, moveResource(before.cib, request), call.request, { skipUndo: true });
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
@@ -166,6 +171,7 @@ function ban(call: Call): Promise<number> {
     if (!given.ok) return given;
     const { resource, expiresAt, durationText } = given.value;
     const locations = locationsIn(cib, resource);
+    // By default the ban is for the only node that runs the resource, or else for the only promoted one.
     const node = given.value.node ?? defaultBanNode(locations);
     if (node === undefined && locations.length === 0) return failure('crm-runs-nowhere', { resource });
     if (node === undefined)

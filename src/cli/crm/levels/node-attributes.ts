@@ -1,6 +1,9 @@
 /**
  * `crm node attribute`, `status-attr` and `utilization`, which set, delete or show one attribute of a node. `attribute` and
  * `utilization` are permanent. `status-attr` is transient: it lasts until the node leaves the cluster.
+ *
+ * A running cluster (`source.isLive`) keeps transient attributes in its daemon, so changing one is a request and not a
+ * commit. `source.isStored` means that the daemon is down, and the CIB was read from this node's disk.
  */
 import {
   checkAttributeValue,
@@ -66,6 +69,7 @@ function runAttributeCommand(call: Call, kind: AttributeKind): Promise<number> {
       return call.answer({ value: stored }, `${kind.format(name, stored)}\n`);
     }
     const change = { location, name, value };
+    // `crm --force` stores a value even if it fails this check.
     const checked = checkAttributeValue(change);
     if (!checked.ok && !call.context.options.force) return call.refuse(checked.problem);
     if (location.scope !== 'status' || !source.isLive)

@@ -3,6 +3,9 @@
  * of the named nodes, or of the local node if none is named.
  *
  * Standby can also be a transient attribute, which `hb_standby` and `standby NODE reboot` set. `online` deletes both kinds.
+ *
+ * The scope `nodes` is the CIB's section of permanent attributes, and `status` that of transient ones. A running
+ * cluster (`source.isLive`) keeps the transient ones in its daemon, so changing them is a request and not a commit.
  */
 import {
   type AttributeChange,
@@ -132,6 +135,7 @@ function lastNodeWarning(cib: Cib, leaving: readonly string[]): string {
   const preview = previewCluster(cib);
   // `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
   if (!preview.ok || preview.value.assumesNodesUp) return '';
+  // `nodesBefore` has the current states of each node, joined by `+`.
   const others = Object.entries(preview.value.simulation.report.nodesBefore).filter(
     ([name]) => !leaving.includes(name),
   );

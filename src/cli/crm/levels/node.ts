@@ -125,6 +125,7 @@ async function fence(call: Call): Promise<number> {
   }
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
+  // `isLive` means that the CIB comes from the running cluster, and not from a file.
   if (source.value.isLive && !context.options.dryRun)
     return requestFromDaemon(call, {
       intent: `fence ${name}`,
@@ -141,6 +142,7 @@ async function fence(call: Call): Promise<number> {
   });
 }
 
+/** Tells the daemon that the node is powered off, so that its resources are taken over without fencing. */
 function clearState(call: Call): number | Promise<number> {
   const {
     context,

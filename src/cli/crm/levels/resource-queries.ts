@@ -18,6 +18,10 @@ import type { Call } from '../context/command.ts';
 
 interface Query {
   readonly cib: Cib;
+  /**
+   * A run of the scheduler that changes nothing. Its `decision` has the current state (`cluster`) and the scores
+   * (`placement`).
+   */
   readonly preview: Preview;
   /** The named resources, with tags expanded. */
   readonly ids: readonly string[];
@@ -34,6 +38,7 @@ async function prepareQuery(call: Call, names: readonly string[]): Promise<Query
   return preview.ok ? { cib, preview: preview.value, ids: ids.value } : call.refuse(preview.problem);
 }
 
+/** Implements `status`. With arguments it is the same as `locate`. */
 export async function list(call: Call): Promise<number> {
   if (call.words.length > 0) return locate(call);
   const query = await prepareQuery(call, []);

@@ -45,6 +45,7 @@ export function changeManaged(call: Call, isManaged: boolean): Promise<number> {
     const changed = setManaged(cib, ids, isManaged);
     if (!changed.ok) return changed;
     if (isManaged) return success({ ...managedAgain(changed.value, ids), data });
+    // Unmanaging only some members of a group gives a warning, which suggests this command for the whole group.
     const warnings = partlyUnmanagedWarnings(cib, ids, (group) => `crm resource unmanage ${group}`);
     return success({ cib: changed.value, message: `${ids.join(', ')} is unmanaged.\n`, data, warnings });
   });
@@ -66,6 +67,7 @@ export function changeMaintenance(
   });
 }
 
+/** Reports success, or warns that another setting, such as maintenance mode, still keeps a resource unmanaged. */
 function managedAgain(cib: Cib, ids: readonly string[]): CibChange {
   const unmanaged = stillUnmanaged(cib, ids);
   if (unmanaged.length === 0) return { cib, message: `${ids.join(', ')} is managed again.\n` };

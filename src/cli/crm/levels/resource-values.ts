@@ -2,6 +2,9 @@
  * `crm resource param`, `meta` and `utilization`, which set, delete or show one value of a resource or template. A change
  * takes effect at once, and a changed parameter restarts the resource. So names and values are checked first, as
  * `crm configure` checks them. `crm -F` skips the checks.
+ *
+ * An `OptionAddress` names a value by the ID of its resource or template (`owner`), its `kind` (`params`, `meta` or
+ * `utilization`) and its `name`.
  */
 import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
 import {
@@ -34,7 +37,7 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
       return commitChange(call, (cib) => {
         const changed = changeResourceValue(call, cib, address, value);
         if (!changed.ok) return changed;
-        // The table of clone options includes the meta attributes of all resources.
+        // These warn of an unknown meta attribute, and of members whose own value overrides the new one.
         const warnings = value === undefined ? [] : metaAttributeWarnings(cib, address, value);
         return success({ cib: changed.value, message: '', warnings });
       });
@@ -84,6 +87,7 @@ function checkChange(call: Call, changed: Cib, address: OptionAddress, value: st
   const parameters = declared.flatMap((list) => list ?? []);
   const parameter = parameters.find((candidate) => candidate.name === name);
   if (value === undefined) {
+    // A required parameter may be deleted only if the resource still inherits a value, for example from its template.
     const isMissed = parameter?.required === true && !inheritsParameter(changed, address);
     return isMissed ? failure('crm-parameter-required', { resource, name }) : success(undefined);
   }

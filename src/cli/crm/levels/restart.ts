@@ -16,10 +16,12 @@ export function restart(call: Call): Promise<number> {
     // The start reverts the stop, so neither commit is recorded for `crm undo`.
     commit: (before, after) => context.commit(before, after, request, { skipUndo: true }),
     wait(committed) {
+      // `notice` is a warning that the commit is stored on this node only.
       printWarning(context, committed.notice);
       return waitAfterCommit(call, committed);
     },
   };
+  // `isLive` means that the CIB comes from the running cluster, and not from a file.
   return withSnapshot(call, async (snapshot, source) => {
     if (!source.isLive) return refuseWithoutCluster(call, source);
     const ids = restartableResources(snapshot.cib, words);
@@ -29,6 +31,7 @@ export function restart(call: Call): Promise<number> {
     if (context.options.dryRun) return call.answer(data, `Would restart: ${names}.\n`);
     const restarted = await restartResources(steps, snapshot, ids.value);
     if (!restarted.ok) return call.refuse(restarted.problem);
+    // The value is the exit code of the waits, which fail for example after a timeout.
     return restarted.value === exitCodes.ok ? call.answer(data, `Restarted: ${names}.\n`) : restarted.value;
   });
 }

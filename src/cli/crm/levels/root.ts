@@ -110,6 +110,7 @@ async function explainResource(call: Call): Promise<number> {
   );
 }
 
+/** A finding of `doctor` names its subject (`about`), what is wrong (`reason`) and what to do (`fix`). */
 const notRunning: Finding = {
   id: 'not-running',
   severity: 'warning',
@@ -118,6 +119,7 @@ const notRunning: Finding = {
   fix: 'systemctl start heartbeat',
 };
 
+/** Checks the CIB for risky settings. On a running cluster, it adds findings from the daemon's status. */
 async function doctor(call: Call): Promise<number> {
   const { context } = call;
   const snapshot = await context.read();

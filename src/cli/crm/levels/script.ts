@@ -102,6 +102,7 @@ async function runScript(call: Call): Promise<number> {
   const workingCopy = await call.context.workingCopy();
   if (!workingCopy.ok) return call.refuse(workingCopy.problem);
   const { session } = workingCopy.value;
+  // The draft is the configuration with the changes that are not yet committed. After an error it is reset to this.
   const before = session.draft.root;
   const hasDraft = session.isChanged;
   for (const line of clusterScript.lines(values, nodes)) {

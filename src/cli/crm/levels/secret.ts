@@ -24,12 +24,17 @@ export const secret: Command = {
   examples: ['secret fence-beta set password VALUE', 'secret fence-beta unstash password'],
   run: (call) => {
     const [owner = '', verb, name = '', value] = call.words;
+    // `owner` is the ID of the resource.
     const address = { owner, kind: 'params', name } as const;
     if (verb === 'set' || verb === 'delete') return store(call, address, value);
     return verb === 'unstash' ? unstash(call, address) : show(call, address, { printsValue: verb === 'show' });
   },
 };
 
+/**
+ * Sets the parameter, or deletes it if `value` is undefined. `crm configure show` hides only parameters whose names
+ * look like passwords (`isPassword`), so any other name gets a hint.
+ */
 function store(call: Call, address: OptionAddress, value: string | undefined): Promise<number> {
   const { owner, name } = address;
   return commitChange(call, (cib) => {

@@ -33,6 +33,7 @@ function setTracing(call: Call, isOn: boolean): number | Promise<number> {
       return failure('crm-no-such-operation', { resource: id, operation: operationName ?? 'monitor' });
     let changed = cib;
     for (const owner of operations.flatMap((operation) => operation.id ?? [])) {
+      // The parameter belongs to the operation with the ID `owner`, so that only this operation is traced.
       const address = { owner, kind: 'params', name: 'trace_ra' } as const;
       changed = isOn ? setOption(changed, address, '1') : deleteOption(changed, address);
     }

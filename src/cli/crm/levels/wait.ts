@@ -17,7 +17,10 @@ const timeoutMs = 300_000;
 
 type Commit = Pick<CommitOutcome, 'isHeldUp'>;
 
-/** Fails at once if the peer lacks the commit, because the cluster does not act on it until the peer has it. */
+/**
+ * Waits until the cluster has settled. It fails at once if the peer is up but lacks the commit (`isHeldUp`), because
+ * the cluster does not act on a commit until both nodes have it.
+ */
 export const waitAfterCommit = async (call: Call, { isHeldUp }: Commit): Promise<number> =>
   isHeldUp === true ? exitCodes.error : waitUntilSettled(call);
 
@@ -49,6 +52,7 @@ export async function waitUntilSettled(call: Call): Promise<number> {
   let lastPrinted = '';
   for (;;) {
     const snapshot = await context.read();
+    // `previewCluster` runs the scheduler on a CIB without changing anything.
     const preview = snapshot.ok ? previewCluster(snapshot.value.cib) : snapshot;
     if (!preview.ok) return call.refuse(preview.problem);
     const { inProgress, planned } = pendingWorkOf(preview.value);

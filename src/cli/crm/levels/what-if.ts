@@ -2,6 +2,9 @@
  * `crm what-if`, which shows how the cluster would react to an event: a failed node, link, ping target or resource, or
  * a configuration change from a file. It runs the scheduler on a copy of the CIB with and without the event, and prints
  * the additional actions and the expected outages. Nothing is changed.
+ *
+ * `previewCluster` runs the scheduler on a CIB without changing anything. In its `simulation`, `decision.cluster` is
+ * the state before the planned actions, and `applied.cib` is the CIB after them.
  */
 
 import { readFileSync } from 'node:fs';
@@ -34,7 +37,8 @@ export const whatIf: Command = {
     const now = previewCluster(snapshot.value.cib);
     if (!now.ok) return call.refuse(now.problem);
     if (event === 'link-down') return linkDown(call, subject);
-    // For a CIB without a status section, the event happens to a cluster that has started all its resources.
+    // For a CIB without a status section (`assumesNodesUp`), the event happens to a cluster that has started all its
+    // resources.
     const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : snapshot.value.cib;
     const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
@@ -150,6 +154,7 @@ function previewPingLoss(cib: Cib, target: string): Result<Preview> {
   return previewCluster({ ...cib, status: { ...cib.status, nodes } });
 }
 
+/** Previews `apply FILE`: it merges the file's `crm configure` statements into a copy of the configuration. */
 function previewFile(call: Call, file: string, { status }: Cib, root: RawElement): Result<Preview> | number {
   let text: string;
   try {

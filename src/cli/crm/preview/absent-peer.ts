@@ -15,9 +15,11 @@ export interface AbsentPeer {
 
 export async function absentPeer(context: ShellContext): Promise<AbsentPeer | undefined> {
   const source = await context.source();
+  // A CIB in a file (not `isLive`) has no daemon to ask.
   if (!source.ok || !source.value.isLive) return undefined;
   const status = await ask(context.system.directories.runDir, 'status', {});
   if (!status.ok) return undefined;
+  // `condition.troubles` are the current failures, which `pairbeat status` lists first.
   const { alarms, condition } = status.value;
   const alarm = alarms.find(({ code }) => code === 'may-run-on-absent-peer');
   if (alarm === undefined) return undefined;

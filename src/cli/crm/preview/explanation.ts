@@ -1,6 +1,9 @@
 /**
  * Builds the text of `crm explain`: why a resource runs where it does, or why it does not run. The scheduler supplies
  * the main sentence and the advice. This file adds a line for each node that lists the scores behind the decision.
+ *
+ * A score entry is one contribution to a resource's score on a node. Its `why` names the scheduler's `rule`, such as
+ * `location`, and in `by` the ID of the constraint or resource that is responsible.
  */
 
 import type { Preview } from '../../../admin/preview/preview.ts';

@@ -10,6 +10,7 @@ import { explainPlacement } from './explanation.ts';
 
 /** Returns an empty text if the resource would reach the role. */
 export function obstacleText(cib: Cib, id: string, role: Role): string {
+  // This runs the scheduler without changing anything. `simulation.after` is the state after its planned actions.
   const preview = previewCluster(cib);
   if (!preview.ok) return '';
   const locations = locationsOf(preview.value.simulation.after, id);
@@ -23,5 +24,6 @@ export function obstacleText(cib: Cib, id: string, role: Role): string {
   const explanation = isReached[role] ? undefined : explainPlacement(preview.value, id);
   if (explanation === undefined) return '';
   const advice = explanation.advice === undefined ? '' : `-> ${explanation.advice}\n`;
+  // For a CIB without status, the sentence begins "With both nodes up", which must continue in lower case here.
   return `But for now ${explanation.sentence.replace(/^With /, 'with ')}\n${advice}`;
 }

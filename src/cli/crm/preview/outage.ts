@@ -17,6 +17,7 @@ const interrupting = new Set(['stop', 'move', 'restart', 'recover']);
 /** The timeout of an operation for which none is configured. */
 const defaultTimeoutMs = 20_000;
 
+/** `from` is the node on which the resource runs before the action. It is null if the resource does not run. */
 export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly Outage[] {
   return actions
     .filter(({ action, from }) => interrupting.has(action) && from !== null)

@@ -113,6 +113,7 @@ async function start(options: HeartbeatOptions, services: HeartbeatServices): Pr
   return started.ok ? lsb.ok : refuseStart(services, started.problem);
 }
 
+/** Reports a failed start. If another daemon was faster, that is a success, as LSB requires. */
 function refuseStart(services: HeartbeatServices, problem: Problem): number {
   if (problem.code === 'already-running') {
     services.out(`heartbeat: ${describeLine(problem)}\n`);
@@ -164,6 +165,7 @@ async function stop({ directories }: HeartbeatOptions, services: HeartbeatServic
 
 const stopPollMs = 20;
 
+/** `findDaemon` reads the PID file. Its state `dead` means that the file exists, but its process does not. */
 function status({ directories }: HeartbeatOptions, services: HeartbeatServices): number {
   const daemon = findDaemon(directories.runDir);
   if (daemon.state !== 'running') {

@@ -45,6 +45,7 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
     async startDaemon(options, configuration) {
       const { startDaemon } = await lazy.daemon();
       const { waitForLinkDevice } = await lazy.lateDevices();
+      // At boot, the network devices of the links may not exist yet.
       if (isSupervised()) await waitForLinkDevice(configuration.links);
       return startDaemon({ directories: options.directories, configuration, warnings });
     },

@@ -135,6 +135,7 @@ async function query(call: Call, name: string): Promise<number> {
     call.printError(`${call.name}: Could not connect to attrd: Connection refused`);
     return exitCodes.disconnected;
   }
+  // Without a node, this reads the value of the local node.
   const found = readPublishedAttributes(
     call.runDir,
     name,

@@ -23,13 +23,19 @@ export type AttributeAction =
 
 export interface AttributeRequest {
   readonly action: AttributeAction;
+  /**
+   * The section of the CIB: `nodes` for permanent node attributes, `status` for transient ones, or another such as
+   * `crm_config`.
+   */
   readonly scope: Scope;
   /** For the scopes `nodes` and `status`. `undefined` is the local node. */
   readonly node: string | undefined;
   /** A query without a name, pattern or ID lists all attributes. */
   readonly name: string | undefined;
   readonly pattern?: RegExp | undefined;
+  /** Selects only the `<nvpair>` with this XML ID. */
   readonly pairId?: string | undefined;
+  /** Selects only the attribute set with this XML ID. */
   readonly setId?: string | undefined;
   readonly isUtilization?: boolean;
 }
@@ -150,6 +156,8 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   const warning = name && value !== undefined ? unknownOptionWarning(location, name) : undefined;
   if (warning !== undefined) call.warn(warning);
 
+  // A running cluster (`isLive`) keeps transient attributes in its daemon, so they are set by request and not by a
+  // commit.
   if (tree.source.isLive && scope === 'status' && node !== undefined) {
     for (const attribute of names) {
       const done = await setTransientAttribute(call.runDir, node.uname, attribute, value);

@@ -1,6 +1,9 @@
 /**
  * `crm_standby` and `crm_master`. Each is a short form of `crm_attribute` for one node attribute: `standby`, and the promotion
  * score `master-RESOURCE`. As in Pacemaker, their error messages carry the name `crm_attribute`.
+ *
+ * The scope `nodes` holds permanent attributes (lifetime `forever`), and `status` holds transient ones (lifetime
+ * `reboot`).
  */
 import { hasTransientStandby, readAttribute } from '../../../admin/attributes.ts';
 import { readTree } from '../../../admin/cib-session.ts';
@@ -51,6 +54,7 @@ export const crmStandby: CrmCommand = {
     const { options } = call;
     const mistake = mistakeInAttributeOptions(call);
     if (mistake !== undefined) return usageError(call, mistake);
+    // A query prints `off` if the attribute is not set.
     const action = actionOf(call, 'off');
     const request = { action, node: options.get('node'), name: 'standby', pairId: options.get('id') };
     const scope = scopeOfLifetime(options.get('lifetime'));
@@ -68,6 +72,8 @@ export const crmStandby: CrmCommand = {
       const isPermanent = readAttribute(cib, { scope: 'nodes', nodeId: node.id }, 'standby') !== undefined;
       return runAttributeRequest(call, { ...request, scope: isPermanent && !isTransient ? 'nodes' : 'status' });
     }
+    // Without a lifetime, a change is permanent. Ending standby also deletes the transient attribute, which would
+    // otherwise keep the node in standby.
     const code = await runAttributeRequest(call, { ...request, scope: 'nodes' });
     const endsStandby = action.kind === 'delete' || parseBoolean(action.value) === false;
     if (code !== exitCodes.ok || !endsStandby || !isTransient) return code;

@@ -109,7 +109,8 @@ async function removeNode(call: Call): Promise<number> {
   const source = await call.openRunning();
   const isFile = Boolean(call.terminal.environment['CIB_file']);
   const members = isFile ? undefined : await readMemberNames(directoriesFrom({}, call.terminal.environment));
-  // For a node that ha.cf names, and in haresources mode, which has no CIB, the command does what hb_delnode does.
+  // A node that ha.cf still names cannot be removed, and haresources mode has no CIB to remove a node from. In both
+  // cases the daemon only forgets the dead node's weight, site and UUID, as for `hb_delnode`.
   if (members !== undefined && (isNamedMember(members, name) || !source.ok)) {
     const forgotten = await ask(call.runDir, 'deleteNode', { nodes: [name.toLowerCase()] });
     return forgotten.ok ? exitCodes.ok : call.failWithProblem(forgotten.problem);

@@ -116,6 +116,7 @@ const operationHistory: Task = {
   modifiers: ['node'],
 };
 
+/** Builds `--cleanup`, or with `reprobe` `--refresh`, which also checks again where the resources run. */
 const cleanupTask = (reprobe: boolean): Task => ({
   forAll: (call, cluster) => runCleanup(call, cluster, undefined, reprobe),
   forResource: (call, cluster, id) => runCleanup(call, cluster, id, reprobe),
@@ -123,6 +124,7 @@ const cleanupTask = (reprobe: boolean): Task => ({
   changesCluster: true,
 });
 
+/** Builds a task that runs the resource's agent directly on this node, bypassing the cluster. */
 const agentTask = (forResource: NonNullable<Task['forResource']>): Task => ({
   forResource,
   modifiers: ['timeout'],

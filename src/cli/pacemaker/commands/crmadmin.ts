@@ -64,10 +64,12 @@ export const crmadmin: CrmCommand = {
     }
     const name = (options.get('status') ?? '').toLowerCase();
     const node = status.nodes.find((candidate) => candidate.name === name);
+    // Pacemaker would wait in vain for the answer of a node that is down, so that is reported as a timeout.
     if (node === undefined || !isMember(node)) {
       call.printError(`error: Command failed: ${node === undefined ? 'No such object' : 'Timeout occurred'}`);
       return node === undefined ? exitCodes['no-such-object'] : exitCodes.timeout;
     }
+    // These are the states of Pacemaker's controller at rest, on the coordinator and on any other node.
     const state = name === dc.toLowerCase() ? 'S_IDLE' : 'S_NOT_DC';
     call.print(
       isQuiet ? state : `Status of crmd@${name}: ${state} (ok)`,

@@ -7,6 +7,7 @@ import { connect } from '../../../client/connection.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 
 export async function localNode({ runDir }: Pick<Call, 'runDir'>): Promise<string> {
+  // `read` is the daemon's socket for queries. Its greeting (`hello`) already contains the node's name.
   const connection = await connect(runDir, 'read');
   if (!connection.ok) return hostname().toLowerCase();
   connection.value.close();

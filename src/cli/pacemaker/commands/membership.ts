@@ -12,4 +12,8 @@ export async function statusOf(call: Call, component: string): Promise<StatusRep
   return exitCodes.disconnected;
 }
 
+/**
+ * Returns whether the node is alive. Heartbeat's status `up` means that it is still starting, and `active` that it has
+ * started.
+ */
 export const isMember = ({ status }: StatusReport['nodes'][number]): boolean => status === 'active' || status === 'up';

@@ -104,7 +104,10 @@ function isSilent({ tree: { cib, source } }: ClusterView, name: string): boolean
   return state['crmd'] !== 'online' && state['expected'] === 'member';
 }
 
-/** Runs one action of a resource's agent on this machine, with the configured parameters. */
+/**
+ * Runs one action of a resource's agent on this machine, with the configured parameters. `name` is the option that
+ * asked for it, such as `force-start`, for the output.
+ */
 export async function callAgent(
   call: Call,
   cluster: ClusterView,

@@ -1,6 +1,9 @@
 /**
  * `crm_resource -a` and `-A`: print the location and colocation constraints that affect a resource, in Pacemaker's
  * layout.
+ *
+ * Both options print the same here, although Pacemaker's `-A` also follows colocations recursively. The text omits
+ * location constraints that use rules. In a colocation, the `dependent` resource is placed with the `primary` one.
  */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';

@@ -27,6 +27,7 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
   const primitive = cluster.clusterState.primitives.find((candidate) => candidate.id === id);
   // The hash depends on the order of the parameters. Without overrides, the scheduler's own digest is therefore used.
   const isAsConfigured = call.options.words.length === 0 && primitive !== undefined;
+  // `digestOf` takes the node, the interval and the operation. `diskDigest` is the MD5 hash of an XML element.
   const hash = isAsConfigured ? primitive.digestOf(where, 0, 'start') : diskDigest(parameters);
   // Private parameters, such as passwords, are not told apart here, so both digests are the same.
   const digests = ['all', 'nonprivate'].map((type) => element('digest', { type, hash }, [parameters]));

@@ -1,6 +1,9 @@
 /**
  * The read-only queries of `crm_resource`: `--list`, `--list-raw`, `--locate`, `--query-xml`, `--list-operations` and
  * `--why`. Each prints Pacemaker's text or XML, which scripts parse.
+ *
+ * `findResource` returns the resource with an ID (`found`) and the outermost group or clone that contains it (`top`).
+ * The caller has already checked that the ID exists. A `removed` primitive has a history, but is no longer configured.
  */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
@@ -38,6 +41,7 @@ export function listIds(call: Call, { clusterState }: ClusterView): number {
 
 export function locate(call: Call, { view }: ClusterView, id: string): number {
   const { found } = findResource(view.resources, id)!;
+  // The nodes that run the resource, each with whether it is promoted there.
   const places = new Map<string, boolean>();
   // Pacemaker lists the last instance first.
   for (const { nodes, isPromoted } of [...primitivesIn(found)].reverse())

@@ -2,6 +2,10 @@
  * `crm_resource --get-parameter`, `--set-parameter` and `--delete-parameter`. They work on the parameters of a resource, on
  * its meta attributes with `--meta`, or on its utilization with `--utilization`. `src/admin/resource-options.ts` makes the
  * change, and this file prints Pacemaker's messages.
+ *
+ * An `OptionAddress` names a value by the ID of its resource (`owner`), its `kind` and its `name`.
+ * `pacemakerConventions` makes the XML come out as with Pacemaker's tool: for example, a set that becomes empty is
+ * kept.
  */
 
 import { findId, type MutableElement } from '../../../admin/cib-session.ts';
@@ -64,7 +68,8 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
   const value = call.options.get('parameter-value');
   if (value === undefined) return usageError(call, 'You need to supply a value with the -v option');
   if (name === '') return usageError(call, 'The name of the parameter is empty');
-  // `runCrmCommand` has already printed the cause as a warning. A wrong parameter restarts the resource, so this refuses.
+  // The value has a typographic quote or a carriage return, of which `runCrmCommand` has already warned. A wrong
+  // parameter would restart the resource, so it is refused.
   if (describePastedValue('parameter-value', value) !== undefined && !call.options.has('force'))
     return usageError(call, 'Nothing was changed. To store the value as it is, add --force.');
   const address = addressOf(call, cluster, id, name);
@@ -84,6 +89,7 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
 
 /** Pacemaker stores any parameter, and agents store undeclared ones for themselves, so a likely typo only gets a warning. */
 async function warnOfUnknownParameter(call: Call, cluster: ClusterView, { owner, name }: OptionAddress): Promise<void> {
+  // `trace_ra` turns on tracing in every OCF shell agent, although none declares it.
   if (name === 'trace_ra') return;
   const declared = await declaredParameters(call, cluster, owner);
   if (declared.length > 0 && !declared.some((parameter) => parameter.name === name))
@@ -100,7 +106,6 @@ interface DeclaredParameter {
 /** Returns the parameters in the metadata of a primitive's OCF agent. It returns none if the agent cannot be asked. */
 async function declaredParameters(call: Call, cluster: ClusterView, id: string): Promise<readonly DeclaredParameter[]> {
   const { class: agentClass, provider = '', type = '' } = resourceElement(cluster, id)?.attributes ?? {};
-  // `trace_ra` turns on tracing in every OCF shell agent, although none declares it.
   if (agentClass !== 'ocf') return [];
   const metadata = (await call.terminal.agents?.())?.metadata(agentClass, provider, type) ?? '';
   return [...metadata.matchAll(/<parameter\s[^>]*/g)].map(([tag]) => ({

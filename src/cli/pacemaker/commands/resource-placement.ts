@@ -45,6 +45,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   const changed = ban === undefined ? moved : banResource(moved, ban);
   const code = await commitEditedCib(call, cluster.tree, changed);
   if (code !== exitCodes.ok) return code;
+  // `isLive` means that the CIB comes from the running cluster, and not from a file.
   if (cluster.tree.source.isLive && !wouldBeActiveOn(changed, resource, node))
     call.warn(
       `the constraint is stored, but ${resource} will not run on ${node} for now. "crm explain ${resource} --on ${node}" shows the reason.`,
@@ -54,6 +55,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   return code;
 }
 
+/** Runs the scheduler without changing anything, and looks at the CIB after its planned actions (`applied`). */
 function wouldBeActiveOn(cib: Cib, resource: string, node: string): boolean {
   const preview = previewCluster(cib);
   return preview.ok && activeNodesOf(preview.value.simulation.applied.cib, resource).includes(node);
@@ -63,6 +65,7 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
   const request = readRequest(call, cluster, resource);
   if (!request.ok) return call.failWithProblem(request.problem);
   const locations = activeLocations(call, cluster, resource);
+  // By default the ban is for the only node that runs the resource, or else for the only promoted one.
   const node = requestedNode(call, cluster) ?? defaultBanNode(locations);
   if (node === undefined) {
     call.printError(`${call.name}: Resource '${resource}' not moved: active in ${locations.length} locations.`);
@@ -100,6 +103,7 @@ function readRequest(
   return expiry.ok ? success({ resource, role, expiresAt: expiry.value }) : expiry;
 }
 
+/** Returns where the resource runs, or with `--promoted` only where it is promoted. */
 const activeLocations = ({ options }: Call, cluster: ClusterView, resource: string): readonly ResourceLocation[] =>
   locationsOf(cluster.clusterState, resource).filter(({ isPromoted }) => isPromoted || !options.has('promoted'));
 

@@ -45,6 +45,7 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
     call.printError(`${call.name}: ${id} is not running${where} and so cannot be restarted`);
     return exitCodes.error;
   }
+  // A restart changes the `target-role` of the whole clone, so it cannot be limited to one node or instance.
   if (activeNodes.length > 1 && (node !== undefined || resource !== id))
     return usageError(call, `${resource} can only be restarted on all nodes. For one node, use --ban and then --clear`);
   const steps: RestartSteps = {

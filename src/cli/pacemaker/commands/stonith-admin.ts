@@ -225,6 +225,7 @@ function failNotFound(call: Call, reason: string): number {
   return call.fail(exitCodes['no-such-object']);
 }
 
+/** Has the daemon test its fence devices without switching any power (`probeFence`), and reports on the named one. */
 async function query(call: Call, device: string): Promise<number> {
   const answer = await ask(call.runDir, 'probeFence', {}, { timeoutMs: timeoutOf(call) });
   if (!answer.ok) return refuse(call, answer.problem);
@@ -295,6 +296,7 @@ function printHistory(call: Call, status: StatusReport, asked: string): number {
     element('fence_event', {
       action: attempt.action === 'reset' ? 'reboot' : 'off',
       target,
+      // `who` is the user who asked for the fencing. It is absent if the daemon fenced on its own.
       client: attempt.who ?? 'heartbeat',
       origin: node,
       status: isConfirmed(attempt) ? 'success' : 'failed',

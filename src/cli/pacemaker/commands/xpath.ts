@@ -111,6 +111,7 @@ function applyStep(from: readonly Match[], { isDeep, name, conditions }: Step): 
 
 function* candidates(parent: MutableElement, ancestors: readonly MutableElement[], isDeep: boolean): Generator<Match> {
   for (const child of parent.children) {
+    // Such children are not elements, but for example comments.
     if (child.name.startsWith('#')) continue;
     yield { at: child, ancestors };
     if (isDeep) yield* candidates(child, [...ancestors, child], true);

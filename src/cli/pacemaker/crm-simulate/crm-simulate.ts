@@ -52,6 +52,7 @@ async function runSimulation(
     return failure('usage', { reason: '-X needs an input file (-x FILE).' });
   const request = requestOf(options, input.kind === 'live' ? 'the cluster' : input.file);
   if (!request.ok) return request;
+  // With `cluster`, the CIB is read from the running cluster, which is found through these environment variables.
   return prepareSimulation(input.kind === 'live' ? { ...request.value, cluster: environment } : request.value);
 }
 
@@ -82,6 +83,7 @@ async function printResult(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
+  // Actions that wait for each other in a cycle can never run, so such a transition cannot be carried out.
   const cycles = orderCyclesIn(prepared.simulation.decision);
   const isInvalid = options.task === 'simulate' && cycles.length > 0;
   const code = isInvalid ? exitCodes.error : exitCodes.ok;

@@ -1,6 +1,10 @@
 /**
  * Formats the optional parts of `crm_simulate`'s output, as text and as XML: node attributes (`-A`), fail counts
  * (`-c`), scores (`-s`) and utilization (`-U`). The wording is Pacemaker's, because scripts parse it.
+ *
+ * A `Decision` is the scheduler's result. Its `placement` holds the final `scores` of each resource on each node, and
+ * the node to which each primitive was assigned (`assignments`). `lastS` is the time of the last failure in seconds
+ * since 1970, or 0.
  */
 
 import type { StatusView } from '../../../admin/status-view.ts';

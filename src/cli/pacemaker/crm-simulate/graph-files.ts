@@ -22,12 +22,14 @@ function numbered({ transition, after }: Decision): Numbered[] {
     id: index + 1,
     inputs: [],
   }));
+  // `after` maps each action to the actions that must finish before it.
   const byStep = new Map(list.map((action) => [action.step, action]));
   for (const action of list)
     action.inputs.push(...(after.get(action.step) ?? []).flatMap((step) => byStep.get(step) ?? []));
   return list;
 }
 
+/** In Pacemaker's format, a synapse is one action together with its triggers, the actions that it waits for. */
 export function graphXml(decision: Decision): string {
   const synapses = numbered(decision).map((action, index) =>
     element('synapse', { id: index }, [

@@ -23,7 +23,9 @@ export interface SimulationResult {
   /** The state that the input CIB describes, before the requested changes. */
   readonly before: ClusterState;
   readonly scores: readonly ScoreLine[];
+  /** The summary of the plan, with one entry such as "move" for each affected resource. */
   readonly actions: readonly ActionEntry[];
+  /** The single steps that carry out the plan, in their order. */
   readonly transition: readonly TransitionEntry[];
   /** The actions that `--op-fail` made fail, each with its number in the transition and its exit code. */
   readonly failed: readonly { readonly id: number; readonly rc: number }[];
@@ -48,6 +50,7 @@ export function textOf(options: CrmSimulateOptions, result: SimulationResult): s
     writeModifications(outline, options);
   }
   const status = `${time}${terse ? '' : countsText(view)}${outline.text()}`;
+  // The task `show` prints only the status. `run` adds the planned actions, and `simulate` also their steps and result.
   return options.task === 'show' ? status : `${status}${decisionText(options, result, time)}`;
 }
 

@@ -1,6 +1,10 @@
 /**
  * Formats two sections of `crm_simulate`'s text output in Pacemaker's layout: "Transition Summary" (`writeActions`),
  * and the lines of "Executing Cluster Transition" (`stepText`).
+ *
+ * An `ActionEntry` says what happens to one resource: it goes `from` one node `to` another, and one of the two is null
+ * for a start or stop. Only promotable clones have roles. `instance` is the numbered ID of a clone instance, and a
+ * `blocked` action is needed but cannot run. A `pseudo` step calls no agent, and only orders other steps.
  */
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import type { Outline } from '../../common/pacemaker/outline.ts';

@@ -1,6 +1,10 @@
 /**
  * Converts the planned actions and the simulated transition of `crm_simulate` to the elements of Pacemaker's XML
  * output. summary-text.ts is the text equivalent.
+ *
+ * An `ActionEntry` says what happens to one resource: it goes `from` one node `to` another, and one of the two is null
+ * for a start or stop. `instance` is the numbered ID of a clone instance, and a `blocked` action is needed but cannot
+ * run. A `pseudo` step calls no agent, and only orders other steps.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
@@ -26,8 +30,8 @@ function actionElement(entry: ActionEntry): RawElement {
 }
 
 /**
- * Returns the attributes that name the nodes: `source` and `dest` for a move, `node` for a start, stop or recovery, and
- * otherwise one of the first two.
+ * Returns the attributes that name the nodes: `source` and `dest` for a move, and `node` for a start, stop or recovery.
+ * Any other action has `source` if the resource runs already, and `dest` if not.
  */
 function ends({ action, from, to }: ActionEntry): Record<string, string | undefined> {
   const [begin, end] = [from ?? undefined, to ?? undefined];

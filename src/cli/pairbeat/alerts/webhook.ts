@@ -1,6 +1,9 @@
 /**
  * Posts an alert as JSON to a webhook URL, in the short-lived process src/bin/alert-sender.ts. Chat services display
  * the field `text`. Only the status code of the response is read.
+ *
+ * `alert` is the event as structured data, `reportedBy` is the sending node, and `sequence` counts the alerts since its
+ * daemon started.
  */
 import type { Message } from '../../../protocol/alerts.ts';
 

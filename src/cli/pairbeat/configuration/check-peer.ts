@@ -46,5 +46,6 @@ async function compare(services: PairbeatServices, { haDir, runDir }: Directorie
   const files = await services.loadLinks(haDir);
   if (!files.ok) return files;
   const { onlyHere, onlyThere } = differenceOf(files.value.digestLines, peer.meaning);
+  // `omitted` counts differing lines that were left out of a shortened list. This list is complete.
   return success({ node, peer: peer.node, difference: { onlyHere, onlyThere, omitted: 0 } });
 }

@@ -65,6 +65,7 @@ async function runImport(session: Session, directory: string | undefined, option
   if (!target.ok) return fail(invocation, target.problem);
   const written = await write(target.value, imported.cib, options);
   if (!written.ok) return fail(invocation, written.problem);
+  // `canFence` means that ha.cf has a usable fence device. Without one, a further remark is added.
   const remarks = imported.canFence
     ? imported.remarks
     : [...imported.remarks, { code: 'import-no-fencing', fields: { crm: crmOn(options) } }];
@@ -95,6 +96,7 @@ async function write(target: CibSource, cib: Cib, { output, replace }: ImportOpt
   const before = await target.read();
   if (!before.ok) return before;
   if (replace !== true && !isEmpty(before.value.text)) return alreadyExists;
+  // `base` identifies the version that was read, so that the commit fails if someone else has changed it since.
   return replaceCib(target, before.value.base, cib, 'pairbeat import');
 }
 

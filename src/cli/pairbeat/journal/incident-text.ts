@@ -97,6 +97,10 @@ function toneOf({ code, evidence }: TimedMoment): Tone | undefined {
   return undefined;
 }
 
+/**
+ * Says how the peer's times were converted to this node's clock: by `messages` that both journals record, or else by
+ * the wall clocks.
+ */
 function clocksText(terminal: Terminal, nodes: readonly string[], clocks: ClockDifference | undefined): string {
   const [own = 'this node', other = 'the peer'] = nodes;
   if (clocks === undefined) {

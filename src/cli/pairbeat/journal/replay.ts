@@ -49,6 +49,7 @@ async function runReplay(path: string | undefined, options: ReplayCommandOptions
   const opened = await services.openJournal(journalPath);
   if (!opened.ok) return fail(invocation, opened.problem);
   const decisions: Decision[] = [];
+  // A decision is an effect that changes something, such as a start or stop, as opposed to a status query.
   const decided = (step: ReplayedStep): void => {
     if (!step.effects.some(isDecision)) return;
     const decision = decisionOf(step);
@@ -90,7 +91,8 @@ async function replayEntries(
   const replay = createReplay(options);
   for await (const entry of entries) {
     if (entry.type === 'record') replay.take(entry.record);
-    // An incomplete last line means that the daemon was killed or is still writing. No records are missing after it.
+    // Any other entry is an unreadable line. A `torn` one is an incomplete last line: the daemon was killed or is still
+    // writing, so no records are missing after it.
     else replay.damage(entry.what === 'torn');
     if (replay.done) break;
   }

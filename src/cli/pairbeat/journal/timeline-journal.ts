@@ -47,11 +47,14 @@ export async function timelineOf(
   const both = merged
     .flatMap((entry) => entry.both)
     .filter((entry) => entry.fromWallSeconds + entry.ms / 1000 >= fromSeconds);
+  // `clocks` is the estimated difference between the clocks of the two nodes. It is absent without the peer's journal.
   const clocks = merged.at(-1)?.clocks;
   return success({ nodes: merged.at(-1)!.nodes, ...(clocks === undefined ? {} : { clocks }), incidents, both });
 }
 
-/** Filters out entries in which nothing started or stopped, such as a command without consequences. */
+/**
+ * An incident of the kind `other` is no crash, handover or the like. It is shown only if something started or stopped.
+ */
 function isReportable({ kind, moments }: Incident): boolean {
   return kind !== 'other' || moments.some(({ phase }) => phase === 'start' || phase === 'stop');
 }

@@ -63,6 +63,7 @@ export function addRotateKey(program: Command, session: Session): void {
     const rotated = await rotate(wanted);
     if (!rotated.ok) return session.finish(fail(invocation, rotated.problem));
     const { state } = rotated.value;
+    // `waiting` means that the peer must perform its step before this node can continue.
     const code = state === 'waiting' ? exitCodes['not-yet-in-effect'] : exitCodes.ok;
     const text = () =>
       state === 'waiting' && options.step === undefined

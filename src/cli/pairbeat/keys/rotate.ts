@@ -71,6 +71,7 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
     const { exchange: rotation } = plan;
     const requestedStep = options.only === 'any' ? undefined : options.only;
     const isFirst = steps.length === 0;
+    // A step named with `--step` must be the next one in the plan.
     const due = isFirst ? isDue(plan, requestedStep, facts.peer.name) : success(undefined);
     if (!due.ok) return due;
     if (plan.kind === 'done') {
@@ -172,12 +173,17 @@ function changedText(step: RotationStep, rotation: KeyRotation, method: string, 
   return step === 'sign' ? signingWith(text, rotation) : withoutKey(text, rotation);
 }
 
+/**
+ * Keeps the method of the current key, unless it is weak. For a Heartbeat 3 peer it is sha1, the best that the peer
+ * supports.
+ */
 function defaultMethod({ peer, self }: RotationFacts): string {
   if (peer.product === 'heartbeat') return 'sha1';
   const present = self.keys.accepts?.find(({ index }) => index === self.keys.signsWith)?.method;
   return present === undefined || ['crc', 'md5', 'sha1'].includes(present) ? 'sha256' : present;
 }
 
+/** Describes the next step for the report. If it is the peer's, there is also an instruction for the operator. */
 function nextOf(
   plan: Exclude<Plan, { kind: 'done' }>,
   { self, peer }: RotationFacts,
@@ -200,6 +206,10 @@ function printNextStep(
   else if (instruction !== undefined) options.print(instruction.text, instruction.commands);
 }
 
+/**
+ * Writes the authkeys for the peer to `--peer-file`. Heartbeat 3 does not report which keys it accepts, so its file
+ * already signs with the new key, which proves that it has it.
+ */
 function writePeerFile(
   { peerFile }: RotateOptions,
   plan: Extract<Plan, { kind: 'wait' }>,

@@ -1,6 +1,9 @@
 /**
  * The messages of `pairbeat rotate-key`: the result of each step, and the commands that the operator must run for the
  * peer, ready to be copied.
+ *
+ * `next` is the number of the new key, and `old` that of the key that it replaces. `awaited` is the step that the peer
+ * must perform: accept the new key, sign with it, or remove the old one.
  */
 import type { NodeReport } from '../../../protocol/status.ts';
 import type { Awaited, KeyRotation, RotationStep } from './rotation.ts';

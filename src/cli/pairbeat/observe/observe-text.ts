@@ -1,6 +1,9 @@
 /**
  * Formats the report of `pairbeat observe`: for each node a table of its links and a suggested deadtime, then the keys
  * in use and any warnings.
+ *
+ * `p50`, `p99` and `max` are the median, the 99th percentile and the longest of the intervals between keepalives. The
+ * row "together" counts each keepalive when it first arrives on any link.
  */
 import type { Terminal } from '../../common/terminal.ts';
 import { span, table, wrap } from '../../common/text.ts';

@@ -27,6 +27,7 @@ function addCommand(program: Command, session: Session, verb: Verb, description:
   withCommonOptions(command).action(async (group: string, options: CommonOptions) => {
     const invocation = invocationOf(session, verb, options);
     const directories = directoriesOf(session, options);
+    // The empty environment ignores `CIB_file`, because these commands are only for the running cluster.
     const cib = await openCib({ environment: {}, directories });
     // Only crm mode has a live CIB.
     if (cib.ok && cib.value.isLive) return session.finish(await runInCrmMode(invocation, cib.value, verb, group));
@@ -48,6 +49,7 @@ async function runInCrmMode(invocation: Invocation, source: CibSource, verb: Ver
   const notice = committed.value?.notice;
   if (notice !== undefined && !json) terminal.error(`${request}: ${notice}\n`);
   if (unmanaged.length === 0) return succeed(invocation, { group: id }, () => crmMessages[verb](id));
+  // Another setting, such as maintenance mode, still keeps these unmanaged. The commit itself has succeeded.
   printProblem(terminal, request, { code: 'crm-still-unmanaged', fields: { resources: unmanaged.join(', ') } });
   return succeed(invocation, { group: id }, () => '');
 }
@@ -60,7 +62,10 @@ When done:
   manage: (id: string): string => `${id} is managed again.\n`,
 } as const;
 
-/** The message for `unmanage` lists its limits, because this is the last moment before the administrator relies on it. */
+/**
+ * The message for `unmanage` says when the cluster would still stop the group: at a failover, and when the daemon is
+ * stopped or stalls. The administrator must know that before relying on the flag.
+ */
 const haresourcesMessages = {
   unmanage: (group: string): string => `${group} is unmanaged: not monitored, not restarted, not handed over.
 You may now stop and start its services manually. When done:

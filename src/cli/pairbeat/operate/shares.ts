@@ -101,6 +101,7 @@ function readChange(
   const isHere = group.holdings[status.node] === 'running';
   if (isHere === (match[1] === '+'))
     return failure(isHere ? 'share-here-already' : 'share-not-here', { share: part, address });
+  // As with `hb_takeover` and `hb_standby`, `takeover` fetches the share, and `standby` hands it to the peer.
   return success({ verb: match[1] === '+' ? 'takeover' : 'standby', key });
 }
 

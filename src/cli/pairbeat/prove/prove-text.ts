@@ -11,6 +11,10 @@ import type { LongestOutage, Prevention, ProveReport, ProveStory, RanTwice } fro
 import type { Terminal } from '../../common/terminal.ts';
 import { paint, wrap } from '../../common/text.ts';
 
+/**
+ * `protection.state` is CANNOT FAIL OVER if the files allow no takeover at all. The suggested seed is the worst
+ * failure.
+ */
 export function proveText(terminal: Terminal, report: ProveReport): string {
   const { directory, nodes, failures, firstSeed, ranTwice, longestOutage, faults, protection } = report;
   const line: Line = (text, indent, first = indent) => wrap(text, terminal.columns, indent, first);
@@ -51,6 +55,10 @@ function doubleRunsText(terminal: Terminal, { ranTwice, preventions }: ProveRepo
   ].join('');
 }
 
+/**
+ * Formats one kind of failure (`title`) that made a resource run twice in `times` of `tried` runs. `failure` describes
+ * the worst run, and `preventedBy` has the numbers of the preventions that help.
+ */
 function doubleRunText(
   { title, times, tried, longestSeconds, failure, seed, preventedBy }: RanTwice,
   line: Line,
@@ -72,6 +80,7 @@ function preventionText({ what, lines, triedAgain, stillTwice }: Prevention, num
   ].join('');
 }
 
+/** `shorterWith` is a configuration line with which the same failures caused shorter outages. */
 function outageText(terminal: Terminal, { longestOutage }: ProveReport, line: Line): string {
   if (longestOutage === undefined) return '';
   const { seconds, title, failure, group, seed, shorterWith } = longestOutage;

@@ -27,6 +27,7 @@ const byConstraint = new Set(['location', 'colocation', 'discovery', 'order']);
 export function contributionsOf(entries: readonly ScoreEntry[], as?: string): Contribution[] {
   const sums = new Map<string, number>();
   return entries.map(({ resource: scored, node: where, score, promotedOnly, why }) => {
+    // A `promotedOnly` score decides which instance is promoted, and not where it runs.
     const phase = promotedOnly === true ? 'promotion' : 'placement';
     const resource = as ?? scored.id;
     const key = `${resource} ${where.name} ${phase}`;

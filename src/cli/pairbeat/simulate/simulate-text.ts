@@ -50,6 +50,9 @@ function limited(texts: readonly string[]): string[] {
   return more <= 0 ? [...texts] : [...texts.slice(0, maxShown), `  and ${String(more)} more; --json has all of them\n`];
 }
 
+/**
+ * `nodesBefore` and `nodes` are the states before and after the actions. Several states of a node are joined by `+`.
+ */
 function nodesText(terminal: Terminal, { nodesBefore, nodes }: SimulationReport): string {
   const rows = Object.entries(nodesBefore).map(([name, state]) => {
     const after = nodes[name] ?? state;
@@ -92,6 +95,7 @@ function pathOf({ action, op, from, to, fromRole, toRole }: ActionEntry): string
   return [nodes, roles].filter((part) => part !== '').join('  ');
 }
 
+/** Numbers the steps. `pseudo` steps are omitted, because they call no agent and only order other steps. */
 function stepsText(transition: readonly TransitionEntry[]): string {
   return transition
     .filter((entry) => !('pseudo' in entry))
@@ -130,6 +134,7 @@ export function whyText(
     { text: score === undefined ? '' : printScore(score) },
     { text: closed ?? '', tone: 'doubtful' as const },
   ]);
+  // If a single primitive was asked about (`only`), the scores of its group or clone are shown under its name.
   const contributions = contributionsOf(entries, only).map(({ resource, node, phase, amount, sum, reason }) => [
     { text: `  ${resource}` },
     { text: node },

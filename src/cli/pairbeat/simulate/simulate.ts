@@ -71,6 +71,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
   if (asPacemaker !== undefined) warn(invocation, '--as-pacemaker has no effect on the decisions');
   const request = requestOf(options.cib ?? 'the cluster', options);
   const { environment } = session.terminal;
+  // With `cluster`, the CIB is read from the running cluster, which is found through these environment variables.
   const prepared = await prepareSimulation(options.cib === undefined ? { ...request, cluster: environment } : request);
   if (!prepared.ok) {
     const isMissing = options.cib === undefined && prepared.problem.code === 'crm-simulate-no-live-cluster';
@@ -78,6 +79,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     return fail(invocation, isMissing ? { code: 'usage', fields: { reason } } : prepared.problem);
   }
   const { original, simulation } = prepared.value;
+  // `decision` is the scheduler's plan, `answer` its summary, and `played` the result of simulating its steps.
   const { decision, report: answer, applied: played } = simulation;
   const [subject, typedNode] = options.why?.split(/@(.*)/s) ?? [];
   const nodes = decision.cluster.nodes.map(({ name }) => name);
@@ -90,6 +92,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
       code: 'simulate-no-such-resource',
       fields: { resource: subject, kinds: 'group or clone' },
     });
+  // Actions that wait for each other in a cycle can never run.
   const cycles = orderCyclesIn(decision);
   const findings = prepared.value.findings.map(({ code, fields }) => ({ code, fields }));
   const warnings = [...findings, ...clusterWarnings(decision)];

@@ -30,6 +30,7 @@ export function addQuorum(program: Command, session: Session): void {
   });
 }
 
+/** `here` means that a node's vote is present. `twoNode` and `waitForAll` have the meanings of Corosync's options. */
 export function quorumText(terminal: Terminal, quorum: QuorumReport): string {
   const { quorate, votes, expected, reason, nodes, twoNode, waitForAll, noQuorumPolicy } = quorum;
   const label = quorate ? 'QUORATE' : 'NO QUORUM';

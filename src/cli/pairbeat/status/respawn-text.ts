@@ -29,6 +29,7 @@ function programsText(terminal: Terminal, services: readonly RespawnReport[]): s
   const head: Cell[] = ['Program', 'User', 'State'].map((text) => ({ text, tone: 'quiet' as const }));
   const rows = services.map(({ program, user, kind, phase }): Cell[] => {
     const tone = phaseTone[phase];
+    // As in Heartbeat, a program that exits with 100 is not respawned.
     const state = phase === 'finished' ? 'finished (exit code 100)' : phase.replaceAll('-', ' ');
     const text = kind === 'failfast' ? `${state}, failfast` : state;
     return [{ text: program }, { text: user }, { text, ...(tone === undefined ? {} : { tone }) }];
@@ -36,6 +37,7 @@ function programsText(terminal: Terminal, services: readonly RespawnReport[]): s
   return table(terminal, [head, ...rows]);
 }
 
+/** A `condemned` watchdog is no longer fed, because a resource could not be stopped. */
 const watchdogStateTexts: Readonly<Record<string, string>> = {
   waiting: 'will be armed with the first keepalive',
   armed: 'armed',

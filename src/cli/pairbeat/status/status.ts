@@ -36,6 +36,7 @@ async function once(invocation: Invocation, runDir: string): Promise<number> {
   if (!answer.ok) return fail(invocation, answer.problem);
   const status = answer.value;
   const isAlwaysZero = status.configuration.statusExitCode === 'zero';
+  // `condition.state` is the daemon's summary of the pair's health. `conditionCodes` gives the codes in the help above.
   const code = isAlwaysZero ? exitCodes.ok : conditionCodes[status.condition?.state ?? 'healthy'];
   return succeed(invocation, status, () => statusText(invocation.terminal, status), code);
 }
@@ -63,6 +64,9 @@ async function watch(invocation: Invocation, runDir: string): Promise<number> {
   }
 }
 
+/**
+ * Prints each new status that the daemon streams. Returns the problem that ended the stream, or undefined if none did.
+ */
 async function follow(invocation: Invocation, runDir: string): Promise<Problem | undefined> {
   const { terminal, json } = invocation;
   const connection = await connect(runDir, 'read');

@@ -53,6 +53,7 @@ export function addCompletion(program: Command, session: Session): void {
 const plainName = /^[A-Za-z0-9._:/%-]{1,200}$/;
 
 async function namesOf(runDir: string, kind: NameKind) {
+  // `parameters` are the names of ha.cf directives, as `cl_status hbparameter` takes them.
   if (kind === 'parameters') {
     const parameters = await ask(runDir, 'parameters', {});
     return parameters.ok ? { ok: true as const, value: Object.keys(parameters.value).filter(isPlain) } : parameters;
@@ -84,6 +85,10 @@ const idsIn = (resource: ResourceDefinition): readonly string[] => [
   ...(resource.kind === 'group' ? resource.members : resource.kind === 'clone' ? [resource.child] : []).flatMap(idsIn),
 ];
 
+/**
+ * The status lists the lines of haresources as `groups`, each named by its `key`. In crm mode these are single
+ * resources.
+ */
 function pick({ nodes, groups }: StatusReport, kind: Exclude<NameKind, 'parameters'>): string[] {
   if (kind === 'groups' || kind === 'resources') return groups.map(({ key }) => key);
   return kind === 'nodes'

@@ -75,6 +75,7 @@ async function run(
   const parameters = Object.fromEntries(
     words.map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
   );
+  // `walk` is the conformance test. Its `faults` are the places where the agent breaks the OCF rules.
   const report = await agents.walk(agent, parameters);
   if (!report.ok) return fail(invocation, report.problem);
   const { faults } = report.value;
@@ -123,6 +124,7 @@ function sheetText(terminal: Terminal, { name, summary, description, parameters,
   return sections.filter((section) => section !== '').join('\n');
 }
 
+/** `usual` is the parameter's default, `values` are its allowed values, and `about` is its description. */
 function parameterText(terminal: Terminal, { name, required, type, usual, values, about }: MetaDataParameter): string {
   const facts = [
     required ? 'required' : '',
