@@ -2,7 +2,8 @@
  * The client side of the CIB protocol of the planner, the process that stores the CIB and runs the scheduler. Each
  * request (read, commit or confirm) uses a connection of its own, and is one line of JSON that is answered with one
  * line of JSON. `cluster-cib.ts` supplies the connections: the socket of a running planner, or the pipes of one that it
- * starts for the request.
+ * starts for the request. `confirm` makes a commit permanent that was made with `commit --confirm`, and that the
+ * cluster would otherwise roll back at its deadline.
  */
 import type { Readable, Writable } from 'node:stream';
 import { failure, type Problem, type Result } from '../core/base/result.ts';
@@ -59,7 +60,8 @@ export function sendCibRequest(
 }
 
 /**
- * Returns a CIB source that sends its requests to a planner.
+ * Returns a CIB source that sends its requests to a planner. `isLive` is true for the running cluster, and false for
+ * the stored CIB of a stopped one.
  *
  * @param open - opens a new connection for each request.
  */
@@ -79,6 +81,8 @@ export function plannerCibSource(
       const answer = (await send({ ask: 'read' })) as Result<CibRead>;
       return answer satisfies Result<CibReading>;
     },
+    // `base` identifies the version that the caller read, and the commit is refused if that is no longer current.
+    // `tool` is the command's name, for the configuration history.
     async commit(text, base, tool, options): Promise<Result<CibCommitted>> {
       return toCommitted((await send({ ask: 'commit', text, base, tool, ...options })) as Result<CibCommit>);
     },
@@ -88,6 +92,10 @@ export function plannerCibSource(
   };
 }
 
+/**
+ * Converts the planner's answer. `notice` is a warning for the user, for example that only one node has stored the
+ * commit. `isHeldUp` means that the cluster does not act on the commit until the peer has it.
+ */
 function toCommitted(answer: Result<CibCommit>): Result<CibCommitted> {
   if (!answer.ok) return answer;
   const { version, notice } = answer.value;
@@ -99,9 +107,10 @@ function toCommitted(answer: Result<CibCommit>): Result<CibCommitted> {
 }
 
 /**
- * Returns whether the cluster waits for the peer to receive a commit before it acts on it. It does not wait if the peer
- * was absent (`alone`) or left (`gone`), or if it could not write the version to disk (`refused`), because it then uses
- * the version from memory.
+ * Returns whether the cluster waits for the peer to receive a commit before it acts on it.
+ * `configuration-committed-here` means that only this node has stored the commit, and `why` gives the reason. There is
+ * no wait if the peer was absent (`alone`) or has left (`gone`). Nor is there one if the peer's disk write failed
+ * (`refused`), because the peer then uses the new version from its memory.
  */
 const isWaitingForPeer = ({ code, fields }: Problem): boolean =>
   code === 'configuration-committed-here' && !['alone', 'gone', 'refused'].includes(String(fields['why']));

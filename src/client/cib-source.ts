@@ -27,13 +27,14 @@ export interface CibCommitted {
 export interface CibSource {
   /** The name to use in messages: the path of the file, or "the cluster". */
   readonly name: string;
+  /** True if this source is the running cluster, so that a commit takes effect at once. */
   readonly isLive: boolean;
   /** This source is the CIB on this node's disk, read while the daemon is not running. */
   readonly isStored?: true;
   read(): Promise<Result<CibReading>>;
   /**
    * Replaces the whole document atomically. Fails with `configuration-stale` if another client has committed since
-   * `base` was read.
+   * `base` was read. `tool` is the command's name, for the configuration history.
    */
   commit(text: string, base: string, tool: string, options?: CommitRequestOptions): Promise<Result<CibCommitted>>;
   /**

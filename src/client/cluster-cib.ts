@@ -26,6 +26,7 @@ export async function liveCib(runDir: string): Promise<Result<CibSource | undefi
   // The connection that was opened as a test serves the first request.
   let first: PlannerConnection | undefined = connection.value;
   return success(
+    // `true` marks the source as live: it is the running cluster.
     plannerCibSource('the cluster', true, async () => {
       const open = first;
       first = undefined;
@@ -49,6 +50,7 @@ async function connectOnce(
   runDir: string,
 ): Promise<{ readonly connection: Result<PlannerConnection>; readonly isRefused: boolean }> {
   const path = join(runDir, cibSocket.name);
+  // `operate` is the class of rights that this socket needs (root or the group haclient). It selects the error message.
   const trusted = checkRunDirectory(runDir, path, 'operate');
   if (!trusted.ok) return { connection: trusted, isRefused: false };
   const socket = createConnection({ path });

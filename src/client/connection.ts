@@ -1,8 +1,8 @@
 /**
  * The client side of the daemon's control sockets, used by every command that talks to the daemon. It connects, reads
- * the daemon's greeting, agrees on a protocol version, and sends requests. There is one socket for each class of
- * rights, and `ask` picks the one that a verb needs. Every failure is returned as a `Problem` whose message tells the
- * user what to do.
+ * the daemon's greeting, agrees on a protocol version, and sends requests. There is one socket for each class of rights
+ * (`read`, `operate` and `admin`), and `ask` picks the one that a verb needs. A verb is a type of request, such as
+ * `status`. Every failure is returned as a `Problem` whose message tells the user what to do.
  */
 import { lstatSync } from 'node:fs';
 import { createConnection } from 'node:net';
@@ -164,6 +164,7 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
         if (!next.value.ok) return yield failure(next.value.problem.code, next.value.problem.fields);
         // The answer that ends a stream carries no result.
         if (next.value.result !== undefined) yield success(next.value.result as VerbResults[V]);
+        // `more` means that further answers to this request follow.
         if (next.value.more !== true) return;
       }
     } finally {

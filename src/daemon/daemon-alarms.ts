@@ -1,6 +1,7 @@
 /**
- * Holds the alarms that the daemon raises outside the core, such as those about respawn programs, the watchdog or a
- * full disk. The status shows them together with the core's alarms, for as long as their cause lasts.
+ * Holds the alarms that the daemon raises outside its core (the logic for membership and resources), such as those
+ * about respawn programs, the watchdog or a full disk. The status shows them together with the core's alarms, for as
+ * long as their cause lasts. A subject is the thing that an alarm is about, such as a program, a device or a file.
  */
 import type { Problem } from '../core/base/result.ts';
 import type { Clock } from '../ports/clock.ts';

@@ -98,17 +98,21 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     keepaliveMs: timing.keepaliveMs,
     initdeadMs: timing.initdeadMs,
     autoFailback: configuration.autoFailback !== 'off',
+    // `auto_failback legacy` is Heartbeat's oldest mode, which fails back like `on`. The difference matters only with a
+    // Heartbeat 3 peer.
     legacyFailback: configuration.autoFailback === 'legacy',
     configurationDigest: configuration.digest,
     // The normalized lines behind the digest, from which a difference between the nodes is shown.
     configurationMeaning: configuration.digestLines,
     // The `respawn` programs, such as ipfail, whose function is built in.
     clients: configuration.builtInPrograms.map(({ kind }) => kind),
+    // `tuning` has the settings of pairbeat.conf, and `tuningFor` selects those that one part of the daemon uses.
     ...tuningFor('node', tuning),
     monitoring: tuning.monitoring,
     // The ping nodes, and the rules that compare the connectivity of the two nodes.
     reach: reachOptions(configuration),
     fencing: fencingSettings(configuration, before),
+    // With `two_node on`, the default, one node alone has quorum.
     ...(tuning.twoNode ? {} : { isTwoNode: false }),
     crm: configuration.crm,
     // Crm mode before the first CIB has been loaded.

@@ -135,9 +135,12 @@ export class RunningNode {
       ...parts,
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => parts.crm?.afterStep()),
       loadAverage: () => readLoadAverage(),
+      // The guardian needs the deadtime that the peer applies to this node, and the identity under which it reports to
+      // the peer if this daemon dies.
       ownDeadtime: (deadtimeMs) =>
         parts.host.reconfigure({ guardianSettings: guardianSettingsOf(parts.configuration, deadtimeMs) }),
       guardianIdentity: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
+      // Crm mode: requests for a plan, and the peer's messages that replicate the CIB, go to the scheduler's process.
       ask: (question) => parts.crm?.ask(question),
       storeMessage: (message) => parts.crm?.fromPeer(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
@@ -185,9 +188,9 @@ export class RunningNode {
     if (!served.ok) return this.#abortStart(served, connecting);
     this.#control = served.value;
     connecting ??= this.#connectHost();
-    // The warm-up runs before the daemon takes its real-time priority: the kernel throttles a real-time thread that
-    // runs for most of a second, which is longer than a short deadtime. A daemon that must adopt resources in time
-    // finishes the warm-up afterwards.
+    // The warm-up simulates failovers, so that the JIT compiler has compiled that code. It runs before the daemon takes
+    // its real-time priority: the kernel throttles a real-time thread that runs for most of a second, which is longer
+    // than a short deadtime. A daemon that must adopt resources in time finishes the warm-up afterwards.
     const warmUp = startWarmUp(this.#parts.configuration, this.#parts.log);
     const connected = await connecting;
     if (!connected.ok) return this.#abortStart(connected, connecting);
@@ -267,6 +270,7 @@ export class RunningNode {
     this.#parts.ping.close();
     await this.#control?.close();
     await connecting;
+    // With `true`, the agent host would stay for the next daemon even without resources.
     this.#parts.host.dismiss(false);
     return failed;
   }
@@ -281,6 +285,7 @@ export class RunningNode {
       },
       ...this.#supervision.handlers,
       ...this.#fenceProber.handlers((event) => this.#driver.feed({ to: 'node', event }), clock),
+      // The agent host asks for this before it resets the machine.
       syncLog: () => log.save(),
     };
     try {
@@ -335,6 +340,7 @@ export class RunningNode {
       file: join(directories.stateDir, 'fifo'),
       driver: this.#driver,
       administration: this.#administration,
+      // Queues a permanent attribute from an agent, to be committed to the CIB.
       keepPermanent: crm === undefined ? undefined : (request) => crm.keepPermanent(request),
       received: this.#parts.attributeReceived,
       log,
@@ -382,7 +388,7 @@ export class RunningNode {
 
   /**
    * Ends the daemon after its resources have stopped. Keepalives continue until the respawn programs have stopped too,
-   * so that the peer does not declare this node dead.
+   * so that the peer does not declare this node dead. With `keepHost`, the agent host stays for the next daemon.
    */
   async #leave(code: number, keepHost: boolean): Promise<void> {
     const { host, network } = this.#parts;

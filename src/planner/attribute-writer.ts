@@ -90,6 +90,8 @@ export class AttributeWriter {
   /** Returns false if the attributes must wait for a retry. */
   async #commit(pending: readonly PendingAttribute[]): Promise<boolean> {
     const { state, commit, nodes, now } = this.#options;
+    // The active version is the newest on disk (`current`), or a newer one from the peer that could not be written
+    // (`unwritten`).
     const stored = state();
     const current = stored && activeVersion(stored);
     const parsed = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
@@ -142,7 +144,8 @@ export class AttributeWriter {
 
 /**
  * Sets one attribute, and returns whether that changed anything. An attribute of a node that is no longer configured is
- * skipped.
+ * skipped. An attribute without `node` is a cluster option, and `set` is the ID of the attribute set, if the agent
+ * named one.
  */
 function applyAttribute(root: MutableElement, cib: Cib, { node, set, name, value }: PendingAttribute): boolean {
   const nodeId = node === undefined ? undefined : nodeIdOf(cib, node);

@@ -23,7 +23,8 @@ const splitsMax = 16;
 
 /** Returns the question with only the bans that stop nothing. The others become `lost`, which is only reported. */
 export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQuestion) => Decision): CrmQuestion {
-  // Bans that keep an address where it is come first: a group with a lost carrier on each node has nothing to gain from a move.
+  // Bans from a node on which the address does not run are tried first, because they move nothing. If a group has lost
+  // a carrier on each node, those bans are then kept, and the group is not moved to a node that is no better.
   const bans = question.nodes.flatMap(bansOf).sort((left, right) => Number(left.runsThere) - Number(right.runsThere));
   if (bans.length === 0) return question;
   const withoutBans = runningCounts(decide(withOnly(question, [])));

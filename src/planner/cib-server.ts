@@ -76,6 +76,8 @@ function admit(client: Socket, access: ClientAccess, request: CibQuestion): Resu
   const handle = (client as unknown as { readonly _handle?: { readonly fd?: number } })._handle;
   const user = peerCredentials(handle?.fd ?? -1);
   const { client: name = anonymousClient, ask: verb } = request;
+  // `ask` is the type of the request: read, commit or confirm. `client` is the tool's name, which `apiauth` rules
+  // match.
   const admitted = admitClient(access, { client: name, verb, reads: verb === 'read' }, user);
   if (!admitted.ok) return admitted;
   const uid = user?.uid;

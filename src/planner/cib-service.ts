@@ -1,7 +1,8 @@
 /**
  * Handles the requests of `crm`, `cibadmin` and similar tools in the planner: read the CIB, commit a new one, or
- * confirm an unconfirmed commit. A read includes a status section built from the daemon's current state. A commit is
- * validated before it goes to the configuration store.
+ * confirm an unconfirmed commit. That is a commit made with `confirmWithinMs`, which the cluster rolls back unless it
+ * is confirmed in time. A read includes a status section built from the daemon's current state. A commit is validated
+ * before it goes to the configuration store.
  *
  * Agents run as root, so changing the configuration amounts to root access on both nodes. Operators other than root
  * therefore read it without passwords, and may change only a few settings (`operator-change.ts`).

@@ -41,6 +41,7 @@ export function clonedAddress(
     ...otherParameters
   } = parameters;
   if (Object.keys(otherParameters).some((name) => !ignoredParameters.test(name))) return undefined;
+  // The meta attribute `clone` is the number of this instance, counted from 0.
   const [number, count] = [Number(cloneMeta['clone']), Number(cloneMeta['clone_max'])];
   const withPrefixAndDevice = (address: string): string => `${address}/${cidr_netmask}/${nic}`;
   if (parseBoolean(unique_clone_address) === true) {

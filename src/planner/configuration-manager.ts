@@ -83,8 +83,8 @@ export class ConfigurationManager {
   async open(names: NodeNames): Promise<void> {
     const { node, peer } = await this.#resolveNames(names);
     this.#names = peer === undefined ? { node } : { node, peer };
-    // The node whose name sorts first numbers the versions while both are connected. Apart, one uses even numbers and
-    // the other odd ones (`parity`), so that their versions cannot collide.
+    // The node whose name sorts first `leads`: it creates all versions while both are connected. Apart, one uses even
+    // numbers and the other odd ones (`parity`), so that their versions cannot collide.
     const leads = peer === undefined || node < peer;
     const found: Problem[] = [];
     let isOpening = true;
@@ -114,6 +114,8 @@ export class ConfigurationManager {
       now: () => new Date().toISOString(),
     });
     this.#rollbackTimer.update();
+    // `condition` is what the store found on disk: valid versions (`loaded`), nothing (`empty`), only a foreign file,
+    // or only damaged files (`unreadable`).
     const { condition, current, rejected } = opened.value.state;
     if (current !== undefined) await this.#activateOrFallBack(current.document);
     // A file that the store wrote and that fails its checksum is not imported, because corruption cannot be told from a
@@ -164,8 +166,8 @@ export class ConfigurationManager {
 
   /**
    * Commits a new version. It is refused if the peer is up and would reject it because of a weak key: the nodes would
-   * then have different configurations, and start nothing. Confirming or rolling back an unconfirmed commit is always
-   * allowed.
+   * then have different configurations, and start nothing. A commit that confirms or rolls back an earlier `commit
+   * --confirm` (`resolvesUnconfirmed`) is always allowed.
    */
   async commit(candidate: Candidate): Promise<Result<Committed>> {
     const isRefused = candidate.resolvesUnconfirmed !== true && this.#peer?.absence === 'weak-key';
@@ -181,7 +183,8 @@ export class ConfigurationManager {
     const committed = await store.commit(candidate);
     const notice = committed.ok ? committed.value.notice : undefined;
     if (!committed.ok || notice === undefined) return committed;
-    // The store knows only that it committed without its peer. Replace `alone` by the actual reason.
+    // The store knows only that it committed without its peer. Replace `alone` by the actual reason (`absence`): the
+    // peer is no member, the key is weak, or the peer's planner does not reply.
     const absence = notice.fields['why'] === 'alone' ? { why: this.#peer?.absence ?? 'alone' } : {};
     const fields = { ...notice.fields, ...absence };
     return success({ ...committed.value, notice: this.#withNodeNames({ ...notice, fields }) });

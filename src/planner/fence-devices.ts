@@ -84,8 +84,8 @@ function settingsOf(
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     // Equal delays on both nodes would not decide a fencing race.
     ...(own === other ? {} : { fixedDelayMs: own }),
-    // `delayMs` is the wait of the node that runs fewer resources, so that it loses the race. `fixedDelayMs` replaces
-    // that comparison.
+    // `delayMs` is the wait of the node that runs fewer resources, so that it loses the race. If `fixedDelayMs` is set,
+    // this node waits that long instead, however many resources it runs.
     ...(loserDelayMs === 0 ? {} : { delayMs: loserDelayMs }),
     ...(monitorsMs.length === 0 ? {} : { probeIntervalMs: Math.min(...monitorsMs) }),
   };
@@ -164,6 +164,7 @@ function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair)
   const values = Object.fromEntries(cibReader.pairs([...primitive.params, ...(template?.params ?? [])]));
   const parameters: FenceParameters = { form: 'named', values };
   const [self, peer] = [nodeName(pair.self), nodeName(pair.peer)];
+  // `servesPeer` is false if the agent's own parameters name this node but not the peer.
   if (!listsTarget(values, peer) || !servesPeer(parameters, self, peer)) return undefined;
   const action = cibReader.options.fencingAction === 'reboot' ? 'reboot' : 'off';
   const timeoutMs = parseDurationMs(values[`pcmk_${action}_timeout`]) || undefined;

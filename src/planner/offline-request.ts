@@ -34,6 +34,7 @@ async function answerOne(directory: string, node: string, line: string): Promise
   if (!prepared.ok) return prepared;
   const lock = await lockDirectory(directory, lockTimeoutMs);
   if (lock === undefined) return failure('configuration-locked', { directory });
+  // Without a daemon, nobody needs to hear of a new configuration or a problem, and there is no peer to send to.
   const ignore = (): void => {};
   const manager = new ConfigurationManager(createPlainFiles(directory), {
     changed: ignore,
@@ -45,6 +46,7 @@ async function answerOne(directory: string, node: string, line: string): Promise
   const service = new CibService({
     store: manager.store,
     commit: (candidate) => manager.commit(candidate),
+    // The time until a commit made with `--confirm` is rolled back.
     confirmationLeftMs: () => manager.confirmationLeftMs,
     // No daemon runs, so there is no state of the nodes from which to build a status section.
     situation: () => Promise.resolve(undefined),

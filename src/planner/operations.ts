@@ -27,6 +27,7 @@ export interface PreparedOperations {
 /** Stands for an operation that is not configured, so that it gets the default timeout. */
 const implicitOperation = (name: string): Operation => ({ name, interval: '0', attributes: {}, meta: [], params: [] });
 
+/** `isMonitored` is false for a resource in maintenance, which gets no recurring monitors. */
 export function prepareOperations(
   primitive: Primitive,
   template: Template | undefined,

@@ -33,11 +33,15 @@ export class PlanService {
     this.#withoutStatus = readClusterState({ ...this.#cib, status: { nodes: [], tickets: [] } }, environment);
   }
 
-  /** Returns `cib`, which must be a document of this configuration, with a status section for `question`. */
+  /**
+   * Returns `cib`, which must be a document of this configuration, with a status section for `question`. `isForDisplay`
+   * selects the form for tools such as `crm_mon`, which also shows pending operations and started fence devices.
+   * Otherwise the result is input for the scheduler.
+   */
   withStatus(cib: Cib, question: CrmQuestion, nowS: number, isForDisplay = true): Cib {
     const environment = { ...this.#environment, nowS };
-    // The bans for a lost network carrier are tried on the CIB that a real plan would use. Only those that stop nothing
-    // are kept.
+    // The daemon proposes to ban an address from a node whose network device has lost its carrier. Each ban is tried on
+    // the CIB that a real plan would use, and is kept only if it stops no resource.
     const planned = (): Cib => (isForDisplay ? this.#schedulerInput(question).cib : cib);
     const checked = withHarmlessBans(question, (tried) =>
       decide(this.#status(planned(), tried, nowS, false), environment),

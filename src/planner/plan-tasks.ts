@@ -48,6 +48,7 @@ export function tasksOf(decision: Decision): CrmTask[] {
     const after = withoutTransitive(tasks, new Set(inherited.flatMap((earlier) => [...earlier.tasks])));
     const fencing = action.task === 'fence' || inherited.some((earlier) => earlier.fencing);
     const lostStops = new Set(inherited.flatMap((earlier) => earlier.lostStops));
+    // An `implied` action calls no agent: the stop of a resource on a lost node is done by fencing that node.
     if (task === 'stop' && action.implied && resource?.kind === 'primitive' && !isFenceDevice(resource))
       lostStops.add(taskKeyOf(resource, action.task));
 
@@ -70,7 +71,7 @@ export function tasksOf(decision: Decision): CrmTask[] {
       after: [...after],
       ...(fencing ? { afterFencing: true, afterLostStops: [...lostStops] } : {}),
     });
-    // A notification is delivered without waiting for the lost node, so the tasks behind it wait themselves.
+    // A notify task does not wait for the stops on the lost node, so its successors inherit them and wait instead.
     const stillAwaited = task === 'notify' ? [...lostStops] : [];
     prerequisitesAfter.set(action, { tasks: new Set([tasks.length - 1]), fencing, lostStops: stillAwaited });
   }

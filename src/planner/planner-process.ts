@@ -87,6 +87,7 @@ export class PlannerProcess {
       commit: (candidate) => this.#configuration.commit(candidate),
       nodes: this.#members(),
       now: () => new Date().toISOString(),
+      // Tells the daemon which of its queued attributes have been committed, or rejected for good.
       settled: (ids) => send({ type: 'settled', ids }),
       problem: (problem) => send({ type: 'problem', problem }),
     });
@@ -119,9 +120,11 @@ export class PlannerProcess {
     this.#planService = new PlanService(cib, environment, this.#members());
     this.#digest = digest;
     this.#cib = cib;
+    // `calls` has the agent and the parameters of each resource.
     this.#configured = { configuration, calls, fencing, alerts: prepareAlerts(cib) };
     this.#writeFiles();
     this.#send({ type: 'configured', configured: this.#configured });
+    // `leftOut` lists the configured resources and fence devices that Pairbeat cannot use, such as bundles.
     for (const { resource, why } of leftOut)
       this.#send({ type: 'problem', problem: { code: `crm-left-out-${why}`, fields: { resource } } });
   }
@@ -142,6 +145,7 @@ export class PlannerProcess {
         if (!this.#exitReasons.receive(body)) this.#configuration.fromPeer(body);
         return;
       }
+      // The permanent attributes that agents have set, and that are still to be committed.
       case 'pendingAttributes':
         return this.#attributeWriter.setPending(message.attributes);
       case 'reload':

@@ -65,8 +65,10 @@ export function prepareConfiguration(
       isStartFailureFatal: parseBoolean(properties.get('start-failure-is-fatal')) ?? true,
       stopOrder: stopRulesOf(cluster, resources),
       noQuorumPolicy: options.noQuorumPolicy,
+      // `keepsRemoved`: a resource that is deleted from the CIB keeps running (`stop-orphan-resources=false`).
       ...(options.stopRemovedResources && !isInMaintenance ? {} : { keepsRemoved: true }),
       ...(isClusterWide || maintenanceNodes.length > 0 ? { maintenance } : {}),
+      // `locksOnShutdown`: the resources of a node that was shut down stay stopped until it returns (`shutdown-lock`).
       ...(options.shutdownLock ? { locksOnShutdown: true } : {}),
     },
     calls,
@@ -75,7 +77,11 @@ export function prepareConfiguration(
   };
 }
 
-/** Returns, by resource key, what a node needs to know in order to stop its resources without asking the scheduler. */
+/**
+ * Returns, by resource key, what a node needs to know in order to stop its resources without asking the scheduler.
+ * `after` lists the keys that must stop first, and `dependsOn` those that must run on the same node before this one
+ * starts.
+ */
 function stopRulesOf(
   cluster: ClusterState,
   resources: readonly CrmResource[],

@@ -137,6 +137,7 @@ function addMember(
   const parameters = Object.fromEntries(cibReader.pairs(parameterSets, { attributes: context.nodeAttributes }));
   const { times, promotedTimes, operations } = prepareOperations(primitive, template, cibReader, isMonitored);
   const call = callName(id, agent, parameterSets, context);
+  // The agent receives these as `OCF_RESKEY_CRM_meta_*`.
   const agentMeta = { on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
   prepared.calls[call] = { resource: id, ...agent, parameters, metaAttributes: agentMeta, operations };
 
@@ -169,6 +170,7 @@ function addMember(
     ...common,
     ...(['stopped', 'slave', 'unpromoted'].includes(targetRole) ? { isDisabled: true } : {}),
     ...(role.isShared ? { isShared: true } : {}),
+    // The promoted roles of the other instances, if only one of them may be active at a time.
     ...(role.exclusiveWith === undefined ? {} : { exclusiveWith: role.exclusiveWith(primitive.id) }),
     ...promotedTimes,
   });

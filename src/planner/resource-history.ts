@@ -102,6 +102,7 @@ function stateResults(
   pastFailures: readonly CrmFailure[],
   options: StatusOptions,
 ): Result[] {
+  // `underWay` names the operation that is in progress on each resource.
   const pending = options.isForDisplay === true ? (node.underWay ?? {}) : {};
   if (pending[key] === 'start') return [{ task: 'start', isPending: true }];
   if (pending[key] === 'probe') return [{ task: 'monitor', isPending: true }];
@@ -168,6 +169,9 @@ export const timestampOf = (ageMs: number, nowS: number): string => String(Math.
 export const isProbeFailure = ({ task, intervalMs, count }: CrmFailure): boolean =>
   task === 'monitor' && intervalMs === 0 && count === 0;
 
-/** Returns whether a monitor of `key` has failed since the resource was last started. */
+/**
+ * Returns whether a monitor of `key` has failed since the resource was last started. The daemon marks such a failure
+ * with `isPresent`.
+ */
 const isUnresolvedMonitorFailure = ({ resource, task, isPresent }: CrmFailure, key: string): boolean =>
   resource === key && task === 'monitor' && isPresent === true;

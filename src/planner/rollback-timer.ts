@@ -1,8 +1,8 @@
 /**
  * Rolls back a commit that is not confirmed in time (`crm configure commit --confirm`). The planners (on each node, the
  * process that stores the CIB) do this, not the command, so it works even if the administrator's connection is lost.
- * Each node counts from when it received the version, and then commits the previous document. The leading node goes
- * first, so normally its peer has nothing left to do.
+ * Each node counts from when it received the version, and then commits the previous document. The leading node, whose
+ * name sorts first, acts first, so normally its peer has nothing left to do.
  */
 import type { Problem, Result } from '../core/base/result.ts';
 import { candidateFromVersion } from '../core/cib/store/history.ts';
@@ -68,6 +68,7 @@ export class RollbackTimer {
     if (unconfirmed === undefined) return;
     // The rollback is retried until it succeeds on either node, because a full disk may have room again.
     this.#schedule(retryMs);
+    // `before` is the digest of the last version before the unconfirmed commit.
     const file = await store.read(unconfirmed.before);
     if (!file.ok) return problem(file.problem);
     const candidate = candidateFromVersion(file.value, store.state, {
@@ -76,6 +77,7 @@ export class RollbackTimer {
       tool: rollbackTool,
     });
     if (candidate === undefined || this.#entry?.unconfirmed === undefined) return;
+    // `resolvesUnconfirmed` marks the new version as the end of the wait, so that it does not inherit the deadline.
     const committed = await commit({ ...candidate, resolvesUnconfirmed: true });
     // A stale base means that another commit came first: the peer's rollback, or a further change that the retry rolls
     // back too.

@@ -52,7 +52,9 @@ export function withStatus(configured: Cib, question: CrmQuestion, options: Stat
     (node) => stateOf(configured, node, options.nowS, called) ?? [],
   );
   const status = new StatusEditor({ ...configured, attributes, status: { nodes: states, tickets: [] } }, options.nowS);
-  // `awaited` lists the resources under `shutdown-lock` for that node, which count as stopped there.
+  // `awaited` lists the resources under `shutdown-lock` for that node, which count as stopped there. A presence is the
+  // state of one resource on one node, such as `running`. Its key is the primitive's ID, with `:N` for a unique clone
+  // instance and a suffix for the promoted role.
   for (const node of question.nodes)
     for (const [key, presence] of Object.entries({ ...stoppedAll(node.awaited), ...node.resources })) {
       // The promoted role has no history of its own. It is part of that of its instance.
@@ -113,7 +115,8 @@ function stateOf(
     ...attributesUnderCurrentNames(known?.attributes ?? [], node.attributes, called),
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),
-    // Tells the scheduler which addresses have lost their network carrier on this node.
+    // Tells the scheduler which addresses have lost their network carrier on this node, and whether each is banned from
+    // the node (`avoided`) or may stay (`lost`).
     ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
   }).map(([name, value]): NvPair => ({ id: `status-${id}-${name}`, name, value }));
   return {

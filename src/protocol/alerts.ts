@@ -43,8 +43,8 @@ export interface AttributeAlert extends Common {
 }
 
 /**
- * Reports a change of a resource group. Group and alarm alerts go only to mail and webhooks, because Pacemaker's alert
- * agents know neither kind.
+ * Reports that a resource group has been started or restarted on a node. Group and alarm alerts go only to mail and
+ * webhooks, because Pacemaker's alert agents know neither kind.
  */
 export interface GroupAlert extends Common {
   readonly kind: 'group';

@@ -13,6 +13,10 @@ export const cibSocket = { name: 'cib.sock', mode: 0o660, group: 'haclient' } as
 /** The size limit of a line. It fits a CIB of 16 MiB even if every character has to be escaped. */
 export const cibFrameBytesMax = 40 << 20;
 
+/**
+ * A request, whose type is `ask`. `confirm` makes a commit permanent that was made with `confirmWithinMs`. `client` is
+ * the name that the `apiauth` rules of ha.cf match, and `tool` is the name for the configuration history.
+ */
 export type CibQuestion =
   | { readonly ask: 'read'; readonly client?: string }
   | {

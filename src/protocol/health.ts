@@ -27,7 +27,9 @@ export function healthOf(status: StatusReport): Health {
   const peer = status.nodes.find(({ self }) => !self);
   const degraded = [
     ...(peer === undefined || ['up', 'active'].includes(peer.status) ? [] : [`${peer.name} is ${peer.status}`]),
+    // `protection` says whether the resources would survive the failure of a node right now.
     ...(status.protection.state === 'CANNOT FAIL OVER' ? [`CANNOT FAIL OVER: ${status.protection.reason}`] : []),
+    // `split` records a past split brain, until an operator acknowledges it.
     ...(status.split === undefined ? [] : [status.split.text]),
     ...status.alarms.filter(({ code }) => !outageAlarms.has(code)).map(({ text }) => text),
   ];
@@ -37,7 +39,7 @@ export function healthOf(status: StatusReport): Health {
 
 /**
  * Returns whether a group is active on a node. A group that is starting or stopping counts, so that a handover raises
- * no alert.
+ * no alert. `holdings` has the group's state on each node.
  */
 const isServed = ({ holdings }: GroupReport): boolean =>
   Object.values(holdings).some((state) => ['running', 'starting', 'stopping'].includes(state));

@@ -1,6 +1,7 @@
 /**
- * Defines and parses the three kinds of frames on a control socket: the daemon's hello, a command's request, and the
- * daemon's answers. Parsers ignore unknown fields, so that the daemon and the command may be from different releases.
+ * Defines the three kinds of frames on a control socket: the daemon's hello, a command's request, and the daemon's
+ * answers. It also has the client's parsers for the hello and the answers; `validate.ts` parses requests. These parsers
+ * ignore unknown fields, so that the daemon and the command may be from different releases.
  */
 import type { Problem } from '../core/base/result.ts';
 import { protocolVersion, type RightsClass, type Verb } from './verbs.ts';
@@ -21,6 +22,7 @@ export interface Request {
   readonly v: number;
   /** The request ID. The client chooses it, and every answer repeats it. */
   readonly id: number;
+  /** The type of the request, such as `status`. */
   readonly verb: Verb;
   readonly args: Readonly<Record<string, unknown>>;
   /** The client name that `apiauth` rules are matched against. The default is `anon`. */

@@ -54,6 +54,10 @@ export function clusterOptionsReference(): string {
     .concat('\n');
 }
 
+/**
+ * Returns the section of one option. `newName` is its name in Pacemaker 3.0, and `isIgnored` means that Pairbeat does
+ * not act on it.
+ */
 function entry(option: OptionDefinition): string[] {
   const facts = [
     ...(option.default === undefined || option.default === '' ? [] : [`Default: ${option.default}.`]),

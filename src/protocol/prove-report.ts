@@ -10,7 +10,10 @@ export interface ProveReport {
   readonly nodes: readonly string[];
   /** The lines that only the peer's files have. The simulated peer used the timing settings among them. */
   readonly onlyThere: readonly string[];
-  /** The protection state according to the files alone. If the nodes differ, this is the worse state. */
+  /**
+   * Whether the resources would survive the failure of a node, according to the files alone. If the nodes differ, this
+   * is the worse state.
+   */
   readonly protection: {
     readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
     readonly reason: string;

@@ -25,6 +25,7 @@ const handover = {
     // As in hb_standby: `local` groups are those that prefer this node, and `foreign` ones prefer the peer.
     scope: { enum: ['all', 'local', 'foreign'] },
     groups: { type: 'array', items: { type: 'string', minLength: 1, maxLength: 256 }, minItems: 1, maxItems: 512 },
+    // Answer when the handover has finished, and not as soon as it is accepted.
     wait: { type: 'boolean' },
   },
   required: ['scope'],
@@ -67,6 +68,7 @@ export const argumentSchemas = {
   },
   standby: handover,
   takeover: handover,
+  // Sets a node's weight or site, as `hb_setweight` and `hb_setsite` do.
   setNode: {
     type: 'object',
     properties: {
@@ -79,6 +81,7 @@ export const argumentSchemas = {
   },
   addNode: nodes,
   deleteNode: nodes,
+  // Asks the peer to mark its copy of a DRBD resource as outdated.
   outdatePeer: {
     type: 'object',
     properties: {
@@ -94,6 +97,7 @@ export const argumentSchemas = {
     properties: {
       group: { type: 'string', minLength: 1, maxLength: 256 },
       node: { type: 'string', minLength: 1, maxLength: 256 },
+      // Also probe the resource again, because an administrator may have started or stopped it manually.
       looks: { type: 'boolean' },
     },
     additionalProperties: false,
@@ -113,6 +117,7 @@ export const argumentSchemas = {
     required: ['name'],
     additionalProperties: false,
   },
+  // Sets the fail count of a resource, in crm mode.
   failures: {
     type: 'object',
     properties: {
@@ -126,6 +131,7 @@ export const argumentSchemas = {
   unmanage: oneGroup,
   manage: oneGroup,
   probeFence: nothing,
+  // An administrator states that the peer is powered off, which replaces fencing.
   confirmOff: {
     type: 'object',
     properties: {
@@ -142,8 +148,10 @@ export const argumentSchemas = {
     required: ['node', 'action'],
     additionalProperties: false,
   },
+  // Clears the record of a past split brain.
   acknowledgeSplit: nothing,
   configuration: nothing,
+  // Rereads authkeys. `force` changes the keys even if the peer is not known to accept them.
   reloadKeys: {
     type: 'object',
     properties: { dryRun: { type: 'boolean' }, force: { type: 'boolean' } },

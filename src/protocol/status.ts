@@ -11,6 +11,7 @@ import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
 
 export type { FailoverReport };
 
+/** Whether the resources would safely survive the failure of a node right now. */
 export type Protection = 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
 
 export interface StatusReport {
@@ -113,6 +114,7 @@ export interface FencingReport {
   readonly action: 'reset' | 'off';
   readonly timeoutMs: number;
   readonly delayMs: number;
+  /** If true, a node that boots without its peer waits for it or for an operator, instead of fencing it. */
   readonly waitForAll: boolean;
   /**
    * The state of the current request to fence the peer. `recording` means that a device has confirmed it, and that is
@@ -144,6 +146,7 @@ export interface QuorumReport {
   readonly expected: number;
   readonly reason: string;
   readonly nodes: readonly { readonly name: string; readonly votes: number; readonly here: boolean }[];
+  /** As in Corosync, `twoNode` lets one node alone have quorum, and `waitForAll` only after it has seen its peer. */
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
   /** The `no-quorum-policy` option. It is present only in crm mode. */

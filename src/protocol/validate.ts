@@ -28,6 +28,7 @@ export function readRequest(frame: unknown): Result<Request> {
   if (args === undefined) return failure('invalid-arguments', { verb, reason: 'args must be an object' });
   const checked = validators[verb as Verb](args);
   if (!checked.ok) return failure('invalid-arguments', { verb, reason: describeViolation(checked.problem.violation) });
+  // `client` is the command's name, for the `apiauth` rules of ha.cf. An invalid name is dropped, as if none were sent.
   const client = request['client'];
   const named = typeof client === 'string' && /^[A-Za-z0-9_.-]{1,64}$/.test(client) ? { client } : {};
   return success({ v: version, id: id as number, verb: verb as Verb, args, ...named });

@@ -7,7 +7,10 @@
  * `status.sock` (mode 0666) serves the class `read`. `oper.sock` (0660, group haclient if it exists) also serves
  * `operate`, and `admin.sock` (0600) also serves `admin`.
  *
- * schemas.ts defines and explains the arguments.
+ * Each summary lists the verb's main arguments. `scope` is all, local or foreign, as in hb_standby, and `wait` delays
+ * the answer until the handover has finished. `looks` also probes the resource again. `keepsDelay` makes `delayMs` the
+ * attribute's default dampening, and `isHidden` makes the attribute private. The `force` of `confirmOff` is the reason
+ * for overriding a fence device that reports the node as on. schemas.ts has the exact types.
  */
 export type RightsClass = 'read' | 'operate' | 'admin';
 

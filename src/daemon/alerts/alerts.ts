@@ -41,8 +41,8 @@ export function createAlerts(options: AlertsOptions): (alert: Alert) => void {
 }
 
 /**
- * Wraps `send` so that it runs after the current step of the core, and so that its errors are only logged. That step
- * may be starting an address, which must not wait for a file access or be ended by an alert.
+ * Wraps `send` so that it runs after the daemon has handled its current event, and so that its errors are only logged.
+ * The daemon may be starting an address, and an alert must neither delay that start nor abort it with an exception.
  */
 export function deferredAlerts(send: (alert: Alert) => void, log: Log): (alert: Alert) => void {
   return (alert) => {

@@ -33,6 +33,9 @@ export class AlertWatcher {
     this.#send = send;
   }
 
+  /**
+   * Returns a journal that forwards every call and inspects it. The driver calls `settled` when no event is waiting.
+   */
   wrapJournal(journal: DriverJournal): DriverJournal {
     return {
       milestone: (record) => journal.milestone(record),
@@ -71,6 +74,7 @@ export class AlertWatcher {
       this.#attempts.delete(event.attempt);
       if (attempt === undefined) return;
       const { action, target, device } = attempt;
+      // `confirmed` means that the fence device reported success.
       const succeeded = event.outcome === 'confirmed';
       const text = `${device} ${succeeded ? 'has fenced' : 'could not fence'} ${target} (${action}): ${event.outcome}`;
       this.#send({ kind: 'fencing', node: target, action, succeeded, text });

@@ -7,6 +7,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { type FenceFile, maxFenceFileBytes } from '../../core/config/parse/fence-file.ts';
 
 export function readFenceFile(path: string): FenceFile {
+  // `runningId` is the user that this process runs as. The parser compares it with the file's owner.
   const runningId = process.geteuid?.() ?? 0;
   const unread = { mode: 0, ownerId: 0, runningId };
   let file: number;

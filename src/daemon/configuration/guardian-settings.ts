@@ -10,7 +10,7 @@ import type { GuardianCredentials, GuardianSettings } from '../../ports/agents.t
 
 /**
  * Returns the guardian's deadline and priority. `deadtimeMs` is the deadtime that the peer currently applies to this
- * node.
+ * node. The guardian acts `marginMs` before that deadtime ends. A configured margin of 0 selects the default.
  */
 export function guardianSettingsOf(
   configuration: Configuration,
@@ -26,8 +26,9 @@ export function guardianSettingsOf(
 }
 
 /**
- * Returns what the guardian needs to send signed reports to the peer: the node's identity from the core, and the
- * current keys, links and ping addresses.
+ * Returns what the guardian needs to send signed reports to the peer: this node's identity, and the current keys and
+ * links. The keys come from the transport, the daemon's state machine for packets. The addresses of the ping nodes are
+ * not for the reports: the agent host passes them on to its built-in agents.
  */
 export function guardianCredentialsOf(
   identity: GuardianIdentity,

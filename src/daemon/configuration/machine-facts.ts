@@ -57,6 +57,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     fenceProgramMissing: (type) => missingFenceProgram(type, haDirectory),
     fenceFile: readFenceFile,
     scriptExists: (type) => builtInAgentTypes.includes(type) || scriptOf(haDirectory, type) !== undefined,
+    // The OCF agent or systemd unit that runs instead of a missing script.
     fallbackAgent: (resource) => installedFallbackFor(resource),
     scriptNames: () => [...builtInAgentTypes, ...scriptDirectories(haDirectory).flatMap(namesIn)],
     missingScriptDependency(type) {
@@ -64,6 +65,8 @@ export function machineFacts(haDirectory: string): MachineFacts {
       return script === undefined ? undefined : missingDependency(script, haDirectory);
     },
     scriptFault: (type) => faultOfScript(scriptDirectories(haDirectory).map((directory) => join(directory, type))),
+    // The next three facts are: why the built-in agent could not start an address on this machine, which parameters of
+    // a built-in OCF agent are wrong, and which addresses belong to the machine itself and not to the cluster.
     addressRefusal,
     parameterFaults: (type, instance) => parameterFaults(haDirectory, type, instance),
     machineAddresses,
@@ -78,7 +81,10 @@ function scriptOf(haDirectory: string, type: string): string | undefined {
     .find((path) => readFileKind(path) === 'executable');
 }
 
-/** Returns why the script cannot be run. `places` are its possible paths in search order. */
+/**
+ * Returns why the script cannot be run: it has DOS line ends (`line-ends`), or no execute permission. `places` are its
+ * possible paths in search order.
+ */
 function faultOfScript(places: readonly string[]): ScriptFault | undefined {
   const script = places.find((path) => readFileKind(path) === 'executable');
   if (script !== undefined) {
@@ -96,6 +102,7 @@ function namesIn(directory: string): string[] {
   }
 }
 
+/** Returns the mode of ha.cf, and whether another user could change the file and so run programs as root. */
 function haCfMode(haDirectory: string): Pick<HostFacts, 'haCfMode' | 'haCfWritableByOthers'> {
   const status = statusOf(join(haDirectory, 'ha.cf'));
   if (status === undefined) return {};

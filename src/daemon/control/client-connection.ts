@@ -25,6 +25,7 @@ export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
   readonly requestQueue: RequestQueue;
   /** The user and the group that may read everything, in addition to root. */
   readonly operators: { readonly uid: number; readonly gid?: number };
+  /** Counts the connections that were closed for not reading their answers, sending garbage, or being idle. */
   readonly tally: { slowReaders: number; unreadable: number; idle: number };
 }
 
@@ -37,6 +38,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
   const requests = createFrameSplitter(limits.frameBytes[socket.rights]);
   const credentials = credentialsOf(client, service);
   const who = describeCaller(credentials, socket);
+  // Only operators see confidential details in answers. The file modes admit nobody else to the non-public sockets.
   const isOperator = socket.rights !== 'read' || isOperatorUser(service.operators, credentials);
   let inFlight = 0;
   let hasEndedInput = false;
@@ -150,6 +152,7 @@ function admit(
     credentials?.uid !== operators.uid
   )
     return failure('cib-root-needed');
+  // `access` holds the `apiauth` rules of ha.cf, which name the users and groups that may run each client program.
   if (access === undefined) return request;
   const { client = anonymousClient, verb } = request.value;
   const user = credentials === undefined ? undefined : { uid: credentials.uid, gids: credentials.gids ?? [] };

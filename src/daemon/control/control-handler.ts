@@ -64,6 +64,7 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
     // Testing `verb` narrows `args` to `VerbArguments[verb]`.
     const [verb, args, caller] = call;
     switch (verb) {
+      // `statusFor` and the like remove confidential details if the caller is not an operator.
       case 'status':
         return Promise.resolve(success(statusFor(caller, options.status())));
       case 'parameters':
@@ -76,6 +77,8 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
         return clientStatus(options, args);
       case 'linkTest':
         return options.linkTest(args.seconds * 1000);
+      // As in hb_standby, `scope` selects `all` groups, those that prefer this node (`local`), or the others
+      // (`foreign`). With `wait`, the answer comes when the handover has finished, and not as soon as it is accepted.
       case 'standby':
       case 'takeover': {
         const { scope, groups, wait } = args;
@@ -90,12 +93,14 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
       case 'outdatePeer':
         return outdatePeer(options, args, caller.who);
       case 'cleanup': {
+        // `looks` is the protocol's name for probing the resource again. A cleanup without a group covers everything.
         const { looks: reprobe, ...target } = args;
         if (target.group === undefined) options.retryRespawnPrograms?.();
         return runCommand({ verb, ...target, ...(reprobe === undefined ? {} : { reprobe }) }, caller);
       }
       case 'attribute':
         return runCommand({ verb, ...args }, caller);
+      // Sets the fail count of a resource, in crm mode.
       case 'failures':
         return runCommand({ verb, ...args }, caller);
       case 'unmanage': {
@@ -106,12 +111,14 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
         return runCommand({ verb, group: args.group }, caller);
       case 'probeFence':
         return options.probeFence();
+      // An administrator states that the peer is powered off, which replaces fencing.
       case 'confirmOff':
         return runCommand({ verb, ...args, node: args.node.toLowerCase() }, caller);
       case 'fence': {
         const node = args.node.toLowerCase();
         return args.action === 'on' ? switchOn(options, node) : runCommand({ verb, node, action: args.action }, caller);
       }
+      // Clears the record of a past split brain, which the status shows until then.
       case 'acknowledgeSplit':
         return runCommand({ verb }, caller);
       case 'configuration':
@@ -154,6 +161,7 @@ async function awaitCommand(
 
 const clientTimeoutMs = 5000;
 
+/** Answers `cl_status clientstatus`: whether a client program, such as ipfail, is online on a node. */
 async function clientStatus(
   { driver, self, peer, hasClient }: ControlHandlerOptions,
   { node, client, timeoutMs = clientTimeoutMs }: VerbArguments['clientStatus'],

@@ -58,6 +58,7 @@ export function createFenceProber(
         resolve(result);
       });
       waiting.set(device, callbacks);
+      // With `switchOn`, the same request powers the peer on instead of testing the device.
       host.probeFenceDevice({ device, target: nodeName(peer), timeoutMs, ...more });
     });
 
@@ -103,7 +104,10 @@ export function createFenceProber(
 
 const notAnswered = 'not tested: the device is fencing right now, or the agent host is restarting';
 
-/** Tests the devices from this process, for when no daemon is running. */
+/**
+ * Tests the devices from this process, for when no daemon is running. `toolsDir` has the helper tools that stonith
+ * plugins call, and `secretsDir` receives their temporary parameter files.
+ */
 export async function probeFenceDevicesWithoutDaemon(
   configuration: Configuration,
   toolsDir: string,
@@ -117,6 +121,7 @@ export async function probeFenceDevicesWithoutDaemon(
     haDir: () => directory,
     toolsDir: () => toolsDir,
     secretsDir,
+    // Labels the fence programs, in their environment, as belonging to this process.
     marker: `probe ${process.pid}`,
     log: () => undefined,
   });

@@ -1,6 +1,7 @@
 /**
  * Runs `pairbeat link-test`, which measures loss and round-trip times on each link while the pair keeps running. The
- * transport sends the probes. This file starts the test, waits for it to end, and builds the report.
+ * transport, which is the daemon's state machine for packets, sends the probes once `begin` has been called. This file
+ * starts the test, waits for it to end, and builds the report.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';

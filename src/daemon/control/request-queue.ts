@@ -1,8 +1,8 @@
 /**
  * Decides which client of the control sockets is served next, and limits the rate with a token bucket. Normal commands
  * are served at once. A flood gets only a few requests per iteration of the event loop and a few hundred per second, so
- * that keepalives stay on time (S18, bounded resources). The sockets are served round-robin, and so are the clients of
- * each, so that a flood on the public socket does not delay the administrator.
+ * that keepalives stay on time (invariant S18, bounded resources). The sockets are served round-robin, and so are the
+ * clients of each, so that a flood on the public socket does not delay the administrator.
  */
 export interface RequestSource {
   /** Serves one request and returns its cost in requests of ordinary size, or 0 if there was none. */

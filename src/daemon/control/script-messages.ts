@@ -93,7 +93,7 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     if (!withinLimit(isAttribute(textOf(item.message, 't')) ? attributeShare : 1)) return;
     const request = readScriptMessage(item.message);
     if (!request.ok) log.write('warning', request.problem);
-    // If the attribute is not accepted, the script notices that and commits it itself.
+    // The result is ignored: a script whose attribute was not queued notices that, and commits the change itself.
     else if (request.value.kind === 'permanent') options.keepPermanent?.(request.value.change);
     else void execute(request.value, textOf(item.message, 'receipt'));
   }
@@ -123,6 +123,8 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
 
   function problemOf(request: Command): Promise<Problem | undefined> {
     const { administration } = options;
+    // A `command` goes to the daemon's main loop, `node` sets a node's weight or site, and `nodes` adds or deletes
+    // nodes.
     switch (request.kind) {
       case 'command':
         return options.driver.command(request.command, who).accepted;

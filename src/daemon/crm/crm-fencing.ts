@@ -15,6 +15,8 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
   const { tuning, fencing } = files;
   const devices = [...cluster.devices, ...(fencing?.devices ?? []).map(withUniqueName(cluster.devices))];
   const { fencing: _, ...rest } = configuration;
+  // Fencing counts as configured even if only the peer has a device, with which it can fence this node
+  // (`peerCanFence`). `lines` are the fencing lines of ha.cf, which the nodes compare.
   const isConfigured = fencing !== undefined || devices.length > 0 || cluster.peerCanFence;
   const peerCanFence = cluster.peerCanFence || fencing?.peerCanFence === true;
   return {
@@ -25,6 +27,8 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
       ...configuration.tuning,
       fenceAction: cluster.action ?? tuning.fenceAction,
       fenceTimeoutMs: cluster.timeoutMs ?? tuning.fenceTimeoutMs,
+      // Both delays decide a fencing race. The first applies to the node that runs fewer resources. The fixed delay
+      // (`pcmk_delay_base`) exists only in the CIB, and replaces that comparison.
       fenceDelayMs: cluster.delayMs ?? tuning.fenceDelayMs,
       fenceFixedDelayMs: cluster.fixedDelayMs,
       fenceProbeIntervalMs: cluster.probeIntervalMs ?? tuning.fenceProbeIntervalMs,

@@ -80,6 +80,7 @@ export class CrmMode {
   constructor(parts: CrmModeParts) {
     this.#parts = parts;
     this.#failoverPlans = new FailoverPlanCache({
+      // The situation is the current state of both nodes and their resources, in the form of a request for a plan.
       situation: () => this.#situation(),
       ask: (question) => parts.planner.requestPlan(question),
       isTwoNode: () => this.#running?.live.configuration.tuning.twoNode === true,
@@ -111,17 +112,21 @@ export class CrmMode {
           this.#onFirstAnswer();
           if (!isKnown) this.#activateConfiguration();
         },
+        // A plan that the failover cache requested in advance stays in that cache. Any other answers a request of the
+        // core.
         planned: (plan) => {
           if (!this.#failoverPlans.acceptPlan(plan)) this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
         },
         situation: () => this.#situation(),
+        // The planner has committed these queued attributes, or has rejected them for good.
         attributesSettled: (ids) => {
           pendingAttributes.settle(ids);
           planner.setPendingAttributes(pendingAttributes.list);
         },
         toPeer: (body) => this.#link?.toPeer(body),
         problem: (problem) => {
-          // That this node has fetched a newer CIB from the peer is not an error.
+          // `configuration-caught-up` is not an error: a version of the CIB that could not be written at first is now
+          // on disk.
           log.write(problem.code === 'configuration-caught-up' ? 'notice' : 'error', problem);
           this.#onFirstAnswer();
         },
@@ -201,6 +206,9 @@ export class CrmMode {
     return withAlerts(withResources(withFencing(configuration, fencing), crm), alerts);
   }
 
+  /**
+   * Handles the core's request for a plan. A plan that was computed in advance for this situation is delivered at once.
+   */
   ask(question: CrmQuestion): void {
     const { planner, nowUs } = this.#parts;
     const plan = this.#failoverPlans.cachedPlanFor(question);
@@ -226,6 +234,7 @@ export class CrmMode {
   }
 }
 
+/** Replaces the alert agents of the previous CIB (`isOfCluster`), and keeps the recipients from pairbeat.conf. */
 function withAlerts(configuration: Configuration, alerts: readonly AlertAgent[]): Configuration {
   const { alerting } = configuration;
   const others = alerting.targets.filter((target) => target.kind !== 'agent' || target.isOfCluster !== true);
@@ -241,11 +250,13 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
       index,
       resources: [resourceEntryFor(resource)],
       // `isShared`: a clone instance that may run on both nodes. `roleOf`: the instance whose promoted role this is.
+      // `exclusiveWith`: the promoted roles of other instances, which must not be active together with this one.
       ...(resource.isShared === true ? { isShared: true } : {}),
       ...(resource.roleOf === undefined ? {} : { roleOf: groupKey(resource.roleOf) }),
       ...(resource.exclusiveWith === undefined ? {} : { exclusiveWith: resource.exclusiveWith.map(groupKey) }),
     }),
   );
+  // A resource is monitored only if the CIB gives it a monitor operation. An interval of 0 turns monitoring off.
   const intervalsMs = Object.fromEntries(crm.resources.map(({ id, monitors }) => [id, monitors?.[0]?.intervalMs ?? 0]));
   const monitoring = { ...configuration.tuning.monitoring, intervalMs: 0, intervalsMs };
   // A failed stop is not retried. The CIB decides what follows it, and both nodes wait for that decision.

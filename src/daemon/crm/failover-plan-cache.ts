@@ -85,11 +85,13 @@ function withoutPeer(question: CrmQuestion | undefined, isTwoNode: boolean): Crm
   const [own, peer] = question?.nodes ?? [];
   if (question === undefined || own === undefined || peer === undefined) return undefined;
   if (!isIdle(own) || !isIdle(peer)) return undefined;
+  // `gone` describes a peer that is offline and needs no fencing, or no more of it.
   const gone: CrmNode = { name: peer.name, state: 'gone', resources: {}, failures: [], attributes: {} };
   return { ...question, quorum: isTwoNode, nodes: [own, gone] };
 }
 
 const withoutId = ({ id: _, ...question }: CrmQuestion): string => basisOf(question);
 
+/** Returns whether the node is a member with no operation in progress (`changing`). */
 const isIdle = ({ state, resources }: CrmNode): boolean =>
   state === 'member' && !Object.values(resources).includes('changing');

@@ -47,9 +47,13 @@ export class StoreLink {
     const { peer, fencing, groups } = engine.node;
     const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
     const pairState: PairState = {
+      // The generation numbers the runs of the peer's daemon, so the planner notices a restart. Empty means no peer.
       peerIncarnation: isPeerUp ? String(peer.generation) : '',
-      // A configuration is accepted from the peer only with a strong key.
+      // A configuration is accepted from the peer only if the key in authkeys is strong, because a CIB can run programs
+      // as root.
       isStrong: hasStrongSendingKey(engine.transport.authentication),
+      // If both nodes commit during a partition, these two facts decide whose version wins: whether this node has a
+      // confirmation (`proof`) that the peer is off, and how many resources it runs (`held`).
       hasFenced: fencing.proof !== undefined,
       held: countHeld(groups),
     };

@@ -35,11 +35,15 @@ export function createAgentHostEvents(feed: (event: NodeEvent) => void, clock: P
           result,
           ...(isFollowed === true ? { isFollowed } : {}),
         })),
+      // The connection to the agent host has ended. `ready` follows, with a new greeting, when a host is available
+      // again.
       lost: (reason) => deliver(() => ({ type: 'hostLost', nowUs: clock.nowUs(), reason })),
       ready: (hello) => deliver(() => ({ type: 'hostReady', nowUs: clock.nowUs(), hello })),
+      // Another machine on the network answers for an address that runs here.
       conflict: (conflict) => deliver(() => ({ type: 'addressConflict', nowUs: clock.nowUs(), conflict })),
       // The result of `drbdadm outdate`.
       outdated: (id, exitCode) => deliver(() => ({ type: 'outdateDone', nowUs: clock.nowUs(), id, exitCode })),
+      // The guardian has taken this daemon for hung, and stops the resources. `inventory` is the host's list of them.
       guardianActed: (inventory) => deliver(() => ({ type: 'guardianActed', nowUs: clock.nowUs(), inventory })),
     },
     begin() {

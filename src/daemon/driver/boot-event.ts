@@ -18,19 +18,24 @@ import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
 import type { HostHello } from '../../ports/agents.ts';
 
-/** The records that earlier daemons left. `state/records.ts` describes them. */
+/** The records that earlier daemons left. A group is a line of haresources, or one resource in crm mode. */
 export interface PersistedState {
+  /** True if no daemon has run with this state directory before. */
   readonly firstStart?: boolean;
   /** The peers whose packets have ever been accepted. */
   readonly persistedPeers?: readonly unknown[];
   /** The groups whose stop has failed on this node since the machine booted. */
   readonly stickyStopFailures: readonly string[];
+  /** The groups that this node took over from a silent peer without fencing it, since the machine booted. */
   readonly takenUnfenced: readonly string[];
   /** The groups of a split brain that no operator has acknowledged. */
   readonly splitGroups: readonly string[];
+  /** The groups whose stop failed on the peer, and which may therefore still run there. */
   readonly stopFailedAtPeer: readonly string[];
+  /** The groups that an operator has set unmanaged on this node. `unmanagedAtPeer` has those of the peer. */
   readonly unmanaged: readonly UnmanagedGroup[];
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
+  /** Crm mode: the resource failures and fail counts of this node. */
   readonly crmFailures?: readonly OwnFailure[];
   /** The confirmation that the peer is off. */
   readonly fencedPeer: FenceProof | undefined;
@@ -40,6 +45,7 @@ export interface PersistedState {
   readonly peerContact?: PeerContact | undefined;
   /** How the previous daemon ended: by a crash, a stop or a restart. */
   readonly predecessor?: Predecessor | undefined;
+  /** The transient node attributes that an earlier daemon of this boot left. */
   readonly attributes?: readonly AttributeChange[];
 }
 

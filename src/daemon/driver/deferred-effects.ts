@@ -1,11 +1,11 @@
 /**
- * Holds back the effects that nothing waits for: log lines, hooks and pings. The next event may be one that the peer is
- * waiting for, so the driver executes these effects only when it is idle, in order and one per iteration of the event
- * loop.
+ * Holds back the effects that nothing waits for: log lines, hooks, and the ICMP pings to ping nodes. The next event may
+ * be one that the peer is waiting for, so the driver executes these effects only when it is idle, in order and one per
+ * iteration of the event loop.
  *
  * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
- * returns. A `clusterEvent` effect runs the hooks. A milestone is a recorded point of a failover, and the agent host is
- * the process that then runs the resource agents.
+ * returns. A `clusterEvent` effect runs the hooks. The agent host is the separate process that runs the resource
+ * agents.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
@@ -14,10 +14,11 @@ import { cancel, type WakeUp } from './wake-up.ts';
 
 export const deferrableEffectTypes: ReadonlySet<EngineEffect['type']> = new Set(['log', 'clusterEvent', 'ping']);
 
-/** If more effects than this are waiting, the oldest are executed at once. */
+/** If more effects than this are waiting, the oldest are overdue, and the driver executes them at once. */
 const defaultWaitingMax = 256;
 /**
- * How long effects are held back after a milestone of a failover. It is about the time that an address takes to move.
+ * How long effects are held back after a failover has made progress, for example when the peer is declared dead. It is
+ * about the time that an address takes to move.
  */
 const moveUs = 15_000;
 

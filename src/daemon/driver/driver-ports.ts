@@ -30,7 +30,7 @@ export interface DriverPorts {
   readonly journal: DriverJournal;
   /** Returns the first line of /proc/loadavg, for the `ld` field of keepalives. */
   readonly loadAverage: () => string;
-  /** Passes a cluster event to the hooks and other listeners. */
+  /** Passes a cluster event, such as a change of a node's status, to the hooks in rc.d and other listeners. */
   readonly clusterEvent: (event: ClusterEvent) => void;
   /** Reports a changed node attribute, for scripts and alerts. */
   readonly attributeChanged?: ((attribute: AttributeValue) => void) | undefined;
@@ -44,7 +44,9 @@ export interface DriverPorts {
   readonly ownDeadtime: (deadtimeMs: number) => void;
   /** Passes on the data that the guardian needs to send reports to the peer after this daemon has died. */
   readonly guardianIdentity: (identity: GuardianIdentity) => void;
-  /** Ends the process after the node has left the cluster. With `keepHost`, the agent host stays. */
+  /**
+   * Ends the process after the node has left the cluster. With `keepHost`, the agent host stays for the next daemon.
+   */
   readonly exit: (code: number, keepHost: boolean) => void;
   /** Ends the process at once after a broken invariant. The guardian then releases the resources. */
   readonly fault: (error: unknown) => void;
@@ -52,6 +54,9 @@ export interface DriverPorts {
 
 /** Writes the small files in the state directory that the core waits for. */
 export interface DurableRecords {
+  /**
+   * Stores the peer's newest generation, so that replayed packets of its earlier runs are rejected after a restart too.
+   */
   savePeerGeneration(node: string, uuid: string, generation: number, incarnationId?: string): Promise<Result<void>>;
   save(name: string, content: string): Promise<Result<void>>;
   /**

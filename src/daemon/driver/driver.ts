@@ -29,7 +29,10 @@ import { EffectExecutor } from './effect-executor.ts';
 import { type CommandProgress, PendingCommands } from './pending-commands.ts';
 
 export interface Driver {
-  /** Starts the core. `hello` is the agent host's greeting, which lists the resources that already run on this node. */
+  /**
+   * Starts the core. `hello` is the agent host's greeting, which lists the resources that already run on this node.
+   * `persisted` has the records of earlier daemons, and `network` says which network devices are usable.
+   */
   boot(hello: HostHello, persisted: PersistedState, network?: NetworkReachability): void;
   feed(event: EngineEvent): void;
   /** Passes an operator's command to the core. `who` describes the caller for the log. */

@@ -49,6 +49,7 @@ export class EffectExecutor {
       case 'ask':
         this.record(effect);
         return ports.ask?.(effect.question);
+      // A node attribute has changed. It is not recorded in the journal, because such changes can be frequent.
       case 'attribute':
         return ports.attributeChanged?.(effect);
       // Crm mode: a message from the peer that replicates the CIB.
@@ -56,6 +57,7 @@ export class EffectExecutor {
         return ports.storeMessage?.(effect.message);
       case 'ping':
         return ports.ping.send(effect.targets);
+      // The agent host takes each keepalive as a sign that this daemon still works.
       case 'keepaliveSent':
         ports.host.keepaliveSent(effect.sentUs);
         return ports.keepaliveSent?.();
@@ -67,6 +69,9 @@ export class EffectExecutor {
       case 'guardianIdentity':
         this.record(effect);
         return ports.guardianIdentity(effect.identity);
+      // These go to the agent host. `endFence` cancels a fencing attempt, `outdate` marks a DRBD copy as outdated,
+      // `keep` registers resources that already run, and `regroup` and `rename` change a running group's order and
+      // name.
       case 'fence':
       case 'endFence':
       case 'probeFenceDevice':
@@ -92,13 +97,16 @@ export class EffectExecutor {
       case 'record':
         deferred.holdBackFrom(effect.record.us);
         return ports.journal.milestone(effect.record);
+      // A status change or cluster message, for the hooks in rc.d.
       case 'clusterEvent':
         return ports.clusterEvent(effect.event);
+      // The answer to an operator's command.
       case 'reply':
         return this.#parts.commands.answer(effect);
       case 'exit':
         this.record(effect);
-        // Deferred hooks must run now, because the agent host, which runs them, is about to be dismissed.
+        // Deferred hooks must run now, because the agent host, which runs them, is about to be dismissed. With
+        // `keepHost`, that process stays for the next daemon.
         deferred.makeAllOverdue();
         return ports.exit(effect.code, effect.keepHost);
       default:
@@ -144,7 +152,10 @@ export class EffectExecutor {
     });
   }
 
-  /** Stores a new generation for this node and lets it rejoin as a new incarnation. Without a new generation it cannot continue. */
+  /**
+   * Stores a new generation for this node and lets it rejoin as a new incarnation. `atLeast` is the lowest generation
+   * that the peer would accept. If the write fails, the daemon ends.
+   */
   async #rejoin(effect: EffectOf<'rejoin'>): Promise<void> {
     const { ports, feed, fail } = this.#parts;
     const generation = await ports.records.nextGeneration(effect.atLeast);

@@ -31,8 +31,10 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
   }
   return {
     ...variables,
+    // HA_OSTATUS is the node's status before this event.
     ...(formerStatus === '' ? {} : { HA_OSTATUS: printable(formerStatus) }),
     HA_CURHOST: localNode,
+    // Heartbeat set this for both `auto_failback on` and `off`, which replaced its older `nice_failback` directive.
     ...(autoFailback === 'legacy' ? {} : { HA_NICEFAILBACK: 'yes' }),
     ...(alone ? { HA_DONTASK: 'yes' } : {}),
     HA_DIR: directory,

@@ -3,8 +3,8 @@
  * replay continues, and a summary of the transport for people who read the journal. It contains no keys.
  *
  * The journal records the daemon's events and decisions in files called segments. The node machine is the daemon's pure
- * state machine for membership, fencing and resources. The transport is the one for packets. `step` counts the events
- * handled so far, and `digest` is a hash of the state that a replay can be compared with.
+ * state machine for membership, fencing and resources. The transport is its state machine for packets and keepalives.
+ * `step` counts the events handled so far, and `digest` is a hash of the state that a replay can be compared with.
  */
 import type { Engine } from '../../core/engine.ts';
 import type { StepWriter } from '../../core/journal/recording/step-writer.ts';

@@ -115,6 +115,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     if (pending === undefined) return;
     operations.delete(event.result.id);
     const { outcome, startedUs, finishedUs, announcedUs } = event.result;
+    // `announcedUs` is when a started address was announced to the network, for example by gratuitous ARP.
     const announced = announcedUs === undefined ? {} : { announcedUs };
     milestone({ kind: 'operationResult', us: event.nowUs, ...pending, outcome, startedUs, finishedUs, ...announced });
   };
@@ -131,6 +132,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
 
   return {
     milestone,
+    // In each step the engine calls `before`, then `decided` with the resulting effects, and `after` at the end.
     witness: {
       before: (state, event) => guarded(() => steps.before(state, event)),
       decided(event, effects) {
@@ -144,6 +146,8 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     flush: () => guarded(() => steps.flush()),
     event(nowUs, { to, event }) {
       if (event.type === 'datagram') return countPackets(nowUs, event.link, event.bytes.length, 'received');
+      // Events of the node machine are recorded with their step. `environment` (wall clock and load average) and
+      // `socketsDrained` (all waiting packets have been read) are routine, and are left out.
       if (to === 'node' || event.type === 'environment' || event.type === 'socketsDrained') return;
       // A `send` from outside the node machine is a message of the configuration store, which is large and
       // confidential.

@@ -1,7 +1,7 @@
 /**
  * Reads authkeys again while the daemon runs, for the `reloadKeys` request and as part of a reload. Either the whole
  * file takes effect, or nothing changes and the reason is returned. No packet is lost, because the keys are replaced
- * between two steps of the core, and outgoing packets are signed again with the new key.
+ * between two events of the daemon's main loop, and outgoing packets are signed again with the new key.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -49,6 +49,7 @@ async function readAndChange(parts: ChangeKeysParts, options: ChangeKeysOptions)
   if (!selfTest.ok) return selfTest;
   // There is no `await` from here on, so the check is still valid when the keys change.
   const { transport } = engine;
+  // The transport, the daemon's state machine for packets, refuses keys with which the nodes would lose contact.
   const judged = checkKeyChange(transport, authentication);
   if (!judged.ok && options.force !== true) return judged;
   const before = transport.authentication;
@@ -56,6 +57,7 @@ async function readAndChange(parts: ChangeKeysParts, options: ChangeKeysOptions)
     before.sendIndex === authentication.sendIndex &&
     before.keys.length === authentication.keys.length &&
     before.keys.every((key, position) => isEqualKey(key, authentication.keys[position]));
+  // `sendIndex` is the number on the `auth` line of authkeys: the key that signs outgoing packets.
   const signsWith = authentication.sendIndex;
   const accepts = authentication.keys.map(({ index, method }) => ({ index, method }));
   const report: KeysReport = { changed: !isSame, signsWith, accepts };

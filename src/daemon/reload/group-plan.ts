@@ -1,6 +1,6 @@
 /**
  * Works out what a reload would do to each group: which groups are new, removed or changed, and which of their
- * resources would be stopped, restarted or started. The result is shown to the user. The core makes the actual changes.
+ * resources would be stopped, restarted or started. The result is shown to the user. This file changes nothing itself.
  *
  * A group is a line of haresources, or one resource or promoted role in crm mode. Its key is its name. `group.wanted`
  * is a definition from an earlier reload that has not been applied yet. `merged` lists the old and the new resources
@@ -22,6 +22,7 @@ export function groupPlan({ node }: Engine, wanted: readonly GroupConfiguration[
     const { key } = group.configuration;
     const resources = activeResources(group);
     const next = wanted.find((candidate) => candidate.key === key);
+    // A group is held if it runs, or may be running, on this node.
     const runs = isHeld(group.ownership);
     const plan = next === undefined ? undefined : planChange(resources, next.resources);
     if (next === undefined) {

@@ -31,6 +31,8 @@ export async function findObstacle(
   for (const { key, resources } of wanted)
     for (const resource of resources) {
       if (known.some((other) => sameResource(other, resource))) continue;
+      // `sameResource` compares all arguments, while an address keeps its `resourceId` if only its mask or device
+      // changes.
       const isHeldHere = known.some((other) => resourceId(other) === resourceId(resource));
       const reason = await whyCannotStart(resource, isHeldHere);
       if (reason !== undefined) return { group: key, resource: resource.written, reason };

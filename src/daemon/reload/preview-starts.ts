@@ -42,6 +42,7 @@ function simulateStarts(node: NodeState, first: NodeEvent): ReloadStartReport[] 
       nowUs = Math.max(nowUs, dueUs);
     }
     for (const effect of stepNode(node, event ?? { type: 'timer', nowUs })) {
+      // With `power`, the probe asks the device whether the peer is powered off.
       if (effect.type === 'fence' || (effect.type === 'probeFenceDevice' && effect.power === true)) fenced = true;
       const group = startedBy(effect);
       if (group !== undefined && !starts.some((start) => start.group === group)) starts.push({ group, fenced });
@@ -53,8 +54,8 @@ function simulateStarts(node: NodeState, first: NodeEvent): ReloadStartReport[] 
 }
 
 /**
- * Returns the group that the effect starts. The evidence `heldHere` marks a start in a group that this node already
- * holds.
+ * Returns the group that the effect starts. A start carries evidence, the reason why it is safe. The evidence
+ * `heldHere` means that the group already runs on this node, so that start does not count.
  */
 const startedBy = (effect: NodeEffect): string | undefined =>
   effect.type === 'operation' && effect.operation.action === 'start' && effect.evidence?.kind !== 'heldHere'
@@ -68,6 +69,7 @@ function answerTo(effect: NodeEffect, nowUs: Microseconds): NodeEvent | undefine
   switch (effect.type) {
     case 'operation': {
       const { id, action } = effect.operation;
+      // Announcing an address again (gratuitous ARP) has no result.
       if (action === 'announce') return undefined;
       const result = {
         id,

@@ -43,6 +43,7 @@ export interface ReloadParts {
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
   /** Returns the agents' environment variables for a configuration. */
   readonly environmentOf: (configuration: Configuration) => Readonly<Record<string, string>>;
+  /** Opens the sockets for the ping nodes of the new configuration. */
   readonly openPing: () => void;
   readonly whyCannotStart: StartCheck;
 }
@@ -65,10 +66,12 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   }
   const before = live.configuration;
   const after = loaded.configuration;
+  // Without a link in common, the peer would hear nothing from this node until it is reloaded too.
   if (!keepsALink(before, after)) return refuse(parts, options, failure('reload-cuts-links', { who: options.who }));
   // This is probably a truncated file, and would stop all resources without the peer taking them over.
   if (before.groups.length > 0 && after.groups.length === 0)
     return refuse(parts, options, failure('reload-empties', { who: options.who, groups: before.groups.length }));
+  // An obstacle is a new resource that could not start here, such as a misspelt script.
   const obstacle = await findObstacle(parts.engine.node, after.groups, parts.whyCannotStart);
   if (obstacle !== undefined)
     return refuse(parts, options, failure('reload-cannot-start', { who: options.who, ...obstacle }));
@@ -103,6 +106,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
 
 function apply(parts: ReloadParts, before: Configuration, after: Configuration): void {
   const { driver, network, live, host, log } = parts;
+  // The links that the new configuration drops stay open until the end of this function.
   const kept = before.links.filter((link) => !after.links.some(({ id }) => id === link.id));
   const opened = network.change([...after.links, ...kept]);
   for (const { link, problem } of opened)

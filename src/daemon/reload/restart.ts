@@ -29,14 +29,18 @@ export interface RestartParts {
 const neededMs = 10_000;
 const extraMs = 30_000;
 const pollMs = 20;
-/** The time that a start takes on an ordinary machine. No more can be required when the peer may boot at any moment. */
+/**
+ * The time that a start takes on an ordinary machine. A restart without a peer requires only this much, because
+ * `initdead` limits how far the deadtime can be extended.
+ */
 const neededAloneMs = 2000;
 /** The timeout for running operations to end, and for the peer's acknowledgement. */
 const timeoutMs = 15_000;
 
 /**
- * Resolves with success when the daemon may exit. Problem codes: restart-busy, restart-not-covered,
- * restart-alone-too-short.
+ * Resolves with success when the daemon may exit. Problem codes: restart-busy (an operation or handover is in
+ * progress), restart-not-covered (the peer did not acknowledge the longer deadtime), and restart-alone-too-short
+ * (`initdead` leaves too little time).
  */
 export async function prepareRestart(parts: RestartParts): Promise<Result<void>> {
   const { engine, pause } = parts;
@@ -55,6 +59,7 @@ export async function prepareRestart(parts: RestartParts): Promise<Result<void>>
   return failure('restart-not-covered', { deadtimeMs });
 }
 
+/** Returns whether this node has finished joining (`member`) and its peer is not up. */
 const isAlone = ({ node }: Engine): boolean => stageOf(node) === 'member' && node.peer.presence !== 'up';
 
 /**

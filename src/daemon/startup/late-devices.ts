@@ -20,8 +20,9 @@ const deviceTimeoutMs = 10_000;
 const pollMs = 200;
 
 /**
- * Loads the configuration for a start of the daemon. If no link can be opened and no service manager would repeat the start,
- * the missing devices are reported as errors.
+ * Loads the configuration for a start of the daemon. `awaitedDevices: 'any'` turns a missing device into a warning. But
+ * if no link can be opened and no service manager would repeat the start (`isSupervised` is false), the missing devices
+ * are reported as errors.
  */
 export async function loadForStart(
   directories: Pick<Directories, 'haDir'>,

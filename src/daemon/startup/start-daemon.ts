@@ -110,7 +110,9 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   if (!engine.ok) return refuse(log, engine.problem);
   const network = createNetwork(configuration.links, {
     nowUs: () => clock.nowUs(),
+    // Only datagrams that begin like a Heartbeat packet are accepted.
     starts: packetStarts,
+    // With `detour`, keepalives may take any IP route to this port while all links are down.
     detourPort: configuration.tuning.detour ? configuration.udpport : undefined,
   });
   const host = createAgentHost({
@@ -121,6 +123,8 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     log: log.child('agent-host'),
     ...tuningFor('agentHost', configuration.tuning),
     fenceDevices: configuration.fencing?.devices ?? [],
+    // Crm mode: `calls` has the agent and parameters of each resource, and `stopOrder` the order in which the agent
+    // host stops the resources if this daemon dies.
     ...(crm === undefined ? {} : { calls: crm.calls }),
     ...(configuration.crm?.stopOrder === undefined ? {} : { stopOrder: configuration.crm.stopOrder }),
     ...watchdogSettings(configuration),
@@ -180,6 +184,7 @@ async function openCrmMode(
   log: Logger,
   nowUs: () => number,
 ): Promise<CrmMode | undefined> {
+  // The permanent attributes that the previous planner published may be outdated.
   forgetPermanentFiles(join(directories.runDir, 'known'));
   if (configuration.resourceManager !== 'crm') return undefined;
   const directory = join(directories.stateDir, 'crm');
@@ -193,6 +198,7 @@ async function openCrmMode(
   });
   const hasRunningAgentHost = isHostRunning(directories.runDir);
   const { runDir } = directories;
+  // `owed` keeps the permanent attributes that agents have set and that are not yet committed to the CIB.
   const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), (error) =>
     reportUnwritable(runDir, log, error),
   );
@@ -200,6 +206,7 @@ async function openCrmMode(
     planner,
     log: log.child('planner'),
     nowUs,
+    // The configuration that the previous daemon received. It is used until the planner answers.
     last: lastConfigured(runDir),
     pendingAttributes,
     hasRunningAgentHost,

@@ -77,6 +77,7 @@ async function runRound(
   let triggered = 0;
   const waitUs = taker.engine.node.options.deadtimeMs * usPerMs;
   for (const node of pair) {
+    // The greeting of a new agent host (the process that runs agents), on a node where nothing runs yet.
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
     const { generation } = node.engine.transport;
     enqueue(node, { type: 'boot', nowUs, generation, hello, stickyStopFailures: [] });
@@ -145,8 +146,10 @@ export function answerTo(effect: EngineEffect, nowUs: number): EngineEvent | und
         },
       };
     }
+    // Crm mode: a request for a plan from the scheduler.
     case 'ask':
       return { to: 'node', event: { type: 'planned', nowUs, plan: planFor(effect.question) } };
+    // A request to read all waiting packets before the peer is declared dead.
     case 'drainSockets':
       return { to: 'transport', event: { type: 'socketsDrained', nowUs, token: effect.token } };
     case 'persistPeerGeneration':

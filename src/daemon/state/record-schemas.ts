@@ -33,7 +33,10 @@ export const nonNegativeInteger = { ...safeInteger, minimum: 0 } as const;
 /** Parses any JSON object. */
 export const parseObject = jsonParser({ type: 'object' });
 
-/** Parses the generations of the peer. `life`, the incarnation ID, is optional, and is ignored unless it is a string. */
+/**
+ * Parses the highest generation seen from each UUID of the peer. An entry may also have `life`, the ID of that
+ * incarnation. The schema leaves it out so that a bad value does not fail the record; `records.ts` checks its type.
+ */
 export const parsePeers = jsonParser({
   type: 'array',
   items: {
@@ -43,6 +46,10 @@ export const parsePeers = jsonParser({
   },
 });
 
+/**
+ * Parses a list of groups. Four records have this form: the stops that failed here, those that failed on the peer, the
+ * takeovers without fencing, and the groups of a split brain.
+ */
 export const parseGroups: JsonParser<GroupsRecord> = jsonParser({
   type: 'object',
   properties: { groups: texts },
@@ -92,7 +99,11 @@ export const parseCrmFailures: JsonParser<WrittenInBoot & { readonly failures: r
   required: ['failures'],
 });
 
-/** Parses the fencing confirmation. `fenced` is absent once the peer is no longer known to be off. */
+/**
+ * Parses the fencing confirmation. `fenced` is absent once the peer is no longer known to be off. `name` is the fence
+ * device or the operator that confirmed it, at the time `confirmedUs`. `verified` means that the device also reported
+ * the power as off when it was queried afterwards.
+ */
 export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: FenceProof }> = jsonParser({
   type: 'object',
   properties: {
@@ -115,7 +126,10 @@ export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: Fen
   },
 });
 
-/** Parses whether takeovers require fencing. `liars` lists the fence devices that reported a running peer as off. */
+/**
+ * Parses whether takeovers require fencing (`needsProof`). `liars` lists the fence devices that reported a running peer
+ * as off.
+ */
 export const parseFencingRule: JsonParser<FencingRule> = jsonParser({
   type: 'object',
   properties: { needsProof: { type: 'boolean' }, liars: texts },

@@ -45,6 +45,7 @@ function rejectedPacketTroubles(
   transport: Engine['transport'],
   nowUs: Microseconds,
 ): ConditionProblem[] {
+  // `notReceivingSinceUs` is set while the peer's packets arrive here, but this node's packets do not reach the peer.
   if (peer.presence === 'up' && peer.notReceivingSinceUs === undefined) return [];
   const sinceUs = nowUs - Math.max(2 * options.deadtimeMs, 2000) * usPerMs;
   return obstaclesSince(transport, sinceUs).map((problem) => ({ state: 'degraded', problem }));

@@ -36,7 +36,9 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
       action: settings.action,
       timeoutMs: settings.timeoutMs,
       delayMs: settings.delayMs,
+      // If true, a node that boots without its peer waits for it or for an operator, instead of fencing it.
       waitForAll: settings.waitForAll,
+      // The phase of the current request: idle, waiting, attempting, recording (being written to disk) or confirmed.
       request: fencePhaseOf(node.fencing),
       attempts: node.fencing.attempts,
       ...(node.fencing.lastFailure === undefined ? {} : { lastFailure: node.fencing.lastFailure }),
@@ -75,12 +77,14 @@ function currentActivityText(node: NodeState): string | undefined {
   const { fencing, options } = node;
   const { proof } = fencing;
   const { peer } = options;
+  // A device reports power on a peer that was confirmed off and has not been heard since.
   if (hasPowerAgain(node))
     return describeLine({ code: 'fencing-now-power', fields: { peer, device: fencing.power?.device ?? '' } });
   if (proof?.by === 'operator')
     return describeLine({ code: 'fencing-now-operator', fields: { peer, who: proof.name } });
   if (proof?.action === 'reset')
     return describeLine({ code: 'fencing-now-reset', fields: { peer, device: proof.name } });
+  // `verified` means that the device reported the power as off when it was queried afterwards.
   if (proof !== undefined)
     return describeLine({ code: 'fencing-now-off', fields: { peer, device: proof.name, verified: proof.verified } });
   const phase = fencePhaseOf(fencing);

@@ -14,6 +14,8 @@ import type { GroupReport, MonitoringReport } from '../../protocol/status.ts';
 
 export function monitoringReport(node: NodeState, group: GroupState, nowUs: number): Pick<GroupReport, 'monitoring'> {
   if (group.ownership !== 'running') return {};
+  // A watch is the monitor state of one resource. `failures` holds the times of the group's failures. If `failuresMax`
+  // of them fall within the window, this node stops running the group.
   const { watches, failures, restarts } = group.monitor;
   const { failuresMax, failureWindowMs } = node.options.monitoring;
   const recent = failures.filter((us) => nowUs - us < failureWindowMs * usPerMs);

@@ -13,7 +13,9 @@ import type { PeerWaitReport, StatusReport } from '../../protocol/status.ts';
 
 export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<StatusReport, 'peerWait'> {
   const stage = stageOf(node);
+  // `never`: the peer has not been heard since this daemon started. Once fencing has begun, the wait is over.
   const isWaiting = node.peer.presence === 'never' && fencePhaseOf(node.fencing) === 'idle';
+  // Only a node that is joining or has joined (`member`) waits. One that is shutting down does not.
   if (!isWaiting || (stage !== 'joining' && stage !== 'member')) return {};
   const next = nextStep(node);
   const remainingMs = Math.round((waitsUntilUs(node) - nowUs) / usPerMs);
@@ -31,5 +33,7 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
 /** Returns what follows the wait. `needsProof` means that a takeover requires fencing or an operator's confirmation. */
 function nextStep(node: NodeState): PeerWaitReport['next'] {
   if (!needsProof(node)) return 'takeover';
+  // `fencesUnheardPeer` says whether a peer that was never heard is fenced after the wait. Fencing is suspended while
+  // the cluster manages nothing, as in maintenance mode.
   return fencesUnheardPeer(node) && !isFencingSuspended(node) ? 'fence' : 'wait';
 }

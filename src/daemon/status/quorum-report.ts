@@ -1,6 +1,7 @@
 /**
- * Builds the `quorum` section of the status, which `pairbeat quorum` prints. Each node has one vote, and the core
- * decides whether this node has quorum.
+ * Builds the `quorum` section of the status, which `pairbeat quorum` prints. Each node has one vote, and `quorumOf`
+ * decides whether this node has quorum. As in Corosync, `twoNode` lets one node alone have quorum, and `waitForAll`
+ * withholds it from a node that has not yet seen its peer. `here` marks a node that is online.
  */
 import { quorumOf, votes } from '../../core/node/quorum.ts';
 import type { NodeState } from '../../core/node/state.ts';

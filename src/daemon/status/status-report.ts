@@ -76,6 +76,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       keepaliveMs: configuration.timing.keepaliveMs,
       deadtimeMs: configuration.timing.deadtimeMs,
       autoFailback: configuration.autoFailback,
+      // With `status_exit_code zero`, `pairbeat status` exits with 0 whatever the health of the pair.
       ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
     condition: conditionReport(
@@ -86,6 +87,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ),
     protection: { state: protection.state, reason: text.what, advice: text.advice },
     resourceManager: configuration.resourceManager,
+    // What `cl_status rscstatus` prints: local, foreign, all, none or transition.
     resourceStatus: resourceClass(node),
     nodes,
     ...pingNodeReports(node, nowUs),
@@ -181,8 +183,11 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
         };
   return {
     key: group.configuration.key,
+    // The preferred node, which is not necessarily the one that runs the group.
     owner: group.configuration.owner,
     resources: group.configuration.resources.map((resource) => resource.written),
+    // Crm mode: `shared` marks a clone instance that may run on both nodes, and `roleOf` the promoted role of an
+    // instance.
     ...(group.isShared ? { shared: true } : {}),
     ...(group.configuration.roleOf === undefined ? {} : { roleOf: group.configuration.roleOf }),
     // The group's state on each node. An unmanaged resource that a probe found running is shown as running.
@@ -203,6 +208,8 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
 function peerGroupStatus(node: NodeState, group: GroupState): GroupReport['holdings'][string] {
   // A peer that has left cleanly has stopped all its groups, except the unmanaged ones.
   if (node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)) return 'stopped';
+  // The statement is what the peer's last report says about this group, and `fresh` means that this report is up to
+  // date.
   const statement = peerStatementOf(node, group);
   const isCurrent = node.peer.presence === 'up' && node.peer.fresh;
   return isCurrent && statement !== undefined ? statusNameOf(statement.ownership) : 'unknown';
@@ -229,6 +236,7 @@ function pingNodeReports({ reach }: NodeState, nowUs: number): { readonly pingNo
   };
 }
 
+/** Returns the number of ping nodes that a node reaches, as an optional field. */
 const reachOf = (livePingNodes: number | undefined): { readonly livePingNodes?: number } =>
   livePingNodes === undefined ? {} : { livePingNodes };
 
@@ -247,6 +255,7 @@ function alarmReport(problem: Problem, ageMs: number): { code: string; text: str
   return { code: problem.code, text: `${text.what} ${text.advice}`.trim(), ageMs };
 }
 
+/** Describes a past split brain. It lasted from `sinceUs` to `healedUs`, and the reported age counts from its end. */
 function splitReport(node: NodeState, nowUs: number): { sinceMs: number; groups: readonly string[]; text: string } {
   const split = node.split!;
   const text = describe({

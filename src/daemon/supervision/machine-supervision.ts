@@ -76,6 +76,7 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
     },
     applyPriority: (hostPid) => applyPriority(parts, alarms, hostPid),
     keepaliveSent() {
+      // The programs start once this node has joined, which means that it has seen the peer or declared it dead.
       if (stageOf(engine.node) === 'member') respawnPrograms.begin(configuration.respawnPrograms);
       systemd.keepaliveSent();
     },
@@ -85,6 +86,7 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
     },
     end: () => respawnPrograms.stopAll(stopTimeoutMs),
     report() {
+      // The journal (the daemon's event recording) writes constantly, so its write error reveals the state of the disk.
       const problem = journal.trouble();
       for (const code of diskCodes)
         alarms.set(code, problem?.code === code ? [String(problem.fields['file'])] : [], problem?.fields);

@@ -19,7 +19,7 @@ export interface PriorityParts {
   readonly log: Log;
 }
 
-/** Called once, at the end of the start. */
+/** Called once, at the end of the start. The daemon starts with a raised nice priority, which `restoreNice` undoes. */
 export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPid: () => number): void {
   const { configuration, clock, log } = parts;
   if (!configuration.realtime.enabled) return restoreNice();

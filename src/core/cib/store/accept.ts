@@ -4,7 +4,8 @@
  * A version that has arrived completely is written to disk if it is based on this node's current version. Some versions
  * need a second one to be stored with them: one that settles a divergence needs the version that lost, and a commit
  * that awaits `crm confirm` needs the version before it. If only the peer has that version, a copy is fetched first, so
- * that either node can go back to it.
+ * that either node can go back to it. A divergence means that both nodes committed during a partition, and settling it
+ * keeps one side's version.
  */
 import { pauseAfter } from '../../base/back-off.ts';
 import { fileOfVersion } from './history.ts';
@@ -37,6 +38,7 @@ export function acceptIfComplete(step: StoreStep): void {
   if (file === undefined) delete state.incoming.version;
   else if (!follows(step, incoming, file)) {
     delete state.incoming.version;
+    // The peer is mistaken about this node's version. Send it the head, and ask (`true`) for the peer's head in return.
     sendHead(step, true);
   } else {
     const versionsToKeep = neededVersion(step, incoming, file.entry);
@@ -48,6 +50,7 @@ export function acceptIfComplete(step: StoreStep): void {
 
 /**
  * Returns whether the peer sent the version as the successor of this node's current one, and it has a higher number.
+ * `base` is the digest of the version that the peer believes this node to have.
  */
 function follows({ state }: StoreStep, { base }: Incoming, { entry }: VersionFile): boolean {
   return base === currentDigest(state) && isAbove(entry.version, activeVersion(state)?.entry.version);

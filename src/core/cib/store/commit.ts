@@ -52,7 +52,9 @@ export function enqueue(step: StoreStep, candidate: Candidate, requester: Reques
 
 /**
  * Returns whether a queued commit can start. With a peer in the cluster, its head (the summary of its history) must be
- * known, and both nodes must have the same version, unless this node creates the versions and is only ahead.
+ * known, and both nodes must have the same version, unless this node creates the versions (`coordinates`) and the peer
+ * merely lacks the newest ones (`ahead`). `apart` means that the histories have diverged; an unknown head is treated
+ * the same way.
  */
 export function mayCommit(state: StoreState): boolean {
   const { isMember, isLocalCoordinator, head } = state.peer;
@@ -110,7 +112,8 @@ function rememberOutcome({ outcomes }: StoreState, request: Digest, outcome: Out
 /** Returns the reason why the candidate cannot become a version, or undefined if this node knows of none. */
 export function rejectionReason(state: StoreState, candidate: Candidate): Problem | undefined {
   const { condition } = state;
-  // `foreign`: another program wrote cib.xml. Such a file, or damaged ones, are replaced only on request (`adopts`).
+  // `foreign`: another program wrote cib.xml. `unreadable`: all version files are damaged. A commit may replace such
+  // files only if it sets `adopts`.
   const isUnusable = (condition === 'foreign' || condition === 'unreadable') && state.unwritten === undefined;
   if (isUnusable && candidate.adopts !== true)
     return condition === 'foreign'
@@ -138,7 +141,8 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
   const { current, options, peer } = state;
   const requestedVersion = readRootVersion(candidate.document)!;
   const below = [current === undefined ? requestedVersion : current.entry.version];
-  // An imported first version keeps its own number, so both nodes create the same version from the same file.
+  // An imported first version keeps its own number (`keepsVersion`), so both nodes create the same version from the
+  // same file. `skipped` counts the versions that may have existed in damaged files, whose numbers must not be reused.
   const isFirst = candidate.keepsVersion === true && current === undefined && state.skipped === 0;
   const version = isFirst
     ? { ...requestedVersion, numUpdates: 0 }
@@ -162,8 +166,9 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
 }
 
 /**
- * Returns the entry's fields about `crm confirm`. A commit that follows an unconfirmed one is unconfirmed too, and is
- * reverted with it.
+ * Returns the entry's fields about `crm confirm`. A commit with `confirmWithinMs` is `unconfirmed`: the cluster returns
+ * to the version `before` unless it is confirmed in time. `resolvesUnconfirmed` marks that confirmation or rollback. A
+ * commit that follows an unconfirmed one is unconfirmed too, and is reverted with it.
  */
 function confirmationFields(
   { confirmWithinMs, resolvesUnconfirmed, who }: Candidate,

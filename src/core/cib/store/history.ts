@@ -14,7 +14,10 @@ import type { Digest, Sha256, VersionEntry, VersionFile } from './version-file.t
 
 export interface KnownVersion {
   readonly entry: VersionEntry;
-  /** `lost` marks a version in one of the `lost-NN.xml` files, such as the loser of a divergence. */
+  /**
+   * `lost` marks a version in one of the `lost-NN.xml` files. Such a version was typically overruled by the other
+   * node's after both nodes had committed during a partition.
+   */
   readonly place: 'current' | 'earlier' | 'lost';
 }
 

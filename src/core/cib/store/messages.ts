@@ -35,6 +35,7 @@ export interface Head {
 export type Purpose = 'version' | 'proposal' | 'copy';
 
 export type StoreMessage =
+  // With `wantsAnswer`, the receiver replies with its own head.
   | { readonly kind: 'head'; readonly head: Head; readonly wantsAnswer: boolean }
   /**
    * Announces a file by digest and size. It includes the first part, which is the whole file for most configurations.

@@ -45,7 +45,8 @@ export function propose(step: StoreStep, { candidate, requester, answerByUs }: Q
     when: sanitizeName(candidate.when),
     tool: sanitizeName(candidate.tool),
     node: sanitizeName(node),
-    // This makes each request's digest unique, even if the same document is committed twice.
+    // `difference` normally lists the changed lines, which the coordinator computes later. Here it only makes each
+    // request's digest unique, even if the same document is committed twice.
     difference: [`${requester.id} ${nowUs}`],
     ...requestedConfirmation(state, candidate),
   };
@@ -90,8 +91,9 @@ function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
 }
 
 /**
- * Returns the proposal's fields about `crm confirm`. The coordinator uses only the time from them, and fills in the
- * versions itself.
+ * Returns the proposal's fields about `crm confirm`. A commit with `confirmWithinMs` is rolled back unless it is
+ * confirmed in time, and `resolvesUnconfirmed` marks that confirmation or rollback. Of `unconfirmed`, the coordinator
+ * uses only the time, and fills in the versions itself.
  */
 function requestedConfirmation(
   state: StoreState,
@@ -168,6 +170,10 @@ function writtenOutcome({ files }: StoreState, request: Digest): Outcome | undef
   return entry === undefined ? undefined : { ok: true, version: entry.version, digest: entry.digest };
 }
 
+/**
+ * Returns whether the request is queued (`waiting`), is being written (`job`), or has been written and waits for the
+ * peer's acknowledgement.
+ */
 function isUnderWay({ waiting, job, unacknowledged }: StoreState, request: Digest): boolean {
   const purpose = job?.purpose;
   const requesters = [

@@ -33,7 +33,7 @@ export interface Candidate {
   /** The wall-clock time, for display only. */
   readonly when: string;
   readonly tool: string;
-  /** If true, the candidate may replace a local configuration that is foreign or unreadable. */
+  /** If true, the candidate may replace a cib.xml that another program wrote, or version files that are all damaged. */
   readonly adopts?: boolean;
   /**
    * If true and this is the first version, it keeps the document's own number. Both nodes then create the same version

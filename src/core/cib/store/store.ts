@@ -11,6 +11,8 @@
  * coordinator (Pacemaker's DC) creates the versions, and the other node sends it proposals. A job writes one version to
  * disk: a new one (`commit`), the peer's (`accept`), the peer's again after a failed write (`catch-up`), the winner
  * after both nodes committed during a partition (`settle`), or the current one over damaged files (`repair`).
+ * `state.unwritten` is a version from the peer that is active here although writing it failed. `state.unacknowledged`
+ * is a local commit that is on disk and waits for the peer to store it too.
  */
 import { failure, type Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
@@ -59,6 +61,7 @@ export function createStore(options: StoreOptions, loaded: Loaded): StoreStart {
   const state = createState(options, loaded);
   const step: StoreStep = { state, nowUs: 0, effects: [] };
   for (const problem of loaded.problems) report(step, problem);
+  // `unreadable`: every version file is damaged. `foreign`: there is only a cib.xml that another program wrote.
   if (loaded.condition === 'unreadable') report(step, { code: 'configuration-unreadable', fields: {} });
   if (loaded.condition === 'foreign') report(step, { code: 'configuration-foreign', fields: {} });
   const { current } = state;
@@ -122,6 +125,11 @@ function handleEvent(step: StoreStep, event: StoreEvent): void {
   }
 }
 
+/**
+ * Handles a message of the peer's store. `offer` announces a version file, `part` carries a piece of it, `ask` requests
+ * missing pieces, and `want` requests a whole version. `accepted` and `refused` say whether the peer could store a
+ * version, and `outcome` is the result of a proposal.
+ */
 function onMessage(step: StoreStep, message: StoreMessage): void {
   switch (message.kind) {
     case 'head':
@@ -146,6 +154,11 @@ function onMessage(step: StoreStep, message: StoreMessage): void {
   }
 }
 
+/**
+ * Decides whether to receive an offered file: a new `version`, a `proposal` to commit, or a `copy` that this node has
+ * requested (`wanted`). `base` is the version that the peer believes this node to have. If that is wrong, this node
+ * sends its head and asks (`true`) for the peer's.
+ */
 function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind: 'offer' }): void {
   const { state } = step;
   const { purpose, digest, base } = message;
@@ -183,6 +196,7 @@ function onTick(step: StoreStep): void {
   if (proposal !== undefined && nowUs >= proposal.answerByUs) giveUpProposal(step);
   proposeAgain(step);
   requestMissingParts(step);
+  // `true` marks a retry, which sends a message again even if it was sent before.
   if (nowUs >= state.retryAtUs) synchronize(step, true);
 }
 

@@ -38,6 +38,7 @@ export function onPeer(
   else onPeerGone(step);
 }
 
+/** Handles the peer's head. With `wantsAnswer`, the peer asks for this node's head in return. */
 export function onHead(step: StoreStep, head: Head, wantsAnswer: boolean): void {
   const { state } = step;
   if (!state.peer.isMember) return;
@@ -70,7 +71,7 @@ export function sendHead(step: StoreStep, wantsAnswer: boolean): void {
   send(step, { kind: 'head', head: headOf(step.state), wantsAnswer });
 }
 
-/** Handles the news that the peer has this version on disk. If it is the current version, the nodes are in sync. */
+/** Handles the report that the peer has this version on disk. If it is the current version, the nodes are in sync. */
 export function onAccepted(step: StoreStep, digest: Digest): void {
   const { state } = step;
   const { unacknowledged, peer } = state;
@@ -86,6 +87,10 @@ export function onAccepted(step: StoreStep, digest: Digest): void {
   synchronize(step, false);
 }
 
+/**
+ * Handles the report that the peer could not write this node's current version. A local commit that waits for the
+ * peer's acknowledgement (`unacknowledged`) then succeeds, with the notice that it is stored only `here`.
+ */
 export function onRefused(step: StoreStep, digest: Digest, code: string, reason: string): void {
   const { state } = step;
   const { unacknowledged, peer } = state;
@@ -148,6 +153,7 @@ function retryLater({ state, nowUs }: StoreStep): void {
   state.retryAtUs = nowUs + (state.tries <= quickTries ? quickRetryUs : slowRetryUs);
 }
 
+/** Offers the current version to the peer. `base` is the version that the peer has, according to its last head. */
 function offerCurrent(step: StoreStep, base: Digest, isRetry: boolean): void {
   const { current, outgoing } = step.state;
   if (current === undefined) return;

@@ -5,7 +5,8 @@
  * configurations, and no resource would start or move. Until the write succeeds, this node neither acknowledges the
  * version nor creates a version based on it. The write is retried with a growing delay, even after the peer has left.
  *
- * `versionsToKeep` are older versions that must be saved with it, such as the one to restore if it is not confirmed.
+ * `versionsToKeep` are older versions that must be saved with the new one, such as the one to restore if a commit made
+ * with `--confirm` is not confirmed in time.
  */
 import type { Problem } from '../../base/result.ts';
 import type { LoadedVersion } from './load.ts';

@@ -148,7 +148,9 @@ const entryNames = createTranslation({
   fields: { unconfirmed: { as: 'trial' }, resolvesUnconfirmed: { as: 'endsTrial' } },
 });
 
-/** Encodes an entry as JSON. Double hyphens are escaped, because an XML comment cannot contain them. */
+/**
+ * Encodes an entry as JSON. Double hyphens are escaped, because an XML comment cannot contain them.
+ */
 function entryJson(entry: VersionEntry): string {
   const { alone, settled, unconfirmed, ...plain } = entry;
   const written = {

@@ -36,7 +36,8 @@ export type JobResult =
   | { readonly ok: false; readonly problem: Problem; readonly isUncertain: boolean };
 
 /**
- * Starts writing the version `next`.
+ * Starts writing the version `next`. A failed write fails the whole job only if it `isRequired`. The write of cib.xml
+ * is not, because the version is committed once it is in the ring.
  * @param versionsToKeep - versions that are saved as `lost-NN.xml` first, so that a user can go back to them.
  */
 export function beginWriteJob(
@@ -139,7 +140,8 @@ function recordWrite({ files }: StoreState, { name, bytes, entry }: Write): void
  * old version could win.
  */
 function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly string[] {
-  // `lastAtPeer` does not survive a restart, so also keep the newest version that was made with the peer present.
+  // `lastAtPeer` is the last version that the peer was known to have. That field does not survive a restart, so also
+  // keep the newest version that was made with the peer present, which is one without `alone`.
   const lastShared = entriesOf(state.files, isRingFile).find(({ alone }) => alone === undefined);
   const atPeer = [state.lastAtPeer, lastShared?.digest ?? ''];
   return [currentDigest(state), entry.digest, entry.unconfirmed?.before ?? '', ...atPeer];
