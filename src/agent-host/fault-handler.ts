@@ -5,7 +5,7 @@
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
- * and not stopped, which are called held.
+ * and not stopped.
  */
 import type { Problem } from '../core/base/result.ts';
 import type { LogLevel } from '../ports/log.ts';

@@ -1,7 +1,8 @@
 /**
  * Sets the agent host's scheduling priority. With `realtime on`, the host runs one real-time level above the daemon. An
  * operation then begins as soon as the daemon has sent it, and a daemon in an endless loop cannot starve its guardian.
- * During the warm-up, which takes longer than an operation, the host stays at the daemon's level.
+ * A new host first rehearses an address start to warm up its code. That takes longer than an operation, so the host
+ * stays at the daemon's level until `warmedUp` resolves.
  *
  * The host also takes real-time priority away from a daemon that stays busy (`realtime-guard.ts`).
  *
@@ -36,6 +37,7 @@ export function createHostPriority(
   let checks: NodeJS.Timeout | undefined;
   return {
     apply({ realtime, realtimePriority }) {
+      // The host was launched with nice -20 so that it starts quickly. Without real-time priority it returns to normal.
       if (!realtime) return restoreNice();
       const done = setRealtime(realtimePriority);
       if (!done.ok) return log('warning', done.problem);

@@ -100,7 +100,9 @@ function serve(
     sessions.current()?.send({ type: 'log', level, message });
   };
   let settings: HostSettings | undefined;
-  /** The stop order from before the current daemon connected. It tells which resources the guardian has left running. */
+  /**
+   * The stop order from before the current daemon connected. It tells which resources the guardian has left running.
+   */
   let formerOrder: StopOrderTable | undefined;
   let isInventoryFileBroken = false;
   const inventoryFile = openInventoryFile(files.inventory, predecessor.entries.map(asRecord), (reason) => {
@@ -108,6 +110,8 @@ function serve(
     isInventoryFileBroken = true;
   });
   const inventory = createInventory(inventoryFile, predecessor.entries, () => networkRefresher.inventoryChanged());
+  // Completes a daemon's settings with the agents and parameters (`calls`) of resources that still run here but are no
+  // longer configured, so that they can be stopped.
   const withFormerCalls = createCallStore(files.calls, inventory.entries, (reason) =>
     log('error', { code: 'host-inventory-unwritable', fields: { reason } }),
   );
@@ -124,6 +128,7 @@ function serve(
     log,
     conflict: (conflict) => sessions.current()?.send({ type: 'conflict', conflict }),
   });
+  // Lets built-in agents repair their resources when this machine's network changes.
   const networkRefresher = createNetworkRefresher({
     inventory,
     builtIn,
@@ -191,12 +196,14 @@ function serve(
     entropy: randomBytes(32).toString('hex'),
     held: () => ({ groups: new Set(inventory.entries().map(({ group }) => group)), busy: executor.busyGroups() }),
     leftRunning: () => groupsLeftRunning(inventory.entries(), settings?.stopOrder),
+    // `lost` means that the previous host's inventory file was damaged, so unknown resources may be running.
     isInventoryComplete: () => !predecessor.lost,
     endedIncarnation: () => endedIncarnation,
     endIncarnation(incarnation) {
       endedIncarnation = incarnation;
       try {
         replacePlainFile(files.ended, incarnation, 0o600);
+        // If the lock file was replaced, a second host may be running that has not seen this record.
         return isLockIntact(files.lock);
       } catch (error) {
         log('error', { code: 'host-inventory-unwritable', fields: { reason: String(error) } });
@@ -234,6 +241,8 @@ function serve(
     if (operation.action === 'start' || operation.action === 'migrate_from') {
       // A start arms the guardian's deadline, even if the daemon has sent no keepalive yet.
       guardian.startBegins();
+      // Starts are refused until the daemon has acknowledged that the guardian stopped the resources, and while a
+      // `failfast` reboot is pending.
       if (guardian.hasActed() || sender.isIncarnationEnded() || failfast.isPending()) {
         session.refuse(operation, 'the guardian has stopped everything', clock.nowUs());
         return;
@@ -255,7 +264,7 @@ function serve(
   const handle = (session: Session, message: MessageToHost): void => {
     switch (message.type) {
       case 'hello':
-        // Any running attempt belongs to a daemon that this one replaces.
+        // Any running fencing attempt was requested by the previous daemon, and must not outlive it.
         fencer.endAll();
         formerOrder = storedStopOrder(files.calls);
         settings = withFormerCalls(message.settings);
@@ -276,22 +285,27 @@ function serve(
         sender.setCredentials(message.credentials);
         networkRefresher.setCredentials(message.credentials);
         break;
+      // A reload has changed the order of a group's resources, which the guardian stops from last to first.
       case 'order':
         inventory.reorder(message.group, message.resources);
         break;
+      // Running resources now belong to a group of another name. No agent is called.
       case 'rename':
         for (const [former, present] of inventory.rename(message.renamed)) builtIn.renamed(former, present);
         break;
       case 'run':
         run(session, message.operation);
         break;
+      // The daemon has found these resources running. From now on the guardian is responsible for them.
       case 'keep':
         guardian.startBegins();
         for (const operation of message.operations) inventory.keep(operation);
         break;
+      // Removes IP addresses at once, ahead of every other operation.
       case 'release':
         executor.release(message.operations, (result) => session.send({ type: 'result', result }));
         break;
+      // Runs an rc.d script or an alert program. With a `number`, the daemon waits for its end.
       case 'hook':
         hooks.submit(message.call, () => {
           if (message.number !== undefined) session.send({ type: 'hookEnded', number: message.number });
@@ -300,9 +314,11 @@ function serve(
       case 'services':
         respawnRunner.configure(message.services);
         break;
+      // Starts again the respawn programs that were given up after too many exits.
       case 'retryServices':
         respawnRunner.retry();
         break;
+      // Runs `drbdadm outdate` at the peer's request.
       case 'outdate':
         void outdate(session, message.call);
         break;
@@ -322,15 +338,18 @@ function serve(
       case 'ping':
         session.send({ type: 'pong', number: message.number });
         break;
+      // The daemon acknowledges `guardianActed`, so starts are accepted again.
       case 'guardianSeen':
         guardian.actionAcknowledged();
         break;
+      // The daemon's log is on disk, so a `failfast` reboot need not wait any longer.
       case 'logSaved':
         failfast.logSaved();
         break;
+      // The daemon exits in order.
       case 'dismiss':
         fencer.endAll();
-        // The daemon restarts in place, and the resources keep running.
+        // With `keep`, the daemon restarts in place, and the resources keep running.
         if (message.keep) {
           watchdog.extendForRestart(plannedRestartSeconds);
           break;
@@ -346,10 +365,13 @@ function serve(
     }
   };
   /**
-   * Sends the hello, with a new keepalive timestamp for this daemon. `hello` reads the previous daemon's timestamp for
-   * the last time.
+   * Answers a daemon's hello. The answer names (in `beats`) new shared memory, to which this daemon writes the time of
+   * each keepalive. `hello` must be called before the old memory is closed, because it reads the previous daemon's last
+   * keepalive from there.
    */
   const answerHello = (session: Session, guardianSettings: GuardianSettings, order: StopOrderTable = {}): void => {
+    // Hosts of older releases lack these: running fence devices, querying the peer's power state, crm mode, and leaving
+    // unmanaged resources running.
     const capabilities = { fences: true, power: true, crm: true, maintenance: true } as const;
     const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...capabilities } as const;
     keepaliveTimestamp?.close();
@@ -376,6 +398,7 @@ function serve(
       ...(predecessor.lost ? { inventoryLost: true } : {}),
       guardianActed: guardian.hasActedSinceKeepalive() || sender.isIncarnationEnded(),
       lastBeatUs: guardian.lastKeepaliveUs(),
+      // The deadtime that was last announced to the peer.
       promisedDeadtimeMs: guardian.promisedDeadtimeMs(),
     };
   };

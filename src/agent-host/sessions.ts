@@ -30,6 +30,7 @@ export interface Session {
   readonly pid: number | undefined;
   /** Has no effect once the session has ended. */
   send(message: MessageFromHost): void;
+  /** Reports the operation as failed without running it. */
   refuse(operation: Operation, reason: string, nowUs: number): void;
 }
 

@@ -40,7 +40,9 @@ export async function warmUp(net: NetworkTools, clock: Clock, settings: HostSett
   }
 }
 
+/** Returns a function that takes one operation through the whole path: encoding, parsing, execution and result. */
 function createWarmUpRunner(clock: Clock, settings: HostSettings): (action: AgentAction) => void {
+  // Inventory records are serialized to warm up that code too, but nothing is written.
   const inventory = createInventory({ append: (record) => void JSON.stringify(record) }, []);
   const builtIn = createBuiltInRunner({
     net: fakeNetwork(),
@@ -50,6 +52,7 @@ function createWarmUpRunner(clock: Clock, settings: HostSettings): (action: Agen
     log: () => undefined,
     conflict: () => undefined,
   });
+  // `tokenPrefix` only begins the IDs of the operations.
   const executor = createExecutor({ clock, inventory, builtIn, settings: () => settings, tokenPrefix: 'warm-up' });
   const readResult = lineReader(parseMessageFromHost, () => undefined);
   const readRequest = lineReader(parseMessageToHost, (message) => {
@@ -61,6 +64,7 @@ function createWarmUpRunner(clock: Clock, settings: HostSettings): (action: Agen
 
 function operationFor(action: AgentAction): Operation {
   const argument = `${address}/24/warm0`;
+  // `script` is the kind of every plain haresources entry, even if a built-in agent serves it.
   const resource = { written: argument, kind: 'script', type: 'IPaddr', args: [argument] } as const;
   return { id: 1, group: groupKey('warm-up'), index: 0, resource, action, timeoutMs: 1000 };
 }

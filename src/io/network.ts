@@ -17,6 +17,8 @@ export function createNetwork(links: readonly LinkConfiguration[], options: Netw
   if (serial.length === 0) return createUdpNetwork(datagram, options);
   // The detour, which sends keepalives over any IP route when all links are down, needs the UDP adapter too.
   if (datagram.length === 0 && options.detourPort === undefined) return createSerialNetwork(serial, options);
+  // With `keepTrying`, an adapter none of whose links opens goes on retrying, because the other may carry the
+  // keepalives meanwhile.
   const both = { ...options, keepTrying: true };
   return combineNetworks(createUdpNetwork(datagram, both), createSerialNetwork(serial, both), serial, links.length);
 }
@@ -35,9 +37,13 @@ function combineNetworks(sockets: Network, lines: Network, serial: readonly Seri
       close();
       return failure('no-link-opens', { ...first.problem.fields, links: linkCount });
     },
+    // `to` is an address of the peer, and is given only for the detour.
     transmit: (link, bytes, to) => (serialIds.has(link) ? lines : sockets).transmit(link, bytes, to),
+    // Delivers the packets that have already arrived. The daemon does this before it declares the peer dead.
     drain: (done) => sockets.drain(() => lines.drain(done)),
+    // A reload can change only the UDP links.
     change: (links) => sockets.change(links),
+    // The number of datagrams that the kernel has dropped.
     dropped: () => sockets.dropped?.() ?? 0,
     close,
   };

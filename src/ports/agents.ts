@@ -50,6 +50,7 @@ export interface GuardianSettings {
   readonly deadtimeMs: number;
   /** The guardian acts this long before the deadtime, counted from the last keepalive, has expired. */
   readonly marginMs: number;
+  /** `realtime` and `rtprio` of ha.cf, from which the host derives its own scheduling priority. */
   readonly realtime: boolean;
   readonly realtimePriority: number;
 }
@@ -73,12 +74,13 @@ export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
 
   /** The complete list of devices, with their parameters. */
   readonly fenceDevices?: readonly FenceDevice[];
-  /** Crm mode: the agent and parameters of each resource, by call name. */
+  /** Crm mode: the agent and parameters of each resource, under the name by which its operations refer to them. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
   readonly stopOrder?: StopOrderTable;
 }
 
+/** A request to run a hook: an rc.d script or an alert program. */
 export interface HookCall {
   readonly file: string;
   readonly args: readonly string[];
@@ -111,6 +113,7 @@ export interface FenceCall {
 
 export interface FenceResult {
   readonly attempt: number;
+  /** `confirmed`: the device reported success. `failed`: it refused or was not run. `unknown`: no clear result. */
   readonly outcome: FenceOutcome;
   /** The device's status was OFF after the action. */
   readonly verified: boolean;
@@ -118,6 +121,7 @@ export interface FenceResult {
   readonly detail: string;
 }
 
+/** A request to test a fence device without fencing. */
 export interface FenceProbe {
   readonly device: string;
   readonly target: NodeName;
@@ -139,6 +143,7 @@ export interface FenceProbeResult {
 export interface AgentHost {
   /** Connects to a running host or starts one. Resolves to its hello, which includes the inventory. */
   connect(guardianSettings: GuardianSettings, handlers: AgentHostHandlers): Promise<HostHello>;
+  /** Runs one agent action, such as a start. The outcome arrives through `result`. */
   run(operation: Operation): void;
   /**
    * Adds resources that already run to the inventory, so that the guardian knows them. No agent is called, and there is
@@ -193,7 +198,10 @@ export interface AgentHost {
 }
 
 export interface AgentHostHandlers {
-  /** `isFollowed` means that another message has arrived together with this result. */
+  /**
+   * `isFollowed` means that another message has arrived together with this result, so that the daemon can put off its
+   * decisions until the last.
+   */
   result(result: OperationResult, isFollowed?: boolean): void;
   /**
    * The host has died, or was killed because it hung. Pending operations have received the result `unknown`, and a new

@@ -53,6 +53,7 @@ export interface ConfiguredFencing {
   readonly probeIntervalMs?: number;
 }
 
+/** The part of the active CIB that the daemon needs. */
 export interface Configured {
   readonly configuration: CrmConfiguration;
   /** The agent calls, by the names that the resources in `configuration` refer to. */

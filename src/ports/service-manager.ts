@@ -23,6 +23,7 @@ export interface UnitState {
   readonly load: string;
   /** The active state, such as `active`, `reloading`, `inactive`, `failed`, `activating` or `deactivating`. */
   readonly active: string;
+  /** The more detailed state for this type of unit, such as `running`, `exited` or `dead`. */
   readonly sub: string;
   /** How the last run ended, such as `success`, `exit-code`, `signal` or `timeout`. */
   readonly result: string;

@@ -1,7 +1,7 @@
 /**
- * Fencing inside the agent host. The fence devices themselves are driven by `src/io/fencing`, which the daemon also uses while it
- * has no host. This file connects that code to the host's settings, and kills fence programs that have lost their owner: a late
- * power-off could otherwise hit a peer that is back in service.
+ * Fencing inside the agent host. The fence devices themselves are driven by `src/io/fencing`, which the daemon also
+ * uses while it has no host. This file connects that code to the host's settings, and kills fence programs that have
+ * lost their owner: a late power-off could otherwise hit a peer that is back in service.
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon. Every fence program has a
  * marker in its environment that tells whether a host or a daemon started it. The host's marker is the path of its PID
@@ -30,7 +30,9 @@ export function createHostFencer(
     nowMs: () => clock.nowUs() / 1000,
     devices,
     haDir: () => settings().haDir,
+    // The directory for the helper tools that fence scripts call.
     toolsDir: () => settings().fenceToolsDir ?? '',
+    // A stonith plugin gets its passwords in a temporary file, which is created in the run directory.
     secretsDir: dirname(files.identity),
     marker: files.identity,
     log,

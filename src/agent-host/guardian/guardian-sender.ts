@@ -65,8 +65,8 @@ export interface GuardianSender {
   daemonConnected(credentials: GuardianCredentials | undefined): void;
   setCredentials(credentials: GuardianCredentials): void;
   /**
-   * Returns true if the connected daemon has not begun to send, so that the guardian is still responsible for the
-   * previous one.
+   * Returns true if the connected daemon has not passed its credentials yet, so that the reports still concern the
+   * previous daemon.
    */
   isForPredecessor(): boolean;
   /** Returns true if no start of the current incarnation may be carried out any more. */
@@ -99,6 +99,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
    */
   let formerPeer: KnownPeer | undefined;
   let sockets: GuardianSockets | undefined;
+  /** The source of nonces for encrypted packets. It is created for the first report. */
   let encryption: NonceSequence | undefined;
   let isSending = false;
   /** The incarnation has been stored as ended, so no host will start anything for it. */
@@ -129,7 +130,10 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     sockets = credentials?.listener === undefined ? undefined : system.open(credentials);
   };
 
-  /** Returns the content of a report: one hold for each group that may still run here. */
+  /**
+   * Returns the content of a report. It has one entry (a hold) for each group that may still run here, which says
+   * whether the group is being stopped, failed to stop, or is unmanaged and left running.
+   */
   const currentHolds = (): GuardianHold[] => {
     const { groups, busy } = system.held();
     const unmanaged = system.leftRunning?.();
@@ -146,6 +150,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     if (!isSending || credentials === undefined) return;
     const holds = currentHolds();
     const isFinal = holds.every(({ isUnmanaged }) => isUnmanaged);
+    // A final report would let the peer take over at once. Without the guarantee the guardian falls silent instead.
     if (isFinal && (!isStartBarred || !system.isInventoryComplete())) return stop();
     lastSentHolds = JSON.stringify(holds);
     transmit(credentials, holds);
@@ -172,6 +177,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     const packet = encode(sentHolds, 'netstring');
     if (!packet.ok) return;
     const report = guardianReport(sender, sentHolds, { number: lastNumber, wallSeconds });
+    // `datagramBytes` is the largest datagram to send, and is set only if the peer can reassemble a report from parts.
     const { datagramBytes: limitBytes = Number.POSITIVE_INFINITY } = sender;
     const encodePart = (part: Message): Uint8Array | undefined => {
       const encoded = encodePacket(part, sender.authentication, hashes, 'netstring', nextNonce(encryption!));
@@ -180,6 +186,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     const wholeBytes = packet.value.length;
     const cutting = { plain: report, message: report, wholeBytes, limitBytes, hashes, encode: encodePart };
     sockets?.send(wholeBytes <= limitBytes ? [packet.value] : splitIntoParts(cutting), () => {
+      // `classic` is Heartbeat's line-based packet format. UDP links get its `netstring` format.
       const line = encode(sentHolds, 'classic');
       return line.ok ? line.value : packet.value;
     });

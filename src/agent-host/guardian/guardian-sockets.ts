@@ -27,6 +27,7 @@ export function openGuardianSockets({
     const native = libc();
     const openPort = ports.get(link);
     if (openPort !== undefined || native === undefined) return openPort;
+    // Received frames are ignored. A broken port is forgotten, so that the next report opens it again.
     const opened = openSerialPort(native, link, { frame: () => undefined, broken: () => void ports.delete(link) });
     if (opened.ok) ports.set(link, opened.value);
     return opened.ok ? opened.value : undefined;

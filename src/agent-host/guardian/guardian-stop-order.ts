@@ -46,7 +46,10 @@ export function stopInOrder(
   else beginReadyGroups();
 }
 
-/** An instance and its Promoted role form one group. */
+/**
+ * The Promoted role of a clone instance has a group key of its own, which `instanceOf` maps to the key of the instance.
+ * The two are stopped as one group.
+ */
 function byGroup(entries: readonly InventoryEntry[]): ReadonlyMap<string, InventoryEntry[]> {
   const groups = new Map<string, InventoryEntry[]>();
   for (const entry of entries) {
@@ -58,7 +61,10 @@ function byGroup(entries: readonly InventoryEntry[]): ReadonlyMap<string, Invent
 
 const isRole = ({ group }: InventoryEntry): boolean => instanceOf(group) !== group;
 
-/** A promoted instance is demoted before it is stopped, because many agents refuse to stop it otherwise. */
+/**
+ * Sorts by descending `index`, the position in the group. The Promoted role comes first: stopping the role demotes the
+ * instance, and many agents refuse to stop an instance that is still promoted.
+ */
 function lastFirst(left: InventoryEntry, right: InventoryEntry): number {
   return Number(isRole(right)) - Number(isRole(left)) || right.index - left.index;
 }

@@ -41,12 +41,16 @@ export interface GuardianSystem {
    * reported through `Guardian.keepaliveSent`.
    */
   sharedKeepaliveUs(): number | undefined;
+  /** Returns whether the resource is an IP address of a built-in agent, which can be released at once. */
   isAddress(entry: InventoryEntry): boolean;
   stopTimeoutMs(): number;
   /** Crm mode: returns the stop order, the stop timeouts, and which resources are unmanaged. */
   stopOrder?(): StopOrderTable | undefined;
   log(level: LogLevel, message: Problem): void;
-  /** Called once the addresses are released. `remaining` is still being stopped, or is marked as left running. */
+  /**
+   * Called once the addresses are released. `remaining` lists the resources that are still to be stopped, and the
+   * unmanaged ones that keep running.
+   */
   acted(remaining: readonly InventoryEntry[]): void;
   /** Called when a resource could not be stopped, although the peer may be starting it by now. */
   releaseFailed(): void;
@@ -68,7 +72,10 @@ export interface GuardianSystem {
 export interface Guardian {
   /** Sets the deadtime and the margin. A later deadline than before takes effect only with the next keepalive. */
   setDeadtime(deadtimeMs: number, marginMs: number): void;
-  /** Called when a daemon has connected. The hello has informed it whether the guardian has acted. */
+  /**
+   * Called when a daemon has connected. The hello has told that daemon whether the guardian has acted, so its starts
+   * are accepted.
+   */
   daemonConnected(deadtimeMs: number, marginMs: number): void;
   /** Returns the deadtime that was last announced to the peer, or 0 if no keepalive has been sent. */
   promisedDeadtimeMs(): number;
@@ -78,8 +85,10 @@ export interface Guardian {
    * Called before each start. It arms the deadline for a daemon that is late with its keepalives or has sent none yet.
    */
   startBegins(): void;
+  /** Called when the daemon's connection has closed. Before the deadline this changes nothing. */
   disconnected(): void;
   lastKeepaliveUs(): number;
+  /** Returns true from the moment the guardian begins to stop the resources until a daemon knows of that. */
   hasActed(): boolean;
   /**
    * Like `hasActed`, for the hello. It stays true until a daemon sends a keepalive or starts a resource, because the
@@ -108,7 +117,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let reportedKeepaliveUs = 0;
   /** The guardian has stopped the resources, and no daemon has been informed yet. Starts are refused meanwhile. */
   let acted = false;
-  /** It has acted because of the deadline, and no daemon has sent a keepalive or a start since. */
+  /** The guardian has acted because of the deadline, and no daemon has sent a keepalive or a start since. */
   let actedPastDeadline = false;
   /** The deadline has passed. The next keepalive arms it again. */
   let isPastDeadline = false;
@@ -148,8 +157,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const actIfOverdue = (): void => {
-    // New settings that arrived while pending messages were read have set the timer again, so this can be a second
-    // call.
+    // This can be called twice for one deadline, because new settings among the pending messages set the timer again.
     if (isPastDeadline) return;
     readSharedTimestamp();
     if (!isDue(timing, system.clock.nowUs())) {
@@ -199,6 +207,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     const entries = toStop();
     leftUnmanagedRunning = system.inventory.entries().some(isUnmanaged);
     const addresses = entries.filter(system.isAddress);
+    // `release` overtakes every other operation on these addresses.
     system.executor.release(addresses.map(stopOperation), (result) => {
       logFailure(result, 'address-release-failed');
       if (result.outcome !== 'done') system.releaseFailed();
@@ -287,7 +296,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
     setDeadtime,
     daemonConnected(deadtimeMs, marginMs) {
       acted = false;
-      // The peer uses the longer deadtime until a keepalive announces another, so the new daemon starts with that one.
+      // A shorter deadtime is not applied yet. The peer still counts with the announced one, and the new daemon needs
+      // that time to send its first keepalive.
       if (deadtimeMs >= promisedDeadtimeMs()) setDeadtime(deadtimeMs, marginMs);
     },
     promisedDeadtimeMs,
@@ -303,6 +313,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     disconnected() {
       if (!isPastDeadline) return;
       // The daemon made an unmanaged resource managed again, and then ended before its first keepalive.
+      // The guardian left that resource running before, and must stop it now.
       if (leftUnmanagedRunning && waitingForEnd === undefined && toStop().length > 0) return act();
       // If a daemon was connected when the deadline passed and nothing was held, no report has been sent yet.
       system.sender.begin();

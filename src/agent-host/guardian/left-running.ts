@@ -23,8 +23,8 @@ export const groupsLeftRunning = (
 ): Set<GroupKey> => new Set(entries.filter((entry) => isLeftRunning(entry, table)).map(({ group }) => group));
 
 /**
- * Returns the entries with `isLeftRunning` set, for the daemon. A host of an older release never sets it, and stops
- * everything.
+ * Returns all entries, with the flag `isLeftRunning` on the unmanaged ones, for a report to the daemon. A host of an
+ * older release never sets the flag, and stops everything.
  */
 export const markLeftRunning = (
   entries: readonly InventoryEntry[],

@@ -21,6 +21,7 @@ export interface WatchdogSystem {
   readonly clock: Clock;
   open(device: string): Result<WatchdogDevice>;
   log(level: LogLevel, message: Problem): void;
+  /** Called with the state that the status shows, or with undefined if no watchdog is configured. */
   changed(view: WatchdogView | undefined): void;
 }
 
@@ -88,6 +89,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     openNotBeforeUs = nowUs + openAgainUs;
     const opened = system.open(path);
     if (!opened.ok) {
+      // The failure is logged once, and not at every retry.
       if (!isRetry) system.log('error', opened.problem);
       return setView({ device: path, state: 'unavailable', reason: String(opened.problem.fields['reason']) });
     }
@@ -129,6 +131,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
         if (!isFeedingStopped) release();
         openNotBeforeUs = 0;
       }
+      // The planned restart is over, so the normal timeout applies again.
       if (isExtended && wanted !== undefined) device?.setTimeoutSeconds(wanted.timeoutSeconds);
       isExtended = false;
       settings = wanted;

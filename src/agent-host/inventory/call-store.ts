@@ -7,8 +7,9 @@
  * and the stop order of the latest settings, plus earlier ones that a running resource still needs.
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon. `entries` returns the
- * resources that it has started and not stopped. One of crm mode has the kind `call`, and its first argument is the
- * name of its call.
+ * resources that it has started and not stopped. In crm mode such a resource has the kind `call`, its first argument is
+ * the name of its call, and its `group` is its key in the stop order. The name of a call contains a digest of the agent
+ * and parameters, so changed parameters get a new name and do not overwrite the old call.
  */
 import { createTranslation, translatingParser } from '../../core/base/format-names.ts';
 import { type JsonValidator, jsonValidator } from '../../core/base/json.ts';
@@ -48,6 +49,7 @@ const validateStoredCalls: JsonValidator<Partial<StoredCalls>> = jsonValidator({
   },
 });
 
+/** Some properties have other names in the file than in the code, so that hosts of all releases can read it. */
 const storedNames = createTranslation(hostSettingsNames);
 const parseStoredCalls = translatingParser(storedNames, validateStoredCalls);
 

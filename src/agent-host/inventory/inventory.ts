@@ -7,8 +7,9 @@
  * nothing runs.
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
- * resources if the daemon dies or hangs. A listed resource is called held. A token is the unique ID of one operation,
- * by which the next host recognizes its processes.
+ * resources if the daemon dies or hangs. A listed resource is called held. A group is a line of haresources, or one
+ * resource or promoted role in crm mode. A token is the unique ID of one operation, by which the next host recognizes
+ * its processes.
  */
 
 import type { InventoryFile, InventoryRecord } from '../../io/agent-host/inventory-file.ts';
@@ -26,13 +27,17 @@ export interface Inventory {
    */
   statusSeenRunning(operation: Pick<Operation, 'group' | 'resource'>): boolean;
   isEmpty(): boolean;
-  /** Updates the positions of a group's resources after a reload has changed its list. */
+  /**
+   * Updates the positions of a group's resources after a reload has changed its list. The list names each resource as
+   * it is `written` in haresources.
+   */
   reorder(group: string, resources: readonly string[]): void;
   /** Moves the entries of a group to its new name. Returns the former and the present key of each entry. */
   rename(renamed: GroupRenamed): readonly (readonly [former: string, present: string])[];
   /**
-   * Records a resource that already runs: one that a probe found and that awaits a decision, or one that was adopted
-   * without a start.
+   * Records a resource that already runs although this host has not started it. With `operation.isAdopted`, the daemon
+   * has decided that it may stay. Otherwise a probe has only found it, and the entry is marked `found` until the daemon
+   * decides.
    */
   keep(operation: Operation): void;
   /** Records that an operation is about to begin. */
@@ -59,6 +64,7 @@ export function createInventory(
     return { key, ...(entry === undefined ? {} : { entry }), ...inFlight.get(key) };
   };
   const write = (key: string): void => {
+    // The callback supplies the whole state, in case the file has to be rewritten.
     file.append(record(key), () => [...new Set([...entries.keys(), ...inFlight.keys()])].map(record));
     changed();
   };
@@ -139,14 +145,15 @@ export function createInventory(
 const isStarting = ({ action }: Operation): boolean => action === 'start' || action === 'migrate_from';
 
 /**
- * Converts an entry of a crashed host. Its state becomes `unknown`, except that a failed stop stays one: S9 (a failed
- * stop blocks every start).
+ * Converts an entry of a crashed host. Its state becomes `unknown`, and `wasRunning` records that it was running with
+ * no start or stop in progress. The state `stop-failed` is kept: S9 (a failed stop blocks every start).
  */
 function inheritedEntry(entry: InventoryEntry): InventoryEntry {
   if (entry.state === 'stop-failed') return entry;
   return { ...entry, state: 'unknown', ...(entry.state === 'running' ? { wasRunning: true } : {}) };
 }
 
+/** Returns the state after a start or a stop, or undefined if the resource leaves the inventory. */
 function stateAfter(
   operation: Operation,
   outcome: OperationOutcome,

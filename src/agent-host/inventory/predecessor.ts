@@ -3,7 +3,7 @@
  * in progress are killed first, so that they cannot run in parallel with new ones.
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon. The inventory is the agent
- * host's list of the resources that it has started and not stopped, which are called held. A token is the ID of one
+ * host's list of the resources that it has started and not stopped. A token is the ID of one
  * operation.
  */
 import type { Problem } from '../../core/base/result.ts';
@@ -26,6 +26,8 @@ export async function takeOverFromPredecessor(
   const earlier = readInventoryFile(files.inventory);
   const lost = earlier?.complete === false;
   if (lost) log('error', { code: 'host-inventory-damaged', fields: { file: files.inventory } });
+  // The file is a log of changes, and the last record of each resource counts. A record without an `entry` only
+  // describes an operation in progress.
   const records = currentRecords(earlier?.records ?? []);
   const reaped = reap(records);
   for (const { token, pids } of reaped) {

@@ -2,8 +2,9 @@
  * Kills the processes of operations that were in progress when the previous agent host died. Otherwise an old `start`
  * could run in parallel with a new operation on the same resource.
  *
- * A process is killed only if it provably belongs to the operation. It is the recorded process with the recorded start
- * time, a member of its process group that is not older, or a process with the operation's token in its environment.
+ * A process is killed only if it provably belongs to the operation. That holds for the recorded process, if its start
+ * time matches, and for members of its process group that did not start before it. If no process was recorded, it holds
+ * for those with the operation's token in their environment.
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon. The records come from its
  * inventory file. One with a `token`, the unique ID of an operation, was in progress.
@@ -25,6 +26,7 @@ export function reap(
 ): Reaped[] {
   const inFlight = records.filter((record) => record.token !== undefined);
   if (inFlight.length === 0) return [];
+  // Zombies (state `Z`) have already ended.
   const present = processes().filter((process) => process.state !== 'Z');
   return inFlight.map((record) => {
     const token = record.token ?? '';

@@ -71,6 +71,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
     if (dueUs !== undefined)
       timer = setTimeout(() => step({ type: 'timer' }), Math.max(0, Math.ceil((dueUs - system.clock.nowUs()) / 1000)));
     system.changed(state.list.map(viewOf));
+    // A program stays in the list until its process has ended, so an empty list completes `stopAll`.
     if (state.list.length > 0) return;
     const done = whenStopped;
     whenStopped = undefined;
@@ -118,6 +119,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
       });
       if (child.pid === undefined) return undefined;
       onStarted(id, configuration, child, child.pid);
+      // The program runs, but without the supplementary groups of its user.
       if (!withGroups)
         system.log('warning', { code: 'service-without-groups', fields: { program: configuration.file } });
       return undefined;

@@ -1,6 +1,6 @@
 /**
  * Runs `drbdadm outdate RESOURCE` in the agent host when the peer requests it (Heartbeat's dopd protocol). This marks
- * the local DRBD replica as out of date, so that it cannot be promoted. The core has validated the resource name, and
+ * the local DRBD replica as out of date, so that it cannot be promoted. The daemon has validated the resource name, and
  * no shell is involved. The command runs like an agent, in its own process group.
  *
  * The agent host is the separate process that runs resource agents for the daemon.
@@ -20,6 +20,7 @@ export async function runOutdate({ resource }: OutdateCall, settings: HostSettin
   const end = await runAgentProcess({
     file: 'drbdadm',
     args: ['outdate', resource],
+    // `outdate` takes the place of the operation ID that marks an agent's processes.
     environment: agentEnvironment(settings, 'outdate'),
     timeoutMs,
     started: resetOutOfMemoryScore,

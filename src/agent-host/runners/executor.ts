@@ -33,7 +33,10 @@ export interface ExecutorSystem {
   readonly inventory: Inventory;
   readonly builtIn: BuiltInRunner;
   settings(): HostSettings;
-  /** A prefix that makes operation tokens unique across agent host processes. */
+  /**
+   * Each operation gets a token, an ID by which the next host finds its processes after a crash. This prefix makes the
+   * tokens unique across hosts.
+   */
   readonly tokenPrefix: string;
   /** After this time a running process gives up its slot, so that it no longer delays others. */
   readonly longAfterMs?: number;
@@ -115,7 +118,8 @@ export function createExecutor(system: ExecutorSystem): Executor {
     const startedUs = system.clock.nowUs();
     tokenCount += 1;
     const token = `${system.tokenPrefix}.${tokenCount}`;
-    // These do not change what is held. An external status query is recorded so that its process can be found.
+    // Announcements, clone notifications and the status queries of built-in agents do not change what is held, so they
+    // are not recorded. The status query of a script is recorded, so that the next host can find its process.
     const isRecorded =
       !['announce', 'notify'].includes(operation.action) &&
       !(operation.action === 'status' && system.builtIn.serves(operation));
@@ -158,6 +162,8 @@ export function createExecutor(system: ExecutorSystem): Executor {
    */
   const changedSinceStart = (operation: Operation): readonly string[] | undefined => {
     const held = system.inventory.entryOf(operation);
+    // In crm mode, a resource's first argument names its agent and parameters in `calls`. The inventory still has the
+    // name from the start, and the operation has the new one.
     const { calls = {} } = system.settings();
     const former = calls[held?.resource.args[0] ?? ''];
     const next = calls[operation.resource.args[0] ?? ''];
@@ -183,6 +189,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
       if (current.superseded) return { outcome: 'failed', reason: 'superseded', gone: false } as const;
       if (current.cancelled !== undefined)
         return { ...notRunResult(operation, current.cancelled), gone: !current.heldBefore };
+      // A script's "stopped" after a failed stop is trusted only if that script has reported "running" before.
       const statusSeenRunning = system.inventory.statusSeenRunning(operation);
       const started = (pid: number): void => {
         const startTime = processRecord(pid)?.startTime ?? 0;
@@ -268,6 +275,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
   async function releaseOne(queue: ResourceQueue, operation: Operation, onResult: ResultCallback): Promise<void> {
     const startedUs = system.clock.nowUs();
     const overtook = queue.current !== undefined;
+    // `true` makes the stop urgent: the agent waits for nothing.
     const { gone, ...result } = await catchingFaults(operation, () => system.builtIn.run(operation, true));
     system.inventory.end(operation, result.outcome, gone);
     onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
@@ -278,7 +286,10 @@ export function createExecutor(system: ExecutorSystem): Executor {
   }
 }
 
-/** An instance and its Promoted role share one queue, so that their agent is never called twice at a time. */
+/**
+ * A clone instance and its Promoted role share one queue, so that their agent is never called twice at a time.
+ * `instanceOf` maps the role's name to that of the instance, and `call` is the kind of all resources in crm mode.
+ */
 const queueKey = ({ group, resource }: Operation): string =>
   `${instanceOf(group)} ${resource.kind === 'call' ? instanceOf(resource.written) : resource.written}`;
 
@@ -305,8 +316,9 @@ async function catchingFaults(operation: Operation, work: () => Promise<BuiltInR
 }
 
 /**
- * Adjusts the result if the agent could not be called. If the resource was not held before, nothing has been started,
- * and a stop succeeds. If it was held, the stop stays failed: S9 (a failed stop blocks every start).
+ * Adjusts the result if the agent is missing or its software is not installed (`notCalled`). If the resource was not
+ * held before, nothing has been started, and a stop succeeds. If it was held, the stop stays failed: S9 (a failed stop
+ * blocks every start).
  */
 function adjustForMissingAgent(
   { operation, heldBefore }: RunningOperation,

@@ -1,6 +1,7 @@
 /**
- * Restricts a fallback agent, which replaces a missing haresources script, to the resources that it has started itself.
- * A marker file in the agents' state directory records each such start.
+ * If the script that a haresources entry names is missing, Pairbeat uses an agent of the same purpose instead, a
+ * fallback. This file restricts the fallback to the resources that it has started itself. A marker file in the agents'
+ * state directory records each such start.
  *
  * An administrator may delete the script of a running service. The fallback knows nothing of that service and would
  * report it as stopped, and the peer would then start it a second time. So its stop fails instead: S9 (a failed stop
@@ -36,5 +37,6 @@ export function checkFallbackOperation(
 export const removeFallbackMarker = (directory: string, { resource }: Operation): void =>
   rmSync(markerPath(directory, resource.written), { force: true });
 
+/** `written` is the resource as it is spelt in haresources, such as `apache::/etc/httpd.conf`. */
 const markerPath = (directory: string, written: string): string =>
   join(directory, `stands-in-${written.replace(/[^A-Za-z0-9_.-]+/g, '_').slice(0, 180)}`);

@@ -14,6 +14,7 @@ import type { HookCall } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 
 export interface HookRunner {
+  /** Queues the hook in the queue that `call.queue` names. `ended` is also called if the hook is dropped. */
   submit(call: HookCall, ended?: () => void): void;
   /** Resolves when no hook is running or waiting, or when the time is up. */
   idleWithin(milliseconds: number): Promise<void>;
@@ -68,6 +69,7 @@ function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult>
   return runAgentProcess({
     file: call.file,
     args: call.args,
+    // `hook` takes the place of the operation ID that marks an agent's processes.
     environment: { ...agentEnvironment(settings, 'hook'), ...call.environment },
     timeoutMs: call.timeoutMs,
     started: resetOutOfMemoryScore,

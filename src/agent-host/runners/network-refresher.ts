@@ -44,7 +44,7 @@ export function createNetworkRefresher(system: NetworkRefresherSystem): NetworkR
   let changedWhileBusy = false;
   let lastRefresh = { atMs: Number.NEGATIVE_INFINITY, tookMs: 0 };
 
-  /** The answer is cached per entry, because every change of the inventory asks it for all entries. */
+  /** `derived` caches the answer per entry, because every change of the inventory asks it for all entries. */
   const needsRefresh = derived((entry: InventoryEntry) => isRunning(entry) && system.builtIn.wantsRefresh(entry));
   const entriesToRefresh = (): InventoryEntry[] => system.inventory.entries().filter(needsRefresh);
 

@@ -2,7 +2,7 @@
  * Limits how many agent processes the executor runs at a time, so that hundreds of agents do not compete for the CPU
  * and time out together.
  *
- * A process gives up its slot after a while even if it is still running, because it is then probably waiting for
+ * A process gives up its slot after `longAfterMs` even if it is still running, because it is then probably waiting for
  * something other than the CPU. Eight unreachable file servers must not keep a database from stopping. Periodic status
  * queries wait behind all other operations.
  */

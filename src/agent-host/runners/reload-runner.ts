@@ -16,6 +16,10 @@ export function changedParameters({ parameters: former }: AgentCall, { parameter
   return [...names].filter((name) => former[name] !== next[name]).sort();
 }
 
+/**
+ * `changed` names the parameters that differ from those of the start. `call` runs one action of the agent, and
+ * `toResult` turns its exit status into the result of the operation.
+ */
 export async function runReload(
   changed: readonly string[],
   call: (action: 'meta-data' | 'reload-agent') => Promise<ProcessResult>,

@@ -2,10 +2,10 @@
  * Guards against misreading the status of a script that was replaced while its resource runs, for example by an
  * upgrade.
  *
- * A script that has reported "running" is trusted when its output later stops matching. A replacement may phrase its
- * output differently, so only a clear "stopped" from it counts, and anything else is `unknown`. Otherwise a healthy
- * service would be restarted, or a failed stop would count as successful, against S9 (a failed stop blocks every
- * start).
+ * As in Heartbeat, a script's resource counts as stopped if the status output does not contain "running" or "OK". That
+ * is reliable for a script that has reported "running" before. A replacement may phrase its output differently, so only
+ * a clear "stopped" from it counts, and any other `not-running` becomes `unknown`. Otherwise a healthy service would be
+ * restarted, or a failed stop would count as successful, against S9 (a failed stop blocks every start).
  */
 import { statSync } from 'node:fs';
 import { inventoryKey } from '../../io/agents/inventory-key.ts';
@@ -18,6 +18,7 @@ const trustedScripts = new Map<string, string>();
 const trustedScriptsMax = 2000;
 
 export interface StatusAnswer {
+  /** What the exit code and output mean by the usual rules for this kind of script. */
   readonly verdict: StatusVerdict;
   readonly exitCode: number;
   readonly output: string;

@@ -1,7 +1,8 @@
 /**
- * Performs an operation on the Promoted role of an installed OCF agent, for `script-runner.ts`. Pairbeat treats the role
- * like a resource of its own: its start is `promote`, its stop is `demote`, and it counts as running if `monitor` reports
- * the instance as promoted. A failed `demote` still counts as done if the instance is unpromoted or stopped afterwards.
+ * Performs an operation on the Promoted role of an installed OCF agent, for `script-runner.ts`. Pairbeat treats the
+ * role like a resource of its own: its start is `promote`, its stop is `demote`, and it counts as running if `monitor`
+ * reports the instance as promoted. A failed `demote` still counts as done if the instance is unpromoted or stopped
+ * afterwards.
  */
 import type { ProcessResult } from '../../io/process/agent-process.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
@@ -15,6 +16,7 @@ const promotedCodes: readonly (number | undefined)[] = [8, 191];
 /** The OCF exit codes for "running", "running but degraded" and "not running". */
 const unpromotedCodes: readonly (number | undefined)[] = [0, 190, 7];
 
+/** `call` runs one action of the agent, and `toResult` turns the exit status of `promote` or `demote` into a result. */
 export async function runRole(
   { action }: Operation,
   call: CallAgent,

@@ -46,10 +46,12 @@ export interface ScriptRun {
 }
 
 const retryDelayMs = 100;
+/** The OCF exit codes OCF_RUNNING_PROMOTED and OCF_ERR_INSTALLED. */
 const runningPromoted = 8;
 const notInstalled = 5;
 
 interface Agent {
+  /** The program, and the `convention` by which it is called. For a `unit`, `file` is the unit's name. */
   readonly found: AgentFile;
   readonly environment: Readonly<Record<string, string>>;
   readonly operation: Operation;
@@ -195,6 +197,8 @@ async function statusOf(agent: Agent, call: Call): Promise<ScriptResult> {
   if (end.kind === 'timeout') return withReason({ outcome: 'timeout' }, reason);
   if (end.kind === 'signalled') return { outcome: 'unknown', reason: `ended by ${end.signal}` };
   const { exitCode, output } = end;
+  // R1 scripts are judged by their output and the others mainly by their exit code. If a script was replaced while the
+  // resource ran, `verdictForScriptVersion` turns a doubtful "not running" into `unknown`.
   const rawVerdict: StatusVerdict = judgeStatus(convention, exitCode, output, end.errorOutput);
   const answer = { verdict: rawVerdict, exitCode, output: `${output}\n${end.errorOutput}` };
   const verdict =
@@ -265,6 +269,7 @@ function environmentFor(
   if (found.convention !== 'ocf') return { variables: agentEnvironment(settings, token) };
   const call = agentCall ?? fallbackCall(found, operation);
   if (call !== undefined) return { variables: ocfEnvironment(settings, token, operation, call.parameters, call) };
+  // This is a haresources entry `OCF::type::instance`, whose parameters are in a file named after the instance.
   const parameters = readOcfParameters(settings.haDir, basename(found.file), operation.resource.args[0] ?? '');
   if (!parameters.ok) return { problem: parameters.problem };
   return { variables: ocfEnvironment(settings, token, operation, parameters.value) };

@@ -1,7 +1,7 @@
 /**
- * Performs a start, stop or status operation on a systemd unit, for `script-runner.ts`. A start has succeeded if the unit
- * is active after its job, and a stop if no process of it is left. A unit in transition counts as neither running nor
- * stopped (docs/configure/systemd-units.md).
+ * Performs a start, stop or status operation on a systemd unit, for `script-runner.ts`. A start has succeeded if the
+ * unit is active after its job, and a stop if no process of it is left. A unit in transition (`activating` or
+ * `deactivating`) counts as neither running nor stopped (docs/configure/systemd-units.md).
  */
 import type { Operation } from '../../ports/agents.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
@@ -68,6 +68,7 @@ function failed({ timedOut, message, exitCode }: JobResult, summary: string): Sc
   };
 }
 
+/** Formats systemd's LoadState, ActiveState, SubState and Result, such as `failed (failed), result exit-code`. */
 function describeState({ load, active, sub, result }: UnitState): string {
   const extra = load === 'loaded' || load === '' ? [] : [load];
   if (result !== '' && result !== 'success') extra.push(`result ${result}`);

@@ -57,6 +57,7 @@ export function createResourceProbe({
 export function resourceNamed(text: string, groups: readonly GroupConfiguration[]): ResourceConfiguration | undefined {
   const known = groups.flatMap(({ resources }) => resources).find(({ written }) => written === text);
   if (known !== undefined) return known;
+  // The parser wants facts about the machine, which do not matter here. Its findings are discarded.
   const facts = { nodeName: '', directory: '', sha256: () => '' };
   return parseResource({ ...wholeFile('haresources'), text }, facts, createReporter());
 }
@@ -72,6 +73,7 @@ function executorFor(haDir: string, runDir: string): Executor {
     ocfRoot: '/usr/lib/ocf',
     agentStateDir: `${runDir}/agents`,
     environment: {},
+    // Only a start would check whether another machine uses an address.
     conflictCheck: false,
     stopTimeoutMs,
   };
@@ -83,12 +85,14 @@ function executorFor(haDir: string, runDir: string): Executor {
     log: () => undefined,
     conflict: () => undefined,
   });
+  // The executor records what it has started in an inventory. This one starts empty and is never stored.
   const inventory = createInventory({ append: () => undefined }, []);
   return createExecutor({
     clock,
     inventory,
     builtIn,
     settings: () => settings,
+    // The prefix of the operation IDs that the agents' processes carry in their environment.
     tokenPrefix: `byhand-${process.pid}`,
   });
 }

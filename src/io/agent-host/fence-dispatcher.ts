@@ -12,17 +12,20 @@ import type { HostConnection } from './host-connection.ts';
 
 export interface FenceDispatcher {
   fence(call: FenceCall): void;
+  /** Cancels the attempt with this number, because the target is alive after all. It still gets a result. */
   endFence(attempt: number): void;
   probe(probe: FenceProbe): void;
   /** Takes a result that the agent host has sent. */
   answered(result: FenceResult): void;
   /**
    * Reports every attempt that was running in the lost host as `unknown`, since it may or may not have taken effect.
+   * Such a result is not `verified`, which would mean that the target's power was seen to be off.
    */
   hostLost(reason: string): void;
 }
 
 export interface FenceDispatcherOptions {
+  /** Returns undefined if no host is connected, or if the host cannot run fence devices. */
   readonly connection: () => Pick<HostConnection, 'send' | 'canQueryPower'> | undefined;
   readonly localFencer: Pick<Fencer, 'fence' | 'end' | 'probe'>;
   readonly fenced: (result: FenceResult) => void;

@@ -5,8 +5,8 @@
  * addresses and fencing.
  *
  * The host outlives the daemon, and its guardian stops the resources if the daemon dies or hangs. In messages to the
- * host, `credentials` carries the keys and links with which the guardian then reports to the peer, and `services` are the
- * programs of the `respawn` and `failfast` lines of ha.cf.
+ * host, `credentials` carries the keys and links with which the guardian then reports to the peer, and `services` are
+ * the programs of the `respawn` and `failfast` lines of ha.cf.
  */
 
 import { mkdirSync } from 'node:fs';
@@ -57,7 +57,7 @@ export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
 
   readonly watchdog?: WatchdogSettings;
   readonly fenceDevices?: readonly FenceDevice[];
-  /** Crm mode: the agent and parameters of each resource, by call name. */
+  /** Crm mode: the agent and parameters of each resource, under the name by which its operations refer to them. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
   readonly stopOrder?: StopOrderTable;
@@ -71,11 +71,14 @@ export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
  */
 const releaseTimeoutMs = 50;
 /**
- * The pause before a lost host is replaced. There is `none` for the `free` first losses, because nothing is guarded
- * meanwhile. Then it doubles from `first` to `most`, until `quietMs` pass without a loss.
+ * The pause before a lost host is replaced. The first three losses get no pause, because the resources have no guardian
+ * meanwhile. After that the pause doubles from 250 ms up to 10 s. The count begins anew after 30 s without a loss.
  */
 const relaunchPauseMs = { none: 0, first: 250, most: 10_000, free: 3, quietMs: 30_000 };
-/** The factor on the limits for a hang. It grows when hosts hang repeatedly, in case the limits are too short for this machine. */
+/**
+ * Multiplies the time for which a host may fail to answer before it counts as hung. It rises from 1 to 2 and 4 with
+ * each hang, in case the limits are too short for this machine, and returns to 1 after five minutes without a hang.
+ */
 const hangLimitFactor = { none: 1, first: 2, most: 4, quietMs: 300_000 };
 /** A host that stays slow is reported again after this time. */
 const slowReportUs = 60_000_000;
@@ -84,9 +87,11 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   let options = initial;
   const files = hostFiles(options.runDir);
   const clock = createClock();
+  // Runs Pairbeat's own address agents in this process, only for `releaseLocally`.
   const builtIn = createBuiltInRunner({
     net: createNetworkTools(),
-    // Rules without their address do nothing: the host, or the next one, tidies them up.
+    // The daemon leaves the firewall rules of a released address in place. They have no effect without the address, and
+    // this host or the next removes them.
     filter: noPacketFilter,
     nowUs: clock.nowUs,
     haDir: () => options.haDir,
@@ -94,6 +99,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     log: (level, message) => options.log.write(level, message),
     conflict: () => undefined,
   });
+  // Gives each operation exactly one result. `isFollowed` tells the daemon that more messages have already arrived, so
+  // that it can put off its decisions until the last.
   const pending = createPendingOperations(clock, (result, isFollowed) =>
     connected?.handlers.result(result, isFollowed),
   );
@@ -132,7 +139,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     slowReportedUs = clock.nowUs();
     options.log.write('warning', { code: 'host-slow', fields: {} });
   };
-  /** The starts and announcements that were sent to the host. Completed ones are removed when the next is added. */
+  /**
+   * The starts and repeated ARP announcements that were sent to the host, which could bring an address up. Completed
+   * ones are removed when the next is added.
+   */
   let starts: readonly Operation[] = [];
   /** The host that `replaceForMaintenance` has killed, so that it is killed only once. */
   let replaced: ProcessIdentity | undefined;
@@ -176,7 +186,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
         if (!opened.isOpen()) return 'closed';
         connection = opened;
         hostProcess = processRecord(hello.hostPid);
-        // The configuration or the incarnation may have changed while a slow host was waited for.
+        // The settings or the credentials may have changed while the daemon waited for a slow host.
         if (connected !== undefined && (options !== sentOptions || connected.guardianSettings !== guardianSettings))
           connection.send({
             type: 'settings',
@@ -227,6 +237,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   const belongsToAnotherDaemon = (recorded: ProcessIdentity | undefined): boolean =>
     recorded !== undefined && recorded.pid !== hostProcess?.pid && isStillRunning(recorded);
 
+  /** Handles a closed connection. `superseded` means that the host is alive and now serves another daemon. */
   const onHostLost = async (reason: string, superseded: boolean, handlers: AgentHostHandlers): Promise<void> => {
     connection = undefined;
     for (const number of [...hooks.keys()]) hookEnded(number);
@@ -273,6 +284,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
         setImmediate(() => pending.answerOne(operation, 'unknown', 'the agent host is being restarted'));
       else connection.send({ type: 'run', operation });
     },
+    // Tells the host about resources that were found running, so that its guardian stops them too. No agent is called.
     keep(operations) {
       connection?.send({ type: 'keep', operations });
     },
@@ -281,6 +293,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       connection?.send({ type: 'release', operations });
       void releaseLocally(operations);
     },
+    // Runs an rc.d script or an alert program. Without a host it is skipped, but `ended` is still called.
     runHook(call, ended) {
       if (ended === undefined || connection === undefined) {
         connection?.send({ type: 'hook', call });
@@ -298,6 +311,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     retryRespawnPrograms() {
       connection?.send({ type: 'retryServices' });
     },
+    // Runs `drbdadm outdate` at the peer's request. Without a host, the answer has no exit code.
     outdate(call) {
       if (connection === undefined) setImmediate(() => connected?.handlers.outdated?.(call.id, undefined));
       else connection.send({ type: 'outdate', call });
@@ -315,9 +329,12 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
         settings: hostSettingsOf(options),
       });
     },
+    // Sends the new order of a group's resources, which the guardian stops from last to first. Each is identified by
+    // its text in haresources (`written`).
     reorder(group, resources) {
       connection?.send({ type: 'order', group, resources: resources.map(({ written }) => written) });
     },
+    // Moves running resources to a group of another name, without restarting them.
     rename(renamed) {
       connection?.send({ type: 'rename', renamed });
     },
@@ -329,6 +346,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       connection?.keepaliveSent(sentUs);
       if (connection?.supportsUnmanaged() === false) replaceForMaintenance();
     },
+    // The daemon exits in order. With `keep` it is only restarting, and the host stays for the next daemon. Otherwise
+    // the host exits too, unless managed resources still run.
     dismiss(keep) {
       dismissed = true;
       localFencer.endAll();
@@ -338,8 +357,9 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   };
 
   /**
-   * Replaces an agent host of an older release, whose guardian would stop unmanaged resources (maintenance mode). It is
-   * killed while it has nothing to do, and its successor reads its list of running resources.
+   * Replaces an agent host of an older release, whose guardian would stop unmanaged resources (maintenance mode). The
+   * host is killed only if some resource is unmanaged and no operation or hook is in progress. Its successor takes over
+   * the list of running resources.
    */
   function replaceForMaintenance(): void {
     if (!pending.isEmpty() || hooks.size > 0 || hostProcess === undefined || hostProcess === replaced) return;
@@ -354,10 +374,11 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
    * time, is the one that is reported.
    */
   async function releaseLocally(operations: readonly Operation[]): Promise<void> {
-    // Only the host knows which other buckets of a shared cluster address run here. A local release would remove all of
-    // them.
+    // A cluster address is active on both nodes, as with CLUSTERIP, and each of its resources serves one share of the
+    // clients. Only the host knows which other shares run here, and a local release would remove them all.
     const isLeftToHost = ({ resource }: Operation): boolean =>
       connection !== undefined && resource.type === clusterAddressType;
+    // The argument `true` makes the stop urgent: the agent waits for nothing.
     const outcomes = await Promise.all(
       operations.map(async (operation) =>
         isLeftToHost(operation) ? { operation } : { operation, ...(await builtIn.run(operation, true)) },
@@ -373,7 +394,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       starts.some((start) => pending.has(start) && start.resource.written === release.resource.written);
     if (connection !== undefined && unanswered.some(({ operation }) => isAtRisk(operation))) killHost(hostProcess);
     for (const { operation } of unanswered) {
-      // The release is repeated, in case the host added the address again in the meantime.
+      // The release is repeated, in case the host added the address again in the meantime. `gone` is dropped, because
+      // it only serves the host's own list of running resources.
       const { gone: _, ...result } = await builtIn.run(operation, true);
       pending.answer({ id: operation.id, ...result, startedUs, finishedUs: clock.nowUs() });
     }

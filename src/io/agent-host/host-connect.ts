@@ -34,7 +34,10 @@ export interface ConnectOptions<Connection> {
 
 const launchesMax = 2;
 const greetingsMax = 6;
-/** A host that is starting sleeps while it waits for its predecessor's lock and processes. */
+/**
+ * A starting host counts as hung once it has been stopped by a signal, has slept, or has used the CPU for this long.
+ * The sleep limit is the longest, because the host may wait for its predecessor's lock and processes.
+ */
 const startLimits = { stoppedMs: 10_000, asleepMs: 30_000, cpuMs: 20_000 };
 const shortestPollMs = 5;
 const longestPollMs = 100;
@@ -55,7 +58,8 @@ export async function connectHost<Connection extends object>(options: ConnectOpt
         const host = recordedHost(files);
         const connection = await options.greet(socket);
         if (typeof connection === 'object') return connection;
-        // A healthy host closes the connection of a daemon that stalled before its hello.
+        // One closed connection is tolerated, because a healthy host disconnects a daemon that stalled before its
+        // hello.
         if (connection === 'unusable' || ++closures > 1) killHost(host);
       } else if (launch === undefined || launch.failure !== undefined) {
         // A launch that only lost the lock to a host that is still starting or exiting is not counted.
@@ -73,7 +77,11 @@ export async function connectHost<Connection extends object>(options: ConnectOpt
   throw new Error(`the agent host does not start: ${launch?.failure ?? 'it does not answer'}; see ${files.log}`);
 }
 
-/** Checks a recorded host that holds the lock and does not listen. It is killed if it is stopped, or if it stays busy. */
+/**
+ * Returns a check for a recorded host that holds the lock but does not listen. The check kills that host if it is
+ * stopped by a signal or has used too much CPU time. It answers `wait` if the host is still working, and `launch`
+ * otherwise.
+ */
 function recordedHostCheck({ files, hangFactor }: ConnectOptions<unknown>): () => 'wait' | 'launch' {
   let first: { readonly pid: number; readonly cpuUs: number } | undefined;
   return () => {

@@ -84,7 +84,9 @@ const closedByHost = 'the agent host ended';
  */
 export const resultBatchMax = 16;
 
-/** `hangFactor` is the factor by which the limits for a hang are extended. */
+/**
+ * `hangFactor` multiplies the time for which the host may fail to answer. The caller raises it after repeated hangs.
+ */
 export function openHostConnection(
   socket: Socket,
   guardianSettings: GuardianSettings,
@@ -102,6 +104,7 @@ export function openHostConnection(
     answerHello = resolve;
   });
   const sample = samplerOf(credentialsOf(socket)?.pid || undefined);
+  // Watches the host's process. With `ask`, the host is pinged again and again; without, one answer is awaited.
   const watchWithin = (limitMs: number, asking: { ask?: () => void } = {}): HangWatch =>
     watchForHang({
       ...asking,
@@ -113,7 +116,8 @@ export function openHostConnection(
         close('the agent host hangs');
       },
     });
-  // A restarted daemon sends no keepalive until it has a host, so most of the deadtime must be left for starting another.
+  // A restarted daemon sends no keepalive until it has a host, so most of the deadtime must be left for starting
+  // another.
   let watch = watchWithin(guardianSettings.deadtimeMs / 4);
   let pings = 0;
   const send = (message: MessageToHost): void => {
@@ -135,7 +139,8 @@ export function openHostConnection(
     switch (message.type) {
       case 'hello':
         if (message.version !== hostProtocolVersion) return close('the agent host uses another protocol version');
-        // A host without crm mode would find no agents, and after a rename would report a running resource as stopped.
+        // `calls` is set only in crm mode. A host of a release without that mode would find no agents, and would report
+        // a renamed resource as stopped while it runs.
         if (settings.calls !== undefined && message.crm !== true)
           return close('the agent host does not support crm mode');
         watch.stop();
@@ -159,8 +164,8 @@ export function openHostConnection(
         return handlers.result(message.result, batchPosition > 0);
       case 'guardianActed':
         handlers.guardianActed(message.inventory);
-        // The acknowledgement is sent here because this message may arrive together with the hello. Until it gets it,
-        // the host refuses every start.
+        // The acknowledgement is sent here because this message may arrive together with the hello. The host refuses
+        // every start until it has the acknowledgement.
         return send({ type: 'guardianSeen' });
       case 'saveLog':
         return void handlers.syncLog().then(() => send({ type: 'logSaved' }));

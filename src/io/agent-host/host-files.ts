@@ -4,6 +4,9 @@
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { fstatSync, openSync, statSync } from 'node:fs';
 import { join } from 'node:path';

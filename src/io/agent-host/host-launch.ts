@@ -59,6 +59,7 @@ export function launchHost(
     });
     child.once('error', (error) => ended(error.message));
     child.once('exit', (code, signalName) => ended(`it ended with ${signalName ?? `exit code ${code}`}`));
+    // The host gets nice -20, so that it starts quickly on a busy machine.
     if (child.pid !== undefined) raiseStartPriority(child.pid);
     child.unref();
     return child.pid;

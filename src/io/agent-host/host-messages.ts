@@ -2,8 +2,11 @@
  * The protocol between the daemon and the agent host: one JSON object per line over `<run-dir>/host.sock`.
  *
  * An agent host outlives an upgrade, so a new daemon may find a host of an older release. The names on the socket
- * therefore never change (`host-names.ts` lists those that differ from the ones here), and new capabilities are announced
- * by flags in the host's `hello`. A `beat` is a keepalive, and `services` are respawn programs.
+ * therefore never change (`host-names.ts` lists those that differ from the ones here), and new capabilities are
+ * announced by flags in the host's `hello`. A `beat` is a keepalive, and `services` are respawn programs.
+ *
+ * The agent host is the separate process that runs resource agents. Its inventory lists the resources that it has
+ * started, and its guardian stops them if the daemon dies or hangs.
  */
 
 import type { JsonParser } from '../../core/base/json.ts';
@@ -46,6 +49,7 @@ export type MessageToHost =
       /** Sent by a running daemon that has replaced a lost host. */
       readonly credentials?: GuardianCredentials;
     }
+  /** The keys and links with which the guardian reports to the peer when the daemon is gone. */
   | { readonly type: 'credentials'; readonly credentials: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }
   /** Adds resources that already run to the inventory, without calling an agent. */
@@ -59,6 +63,7 @@ export type MessageToHost =
   | { readonly type: 'fence'; readonly call: FenceCall }
   /** Cancels a fencing attempt. A host of an older release ignores this message and lets the attempt run. */
   | { readonly type: 'endFence'; readonly attempt: number }
+  /** Tests a fence device without fencing. The answer is `fenceDeviceProbed`. */
   | { readonly type: 'probeFenceDevice'; readonly probe: FenceProbe }
   | { readonly type: 'services'; readonly services: readonly RespawnConfiguration[] }
   /** Starts again the respawn programs that were given up. */
@@ -67,8 +72,11 @@ export type MessageToHost =
   | { readonly type: 'settings'; readonly guardianSettings: GuardianSettings; readonly settings: HostSettings }
   /** The new order of a group's resources, each as it is written in haresources. */
   | { readonly type: 'order'; readonly group: GroupKey; readonly resources: readonly string[] }
+  /** Moves running resources to a group of another name, without calling an agent. */
   | { readonly type: 'rename'; readonly renamed: GroupRenamed }
+  /** The daemon has sent a keepalive to the peer. This postpones the guardian's deadline and feeds the watchdog. */
   | { readonly type: 'beat'; readonly sentUs: number }
+  /** Checks that the host does not hang. The answer is `pong`. */
   | { readonly type: 'ping'; readonly number: number }
   /** The daemon acknowledges `guardianActed`. The host accepts starts again. */
   | { readonly type: 'guardianSeen' }

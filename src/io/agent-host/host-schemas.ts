@@ -1,13 +1,14 @@
 /**
- * The JSON schemas of the messages between the daemon and the agent host (`host-messages.ts`), and of the inventory entries that
- * messages and the inventory file contain.
+ * The JSON schemas of the messages between the daemon and the agent host (`host-messages.ts`), and of the inventory
+ * entries that messages and the inventory file contain.
  *
- * An invalid message ends the connection, and the other end may be of another release. So a schema requires only what every
- * release has sent, and allows unknown properties. A message of an unknown type is valid too, and its receiver ignores it.
+ * An invalid message ends the connection, and the other end may be of another release. So a schema requires only what
+ * every release has sent, and allows unknown properties. A message of an unknown type is valid too, and its receiver
+ * ignores it.
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
- * and not stopped, which are called held.
+ * and not stopped.
  */
 
 import type { JSONSchema } from 'json-schema-to-ts';
@@ -49,6 +50,7 @@ const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   keep: objectWith({ operations: arrayOf(operation) }),
   // Removes IP addresses at once.
   release: objectWith({ operations: arrayOf(operation) }),
+  // Runs an rc.d script or an alert program. With `number`, the host answers with `hookEnded`.
   hook: objectWith({ call: objectWith({ file: string, args: arrayOf(string), timeoutMs: number }) }, { number }),
   // Runs `drbdadm outdate`.
   outdate: objectWith({ call: objectWith({ id: number, resource: string }) }),
@@ -63,6 +65,7 @@ const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   settings: objectWith({ guardianSettings, settings: hostSettings }),
   // The new order of a group's resources after a reload.
   order: objectWith({ group: string, resources: arrayOf(string) }),
+  // The running resources of the group `from` now belong to `group`.
   rename: objectWith({ renamed: objectWith({ from: string, group: string, resources: arrayOf(resource) }) }),
   // The daemon has sent a keepalive to the peer.
   beat: objectWith({ sentUs: number }),
@@ -84,8 +87,10 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
   // The guardian has begun to stop the resources.
   guardianActed: objectWith({ inventory: arrayOf(inventoryEntrySchema) }),
   outdated: objectWith({ id: number }, { exitCode: number }),
+  // `verified` means that the device reported the target's power as off afterwards.
   fenced: objectWith({ result: objectWith({ attempt: number, outcome: string, verified: boolean, detail: string }) }),
   fenceDeviceProbed: objectWith({ result: objectWith({ device: string, ok: boolean, detail: string }) }),
+  // Another machine answers for one of this node's addresses.
   conflict: objectWith({ conflict: objectWith({ group: string, resource, hardwareAddress: string }) }),
   services: objectWith({ services: arrayOf(anyObject) }),
   watchdog: objectWith({}, { watchdog: objectWith({ device: string, state: string }) }),
@@ -100,7 +105,10 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
 
 const parseEnvelope = jsonParser({ type: 'object', properties: { type: string }, required: ['type'] });
 
-/** Returns a parser that translates each message to the names of the code, and validates it against the schema for its type. */
+/**
+ * Returns a parser that translates each message to the names of the code, and validates it against the schema for its
+ * type.
+ */
 function messageParser<Message>(schemas: Record<string, JSONSchema>): JsonParser<Message> {
   const validators = new Map<string, JsonValidator<Message>>();
   for (const [type, schema] of Object.entries(schemas))

@@ -27,7 +27,7 @@ export interface InventoryRecord {
   /** Identifies one resource of one group. */
   readonly key: string;
   readonly entry?: InventoryEntry;
-  /** The ID of the operation in progress, if there is one. `process` is added once the operation has one. */
+  /** The ID of the operation in progress, if there is one. `process` is added once its agent has been started. */
   readonly token?: string;
   readonly process?: ProcessIdentity;
 }

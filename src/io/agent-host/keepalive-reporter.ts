@@ -14,7 +14,10 @@ import type { GuardianSettings } from '../../ports/agents.ts';
 import { openKeepaliveTimestamp, type TimestampLocation, type TimestampWriter } from './keepalive-timestamp.ts';
 
 const messageIntervalUs = 250_000;
-/** A keepalive counts as late after this share of the time that the guardian waits. */
+/**
+ * A keepalive counts as late after this share of the time that the guardian waits, which is the deadtime minus a safety
+ * margin.
+ */
 const lateShare = 0.75;
 
 export class KeepaliveReporter {

@@ -12,7 +12,10 @@ export interface PendingOperations {
   add(operation: Operation): void;
   has(operation: Operation): boolean;
   isEmpty(): boolean;
-  /** Delivers a result, unless the operation is unknown or already has one. `isFollowed`: more have arrived. */
+  /**
+   * Delivers a result, unless the operation is unknown or already has one. `isFollowed` is passed on, and tells the
+   * daemon that further messages have already arrived, so that it can handle them together.
+   */
   answer(result: OperationResult, isFollowed?: boolean): void;
   /** This and `answerAll` make up a result for operations that the host will never answer. */
   answerOne(operation: Operation, outcome: OperationOutcome, reason: string): void;

@@ -2,7 +2,8 @@
  * Lists and finds the OCF agents of this machine, both installed and built in, each with the command line that runs it.
  * The `pairbeat ra` commands use it to show and test agents outside the cluster.
  *
- * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2.
+ * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. In the registry, `builtInAgent`
+ * returns the address agents, and `fallbackAgent` the others, which stand in for agents that are not installed.
  */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';

@@ -28,7 +28,7 @@ const defaultTimeoutMs = 20_000;
 const slowMonitorMs = 2000;
 const noSuchAction = 'nonsense';
 
-/** `said` is the most relevant line of the agent's output, and `output` is its whole standard output. */
+/** `outputSummary` is the most relevant line of the agent's output, and `output` is its whole standard output. */
 type CallResult = StepResult & { readonly output: string };
 
 async function call(
@@ -61,6 +61,7 @@ async function call(
     },
   }).ended;
   const tookMs = Math.round(performance.now() - beganAt);
+  // 126 is the shell's exit code for a program that cannot be run.
   if (end.kind === 'not-started') return { exitCode: 126, outputSummary: end.reason, tookMs, output: '' };
   const outputSummary = summarizeOutput(end.output, end.errorOutput) ?? '';
   return { exitCode: end.kind === 'exited' ? end.exitCode : undefined, outputSummary, tookMs, output: end.output };
@@ -101,8 +102,10 @@ export async function runConformanceTest(
   let isStarted = false;
   for (const step of conformanceSteps(metadata.value)) {
     isStarted ||= step.action === 'start';
+    // The later steps make no sense after a required step has failed.
     if (!(await runStep(step)) && step.isRequired === true) break;
   }
+  // Once a start has been tried, the resource is stopped again, even after a failure.
   if (isStarted) {
     for (const step of stopSteps) await runStep(step);
     const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs);

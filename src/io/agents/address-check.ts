@@ -23,6 +23,7 @@ export function addressRefusal(args: readonly string[]): string | undefined {
   const [links, routes] = [socket.value.links(), socket.value.routes(request.value.family)];
   socket.value.close();
   if (!links.ok || !routes.ok) return undefined;
+  // `place` chooses the device and the netmask: from the arguments if they name them, and otherwise from the routes.
   const placement = place(request.value, links.value, routes.value);
   return placement.ok ? undefined : reasonFor(placement.problem);
 }

@@ -1,6 +1,7 @@
 /**
  * Lists the agents that are available on this machine by class and provider, and fetches their XML metadata. Commands
- * such as `crm ra list` and `crm_resource --list-agents` use it. The lists include Pairbeat's built-in agents.
+ * such as `crm ra list` and `crm_resource --list-agents` use it. The lists include Pairbeat's own implementations: the
+ * address agents (`builtInAgent`), and others that stand in for agents that are not installed (`fallbackAgent`).
  */
 
 // `meta-data` is run with `node:child_process` and not with execa, whose loading would slow down every such command.

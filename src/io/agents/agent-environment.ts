@@ -38,6 +38,10 @@ export function agentEnvironment(
   };
 }
 
+/**
+ * `call` has the agent's type, provider and meta attributes. It is absent for a haresources entry
+ * `OCF::type::instance`, whose first argument is the instance.
+ */
 export function ocfEnvironment(
   settings: HostSettings,
   token: string,
@@ -51,8 +55,8 @@ export function ocfEnvironment(
   const operationParameters = call?.operations?.[`${name} ${intervalMs}`] ?? {};
   const checkLevel = operationParameters['OCF_CHECK_LEVEL'];
   const { kind, written, args, type } = operation.resource;
-  // The instance name is the one that the resource was started with. A resource that was renamed since keeps its state
-  // files under that name.
+  // A resource of crm mode (the kind `call`) keeps the name that it was started with (`written`) even if it is renamed,
+  // because its state files have that name. `instanceOf` maps a Promoted role to its clone instance.
   const instance = kind === 'call' ? instanceOf(written) : (call?.resource ?? args[0] ?? type);
   return {
     ...agentEnvironment(settings, token),

@@ -3,7 +3,7 @@
  * validate primitives. An installed agent is run with `meta-data`; a built-in agent is described in this process.
  *
  * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. It is used if no agent of that name is
- * installed.
+ * installed. In the registry, `builtInAgent` returns the address agents, and `fallbackAgent` the others.
  */
 
 // `meta-data` is run with `node:child_process` and not with execa, whose loading would slow down every validation of a
@@ -70,8 +70,8 @@ function builtInMetadata(provider: string, type: string): AgentMetadata | undefi
 const defaultDirectories = { ocfRoot: '/usr/lib/ocf', initDir: '/etc/init.d', haDir: '/etc/ha.d' };
 
 /**
- * Looks up an agent of any class, and returns undefined if it is missing. Only OCF agents have metadata; for other
- * classes the result is empty.
+ * Looks up an agent of any class (`standard`), and returns undefined if it is missing. Only OCF agents have metadata;
+ * for other classes the result is empty.
  * @param haDir - the configuration directory, which can hold fence agents.
  */
 export function installedAgent(

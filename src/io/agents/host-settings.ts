@@ -1,7 +1,7 @@
 /**
- * The settings with which agents are run: directories, environment, fence devices, and the agent calls of crm mode. The
- * daemon sends them to the agent host when it connects and after each reload. Property names are part of that protocol
- * and must not change, because the host may be of an older release.
+ * The settings with which agents are run: directories, environment, fence devices, and in crm mode the agent and
+ * parameters of each resource. The daemon sends them to the agent host when it connects and after each reload. Property
+ * names are part of that protocol and must not change, because the host may be of an older release.
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs.
@@ -12,7 +12,10 @@ import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import type { TuningFor } from '../../core/config/tuning.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 
-/** The host keeps the latest settings, because a restarted daemon may send different values. */
+/**
+ * The inherited properties are the tuning values of pairbeat.conf that concern the host. Each new set of settings
+ * replaces the previous one.
+ */
 export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly haDir: string;
   readonly initDir: string;
@@ -28,7 +31,10 @@ export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly watchdog?: WatchdogSettings;
   /** These include passwords. They travel only over the host's socket, which only root can open. */
   readonly fenceDevices?: readonly FenceDevice[];
-  /** Crm mode: the agent and parameters of each resource, by call name. They may include passwords. */
+  /**
+   * Crm mode: the agent and parameters of each resource, under the name by which its operations refer to them. They may
+   * include passwords.
+   */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
   readonly stopOrder?: StopOrderTable;

@@ -1,6 +1,6 @@
 /**
- * The key under which the agent host tracks one resource of one group: in its inventory, in the inventory file, and in the state
- * of built-in agents. The format is stored in the inventory file and must not change.
+ * The key under which the agent host tracks one resource of one group: in its inventory, in the inventory file, and in
+ * the state of built-in agents. The format is stored in the inventory file and must not change.
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon. Its inventory lists the
  * resources that it has started. `written` is the resource as it is spelt in haresources, or its name in crm mode, so a

@@ -30,6 +30,7 @@ export function parameterFaults(haDir: string, type: string, instance: string): 
       );
       return [{ kind: 'unknown', name, ...(nearest === undefined ? {} : { nearest }) }];
     }
+    // `noEffect` is set for a parameter that the built-in agent accepts but ignores, and gives the reason.
     return known.noEffect === undefined ? [] : [{ kind: 'no-effect', name, reason: known.noEffect }];
   });
   const valid = agent.validate(read.value);
@@ -53,7 +54,9 @@ export function installedFallbackFor(
   }
   const found = fallbackAgentFor(resource, installedSoftware(ocfRoot));
   if (found !== undefined) return { runs: fallbackAgentText(found) };
-  // An entry with arguments cannot be a unit, so it means this agent, even though the agent's program is not installed.
+  // An OCF agent of this name may be installed without the program that it needs. An entry with arguments cannot mean a
+  // systemd unit, so that agent is reported together with the missing program. `wrappedParameters` converts the
+  // script's arguments to the agent's parameters.
   const [parameters, lacks] = [wrappedParameters(resource), missingProgram(ocfRoot, resource.type)];
   if (parameters === undefined || lacks === undefined || resource.args.length === 0) return undefined;
   return { runs: fallbackAgentText({ kind: 'agent', type: resource.type, parameters }), lacks };

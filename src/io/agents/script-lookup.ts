@@ -25,8 +25,8 @@ export interface AgentDirectories {
 export interface AgentFile {
   readonly file: string;
   /**
-   * How the file is called. `r1`: `script ARGS ACTION`. `lsb`: `script ACTION`. `ocf`: `agent ACTION`, with parameters
-   * in the environment. `unit`: through systemctl, and `file` is the unit's name.
+   * How the file is called. `r1`, a Heartbeat resource script: `script ARGS ACTION`. `lsb`: `script ACTION`. `ocf`:
+   * `agent ACTION`, with parameters in the environment. `unit`: through systemctl, and `file` is the unit's name.
    */
   readonly convention: 'r1' | 'lsb' | 'ocf' | 'unit';
   /** The parameters of a fallback agent, derived from the arguments of the missing script. */
@@ -66,6 +66,7 @@ export function findCalledAgent(
   }
 }
 
+/** Finds the program of a haresources entry. The kind `ocf` is an entry written as `OCF::type::instance`. */
 export function findAgentFile(resource: ResourceConfiguration, directories: AgentDirectories): Result<AgentFile> {
   const name = resource.type;
   if (!namePattern.test(name)) return failure('agent-name-invalid', { resource: resource.written, name });

@@ -2,6 +2,10 @@
  * Captures the cluster's UDP datagrams on one device, incoming and outgoing, for commands that observe a running
  * cluster. It uses a packet socket (packet(7)), which sees only copies; a second UDP socket on the port would take
  * packets away from the daemon. Timestamps come from the kernel, so they do not depend on when the packets are read.
+ * Only if the kernel has none is the time of reading used.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, type Libc, libc, linux, littleEndian } from '../system/libc.ts';

@@ -39,6 +39,10 @@ function withoutWarnings(text: string): string[] {
   });
 }
 
+/**
+ * Masks the device's passwords in the text. Its parameters are either `named` (`name=value`) or one positional text, as
+ * in Heartbeat's `stonith_host` line. `pair` has the names of the two nodes.
+ */
 export function withoutSecrets({ parameters, pair }: FenceDevice, text: string): string {
   const values =
     parameters.form === 'named'

@@ -4,7 +4,7 @@
  *
  * The script must list the target (`gethosts`) before it is asked to act, because success from a device that does not
  * know the target proves nothing. Its `status` action describes the device and not the target's power, so a success is
- * reported as confirmed but never as verified.
+ * `confirmed` (the script reported it) but never `verified` (the power was seen to be off).
  */
 
 import { nodeName } from '../../core/base/types.ts';
@@ -35,6 +35,7 @@ export function createExternalPlugin(device: FenceDevice, file: string): FenceAd
     const end = await callScript(run, environment, 'gethosts');
     if (end.kind !== 'exited' || end.exitCode !== 0)
       return { ...unconfirmedReport(device, 'gethosts', end), outcome: 'failed' };
+    // `plugOf` returns the device's name for the node, if `pcmk_host_map` has one.
     const outlet = plugOf(device.parameters, nodeName(target)) ?? target;
     const found = end.output.split(/[\s,]+/).find((host) => host.toLowerCase() === outlet.toLowerCase());
     return found ?? { outcome: 'failed', verified: false, detail: `it does not list ${outlet}` };

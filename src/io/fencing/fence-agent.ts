@@ -4,8 +4,9 @@
  * failure.
  *
  * A reset is performed as off, status, on. The result is reported as soon as the status is OFF, which proves the
- * fencing, and power is restored afterwards. With an agent that has no `status` action, the result is confirmed but not
- * verified. An attempt that is cancelled may already have cut the power, so power is restored then too.
+ * fencing, and power is restored afterwards. With an agent that has no `status` action, the result is `confirmed` (the
+ * agent reported success) but not `verified` (the power was seen to be off), and no `on` follows. An attempt that is
+ * cancelled may already have cut the power, so power is restored then too.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../core/base/types.ts';
@@ -63,6 +64,8 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     if (!canPowerOff && action === 'off') return refused('the fence agent has no "off" action');
     const verb = canPowerOff ? 'off' : 'reboot';
     const restoresPower = canPowerOff && action === 'reset' && !staysOff && capabilities.actions.has('on');
+    // The caller runs `restorePower` after it has reported the result. `run.isEnded()` means that the attempt was
+    // cancelled.
     const restorePower = restoresPower
       ? { restorePower: (later: FenceRun) => callAgent(later, 'on', target, capabilities) }
       : {};
@@ -79,6 +82,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     return { ...done, outcome: 'confirmed', verified: true, ...restorePower };
   }
 
+  /** Queries whether the target has power. An agent without `status` is only probed. */
   async function power(run: FenceRun, target: string): Promise<ProbeReport> {
     const capabilities = await capabilitiesOf(file, run);
     if (capabilities.fabric) return { ok: false, detail: noProof };
@@ -89,6 +93,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     return { ok: state !== 'unknown', detail: describeResult(device, 'status', end), power: state };
   }
 
+  /** Checks that the device answers and knows the target, without switching anything. */
   async function probe(run: FenceRun, target: string): Promise<ProbeReport> {
     const capabilities = await capabilitiesOf(file, run);
     if (capabilities.fabric) return { ok: false, detail: noProof };

@@ -2,6 +2,10 @@
  * The fence adapter for a fencing level: several devices that must all succeed, for example the two power supplies of
  * one machine. The devices are powered off one after the other, and power is restored only after the last. Rebooting
  * each outlet in turn would never leave the machine without power, so in a reset every device must be verified as OFF.
+ *
+ * In a device's report, `confirmed` means that it reported success, and `verified` that its status was OFF afterwards.
+ * `restorePower` switches it on again, and the caller runs that after it has reported the result. A probe tests a
+ * device without switching anything.
  */
 import { exitCodeOf, type FenceAdapter, type FenceReport, type ProbeReport } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';

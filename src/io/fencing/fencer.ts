@@ -8,6 +8,9 @@
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon. An attempt is one request
  * to fence the target through one device, and a probe tests a device without fencing.
+ *
+ * In a report, `confirmed` means that the device reported success, and `verified` that the target's power was then seen
+ * to be off. For a reset an adapter may only switch the target off, and return `restorePower` to switch it on again.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -137,11 +140,14 @@ export function createFencer(system: FencerSystem): Fencer {
     // Some types of device, such as fabric fencing, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
     if (reason !== undefined) return `${noProofTexts[reason]}: no proof; use a device that cuts its power`;
+    // A device whose outlet is this node's own would switch off the wrong machine.
     const ownOutlet = ownOutletOf(device, target);
     if (ownOutlet !== undefined)
       return `its parameters name ${ownOutlet}, which is this machine itself: not used against ${target}`;
     const file = findFenceProgram(device.type, system.haDir());
     if (file === undefined) return 'its program is not installed, or is writable by other users';
+    // `agent` is a `fence_*` program, and `plugin` a compiled plugin of cluster-glue. The rest are its `external/`
+    // scripts.
     if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file) };
     if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
     installTools(system.toolsDir());
@@ -158,7 +164,10 @@ export function createFencer(system: FencerSystem): Fencer {
     return answer;
   }
 
-  /** Restores power and logs the result. A failure does not affect the fencing, which has succeeded. */
+  /**
+   * Restores power and logs the result, with the message code `done` on success. A failure does not affect the fencing,
+   * which has succeeded.
+   */
   async function powerOn(
     queue: DeviceQueue,
     { device }: DeviceWithAdapter,
@@ -197,6 +206,9 @@ export function createFencer(system: FencerSystem): Fencer {
     }
   }
 
+  /**
+   * Runs `work`, or returns `resultIfFull` if too many runs are in progress. `failed` turns an exception into a result.
+   */
   async function withinLimit<Value>(
     runs: { running: number },
     run: FenceRun,
@@ -240,6 +252,7 @@ export function createFencer(system: FencerSystem): Fencer {
       byAttempt.get(attempt)?.end();
     },
 
+    // With `power`, the probe queries the target's power state. With `switchOn`, it powers the target on.
     async probe({ device, target, timeoutMs, power, switchOn }) {
       const queue = queueOf(device);
       const run = createFenceRun(fenceEnvironment(), timeoutMs);

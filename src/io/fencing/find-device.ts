@@ -22,8 +22,8 @@ export function findFenceProgram(type: string, haDir: string): string | undefine
 }
 
 /**
- * Returns the places where the program is expected, for an error message. Returns undefined if it is installed or the
- * type is unknown.
+ * Returns the places where the program is expected, for an error message. `agent` is true for a `fence_*` program.
+ * Returns undefined if the program is installed or the type is unknown.
  */
 export function missingFenceProgram(
   type: string,

@@ -1,7 +1,11 @@
 /**
  * The fence adapter for a compiled plugin of cluster-glue, which is driven through the `stonith` command. To keep
  * passwords off the command line, positional parameters are passed in a temporary file that only root can read, and
- * named ones in the environment (`-E`). The exit code is the only result, so a success is confirmed but never verified.
+ * named ones in the environment (`-E`). The exit code is the only result, so a success is `confirmed` (the plugin
+ * reported it) but never `verified` (the power was seen to be off).
+ *
+ * `plugOf` returns the device's name for a node, if `pcmk_host_map` has one. A probe checks the device's status (`-S`),
+ * and that it lists the target (`-l`).
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

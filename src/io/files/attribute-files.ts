@@ -5,9 +5,9 @@
  * valid only while the daemon runs, and readers check that.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. It writes the permanent attributes
- * (`forever`), the cluster options (`crm_config`) and the node IDs (`ids`) into the same directory. Only root can read
- * the file of a hidden attribute. A receipt is an ID that a script sends with its change, and then waits for in
- * `reboot/.receipts`.
+ * (`forever`), the cluster options (`crm_config`) and the node IDs (`ids`) into the same directory. A hidden attribute
+ * is one set with `attrd_updater --private`, and only root can read its file. A receipt is an ID that a script sends
+ * with its change, and then waits for in `reboot/.receipts`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

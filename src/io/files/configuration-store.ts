@@ -38,7 +38,8 @@ export interface StoreHooks {
   readonly nowUs: () => number;
   readonly send: (message: StoreMessage) => void;
   /**
-   * Called when another version is active. `unwritten`: so far it is only on the peer's disk, and `changed` follows.
+   * Called when another version is active. The type is `changed` if the version is on the local disk. It is `unwritten`
+   * if only the peer has stored it so far, and `changed` follows later.
    */
   readonly onChanged: (effect: StoreEffect & { readonly type: 'changed' | 'unwritten' }) => void;
   readonly onProblem: (problem: Problem) => void;
@@ -50,7 +51,10 @@ export interface ConfigurationStore {
   readonly state: StoreState;
   /** Resolves when the candidate has been committed or finally refused. */
   commit(candidate: Candidate): Promise<Result<Committed>>;
-  /** Commits the content of an earlier or lost version as a new version. */
+  /**
+   * Commits the content of a stored version as a new version. That is an earlier one, or a lost one, which was set
+   * aside when both nodes had changed the CIB separately.
+   */
   commitAgain(digest: Digest, author: Pick<Candidate, 'who' | 'when' | 'tool'>): Promise<Result<Committed>>;
   versions(): readonly KnownVersion[];
   read(digest: Digest): Promise<Result<VersionFile>>;
@@ -79,6 +83,7 @@ export async function loadVersions(files: PlainFiles): Promise<Result<Loaded>> {
     if (!read.ok && read.problem.code !== 'disk-failed') return read;
     loader.add(name, read.ok ? contentOf(read.value) : 'unreadable');
   }
+  // A crashed process may have left renames that are not on disk yet. What was read must be durable before it is used.
   const synced = await files.sync();
   return synced.ok ? success(loader.finish()) : synced;
 }

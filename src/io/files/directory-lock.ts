@@ -1,6 +1,9 @@
 /**
  * Locks a directory with flock(2), so that only one process at a time writes the configuration store in it. The kernel
  * releases the lock when its holder ends, even by a crash.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { closeSync, constants, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -2,6 +2,9 @@
  * Opens and reads a FIFO through which scripts send messages to the daemon. The FIFO is opened for reading and writing,
  * so that it does not reach end-of-file when a writer exits. Reading is non-blocking and rate-limited: a process that
  * floods the FIFO blocks in its own write(2) and does not load the daemon.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { chmodSync, closeSync, constants, fstatSync, lstatSync, openSync } from 'node:fs';
 import { Socket } from 'node:net';

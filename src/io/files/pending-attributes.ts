@@ -71,6 +71,7 @@ export class PendingAttributes {
     this.#pending.set(keyOf(change), { ...change, id: this.#lastId });
   }
 
+  /** A change without a `node` is a cluster option. */
   #fileOf({ node, name }: PermanentChange): string {
     const folder = node === undefined ? ['crm_config'] : ['forever', fileNameOf(node)];
     return join(this.#directory, ...folder, fileNameOf(name));

@@ -2,6 +2,9 @@
  * Exports the recent part of a journal (the daemon's record of its events and decisions) into one file that can be
  * copied to the peer. Records are copied unchanged, together with the header and checkpoint of their segment, so that
  * `pairbeat timeline --peer` can read the file like a journal.
+ *
+ * A segment is one file of the journal. Its header relates the records' boot-time timestamps (`us`) to the wall clock,
+ * and its checkpoint is the daemon's state at that point. Damaged parts of the journal are skipped.
  */
 import { open } from 'node:fs/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';

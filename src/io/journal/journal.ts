@@ -84,6 +84,7 @@ export function createJournal(options: JournalOptions): Journal {
   let number = firstFreeNumber(options);
   /** Zero until the segment has been begun. */
   let segmentBytes = 0;
+  /** The number of dropped records that no `lost` record has reported yet. */
   let lost = 0;
   let timer: NodeJS.Timeout | undefined;
   let closed = false;
@@ -173,6 +174,7 @@ export function createJournal(options: JournalOptions): Journal {
       checkpoint = provider;
     },
     isSegmentDue() {
+      // Records beyond the limit are encoded now, so that `segmentBytes` does not lag far behind.
       encodePending(unwritten.length - unwrittenMaxOf(options.maxBytes));
       if (closed || writer.full) return false;
       return (

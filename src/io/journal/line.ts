@@ -2,6 +2,9 @@
  * Encodes and decodes one record of the daemon's journal as a JSON line with a checksum. Byte arrays, maps and sets are
  * stored as `{"$bytes": ...}`, `{"$map": ...}` and `{"$set": ...}`. The reader (`read.ts`) stops reading a segment at
  * the first line that fails to decode.
+ *
+ * `translateRecord` converts between the property names of the code and those in the file, which stay the same across
+ * releases. `us` is the record's timestamp in microseconds.
  */
 
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';

@@ -1,7 +1,8 @@
 /**
- * Chooses where the log goes and in which format, from the logging directives of ha.cf and pairbeat.conf (for `logger.ts`).
- * `logfile` takes level info and above. `debugfile`, syslog (`logfacility`) and standard error take every line that is logged.
- * Standard error is left out if it leads to journald and syslog is in use, because each line would appear there twice.
+ * Chooses where the log goes and in which format, from the logging directives of ha.cf and pairbeat.conf (for
+ * `logger.ts`). `logfile` takes level info and above. `debugfile`, syslog (`logfacility`) and standard error take every
+ * line that is logged. Standard error is left out if it leads to journald and syslog is in use, because each line would
+ * appear there twice.
  */
 import type { LoggingConfiguration } from '../../core/config/configuration.ts';
 import type { LogLevel } from '../../ports/log.ts';
@@ -33,6 +34,7 @@ export function chooseDestinations(
   const { logfile, debugfile, facility } = configuration;
   const destinations: LogDestination[] = [];
 
+  // `syslogmsgfmt` in ha.cf chooses between Heartbeat's two formats for log files.
   const fileFormat = formatOf(configuration, origin, configuration.syslogFormat ? fileLine : oldFileLine);
   if (logfile !== undefined) destinations.push(queuedDestination(logfile, 'info', fileFormat));
   if (debugfile !== undefined && debugfile !== logfile)

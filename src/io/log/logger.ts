@@ -1,7 +1,7 @@
 /**
- * Implements the `Log` port for the daemon and for `ha_logger`. It looks up the text of each message, limits the rate per problem
- * code, and passes the line to pino (`pino-logger.ts`), which writes it to the configured destinations (`destinations.ts`).
- * Writing never waits for a disk or for another process, and every queue is bounded.
+ * Implements the `Log` port for the daemon and for `ha_logger`. It looks up the text of each message, limits the rate
+ * per problem code, and passes the line to pino (`pino-logger.ts`), which writes it to the configured destinations
+ * (`destinations.ts`). Writing never waits for a disk or for another process, and every queue is bounded.
  */
 import { hostname } from 'node:os';
 import type { Problem } from '../../core/base/result.ts';
@@ -25,7 +25,10 @@ export interface LoggerOptions extends DestinationOptions {
 export type LogComponent = 'agent-host' | 'planner' | 'journal' | 'disk';
 
 export interface Logger extends Log {
-  /** Returns the log of one component. Its JSON lines have the field `component`; everything else is shared with this logger. */
+  /**
+   * Returns the log of one component. Its JSON lines have the field `component`; everything else is shared with this
+   * logger.
+   */
   child(component: LogComponent): Log;
   /** Reopens files that were rotated, on SIGHUP. Without this call a rotation is noticed within a second. */
   reopen(): void;

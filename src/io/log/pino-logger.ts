@@ -1,7 +1,7 @@
 /**
- * Sets up pino for `logger.ts`. pino filters by level, masks secret fields, adds the component of a child logger, serializes each
- * line as JSON, and hands it to every destination whose level it reaches. A destination gets both that JSON and the parts of
- * the line, so that it can write a text format instead.
+ * Sets up pino for `logger.ts`. pino filters by level, masks secret fields, adds the component of a child logger,
+ * serializes each line as JSON, and hands it to every destination whose level it reaches. A destination gets both that
+ * JSON and the parts of the line, so that it can write a text format instead.
  *
  * pino's own file output and worker threads are not used. The destinations queue their lines and never block.
  */
@@ -60,7 +60,10 @@ export function createPinoLogger(
   );
 }
 
-/** Masks the same fields that pino masks in the JSON. A message's text is built from the result, because pino cannot redact a text. */
+/**
+ * Masks the same fields that pino masks in the JSON. A message's text is built from the result, because pino cannot
+ * redact a text.
+ */
 export function withoutSecrets(message: Problem): Problem {
   const present = secretFields.filter((name) => name in message.fields);
   if (present.length === 0) return message;

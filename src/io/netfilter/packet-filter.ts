@@ -25,13 +25,16 @@ export function createPacketFilter(
       const answer = await nft(rules);
       return answer.ok ? success(undefined) : refused(answer);
     },
+    // Lists the rules of the tables. A table that does not exist contributes nothing.
     async show(tables) {
       const answers = await Promise.all(tables.map((table) => nft(`list table ${table}\n`)));
       const failed = answers.find((answer) => !answer.ok && !/No such file/.test(reasonOf(answer)));
       if (failed !== undefined) return refused(failed);
       return success(answers.map((answer) => (answer.ok ? answer.value : '')).join('\n'));
     },
+    // Makes the device receive, or stop receiving, frames for an additional hardware address.
     async setReceiveAddress(link, hardware, isReceiving) {
+      // The lowest bit of the first byte marks a multicast address.
       const isGroup = (Number.parseInt(hardware.slice(0, 2), 16) & 1) === 1;
       const answer = isGroup
         ? await run('ip', ['maddress', isReceiving ? 'add' : 'delete', hardware, 'dev', link.name])

@@ -2,6 +2,9 @@
  * Updates a cached list of addresses from a netlink notification that one address was added or removed (for
  * `cached-tables.ts`). Reading the whole list again after each change would make a takeover of many addresses take
  * quadratic time.
+ *
+ * An address's `index` is that of its device. It is `secondary` if the device already had an address in the same
+ * subnet.
  */
 import type { NetworkAddress } from '../../../resource-agents/context.ts';
 import { decodeAddress, messageType } from './messages.ts';
@@ -17,8 +20,8 @@ export function applyAddressNotification(
 ): readonly NetworkAddress[] | undefined {
   if (type !== messageType.newAddress && type !== messageType.deleteAddress) return undefined;
   const announced = decodeAddress(body);
-  // The kernel sorts IPv6 addresses by their use and IPv4 addresses by their scope. Only IPv4 with the global scope 0
-  // is handled here.
+  // The kernel sorts IPv6 addresses by their use and IPv4 addresses by their scope. Only IPv4 addresses of global scope
+  // are handled here, for which byte 3 of the message is 0.
   if (announced?.family !== 'ipv4' || body[3] !== 0) return undefined;
   const position = addresses.findIndex((address) => isSame(address, announced));
   if (type === messageType.newAddress) return position < 0 ? inserted(addresses, announced) : undefined;

@@ -42,6 +42,7 @@ export function cacheTables(
   tables: Tables,
   listen: typeof subscribeToNetwork = subscribeToNetwork,
 ): Tables {
+  // `true` includes notifications about routes, here and in `listen` below.
   const opened = openNotificationSocket(system, true);
   if (!opened.ok) return tables;
   const notificationSocket = opened.value;

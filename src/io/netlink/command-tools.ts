@@ -92,6 +92,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
       void run('arping', ['-U', '-c', '1', '-I', link.name, textOfAddress(address)]);
       return success(undefined);
     },
+    // A probe would ask whether another machine uses an address. Undefined means that this is not supported.
     probe: () => undefined,
   };
 

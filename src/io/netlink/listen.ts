@@ -10,6 +10,7 @@ const pollIntervalMs = 5000;
 
 export function listenToNetwork(changed: () => void): { close(): void } {
   const system = libc();
+  // `true` includes changes of routes.
   const opened =
     system === undefined ? [] : [subscribeToNetwork(system, true, changed), subscribeToPacketFilter(system, changed)];
   const timer = opened.length > 0 && opened.every(({ ok }) => ok) ? undefined : setInterval(changed, pollIntervalMs);

@@ -10,7 +10,7 @@ import { cacheTables, type Tables } from './cached-tables.ts';
 import { createCommandTools } from './command-tools.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
-/** Returns false if every call runs a command. A warm-up is pointless then. */
+/** Returns false if every call runs a command. The agent host then skips rehearsing these calls at its start. */
 export function nativeNetwork(): boolean {
   return libc() !== undefined;
 }
@@ -42,6 +42,7 @@ function nativeTools(
     links: () => tables.links(),
     addresses: () => tables.addresses(),
     routes: (family, table) => tables.routes(family, undefined, table),
+    // Source routes are those that the IPsrcaddr agent adds to set the preferred source address.
     sourceRoutes: (family) => routes.sourceRoutes(family),
     setSourceRoute: (route) => routes.setSourceRoute(route),
     deleteSourceRoute: (route) => routes.deleteSourceRoute(route),
@@ -50,11 +51,13 @@ function nativeTools(
     addAddress: (address) => routes.addAddress(address),
     deleteAddress: (address) => routes.deleteAddress(address),
     setLinkUp: (link) => routes.setLinkUp(link.index),
+    // Sends a gratuitous ARP or a neighbour advertisement.
     announce(link, family, address) {
       // InfiniBand has another frame format, which arping supports.
       if (link.infiniband === true) return commands.announce(link, family, address);
       return packets?.announce(link, family, address) ?? { ok: true, value: undefined };
     },
+    // Asks whether another machine uses the address. Answers from this machine's own devices are ignored.
     probe(link, family, address) {
       const links = tables.links();
       const localHardware = links.ok ? links.value.map((other) => other.hardware) : [link.hardware];

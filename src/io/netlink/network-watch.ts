@@ -155,6 +155,7 @@ class NetworkReader {
     if (!socket.ok) return [];
     const tables = (['ipv4', 'ipv6'] as const).map((family) => socket.value.routes(family, routesMax));
     socket.value.close();
+    // `EFBIG` means that a table has more than `routesMax` routes.
     this.isRouter = tables.some((table) => !table.ok && table.problem.fields['reason'] === 'EFBIG');
     if (this.isRouter) return [];
     return tables

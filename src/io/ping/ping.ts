@@ -3,6 +3,9 @@
  * ICMP echo requests over one socket per address family, and falls back to the `ping` command. Each request carries a
  * random token. Only a reply with that token from the target's address counts, so a reply cannot be forged without
  * seeing the request.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { Problem } from '../../core/base/result.ts';
@@ -78,6 +81,7 @@ export function createPing(options: PingOptions = {}): Ping {
     },
     send(targets) {
       if (closed || handlers === undefined) return;
+      // Replies to earlier requests are collected first, in case the event loop cannot watch the socket.
       for (const socket of sockets.values()) socket?.read(readsMax);
       for (const target of targets) {
         const address = targetAddress(target.address);

@@ -1,8 +1,8 @@
 /**
- * Keeps the planner's latest configuration in a file, for a daemon that restarts while resources are running. That
- * daemon must send a keepalive before the guardian's deadline, so it cannot wait for a new planner. The planner writes
- * the file and the daemon reads it. It is in the run directory, so it does not survive a reboot, and only root can read
- * it, because it contains passwords.
+ * Keeps the planner's latest configuration (resources, agent parameters, fencing and alerts) in a file, for a daemon
+ * that restarts while resources are running. That daemon must send a keepalive before the guardian's deadline, so it
+ * cannot wait for a new planner. The planner writes the file and the daemon reads it. It is in the run directory, so it
+ * does not survive a reboot, and only root can read it, because it contains passwords.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. The guardian is the part of the
  * agent host (the process that runs resource agents) that stops the resources if the daemon dies or hangs. Its deadline
@@ -30,6 +30,7 @@ const validateSaved = jsonValidator<JSONSchema, { readonly configured: Configure
   required: ['format', 'configured'],
 });
 
+/** Some properties have other names in the file than in the code, so that all releases can read it. */
 const savedNames = createTranslation({ fields: { configured: configuredNames } });
 const parseSaved = translatingParser(savedNames, validateSaved);
 

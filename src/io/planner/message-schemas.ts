@@ -1,6 +1,7 @@
 /**
- * The JSON schemas of the messages between the daemon and its planner (crm mode), and of the configuration that the planner sends.
- * After an upgrade the two processes may belong to different releases, so unknown message types and unknown properties are accepted.
+ * The JSON schemas of the messages between the daemon and its planner (crm mode), and of the configuration that the
+ * planner sends. After an upgrade the two processes may belong to different releases, so unknown message types and
+ * unknown properties are accepted.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. `messages.ts` describes each
  * message.
@@ -70,6 +71,7 @@ const validateFromPlanner: JsonValidator<FromPlanner> = jsonValidator(
         idle: arrayOf(objectWith({ resource: text })),
       }),
     },
+    // The planner asks for the current state of both nodes. The answer is `situation`, with the same `id`.
     requestSituation: { id: number },
     // The IDs of the agents' attribute changes that have been committed or finally rejected.
     settled: { ids: arrayOf(number) },
@@ -82,10 +84,11 @@ const validateFromPlanner: JsonValidator<FromPlanner> = jsonValidator(
 const validateToPlanner: JsonValidator<ToPlanner> = jsonValidator(
   messageSchema({
     ask: { question: questionSchema },
-    // `peerIncarnation` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to accept a
-    // configuration from it, and `held` counts the resources that run here.
+    // `peerIncarnation` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to
+    // accept a configuration from it, and `held` counts the resources that run here.
     pair: { pair: objectWith({ peerIncarnation: text, isStrong: boolean, hasFenced: boolean, held: number }) },
     fromPeer: { body: text },
+    // The changes of permanent attributes that agents have requested and that are not committed yet.
     pendingAttributes: { attributes: arrayOf(objectWith({ id: number })) },
     // Where to open `cib.sock`, and who may use it.
     serve: { runDir: text, access: { type: 'object' } },

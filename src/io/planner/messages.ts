@@ -2,6 +2,9 @@
  * The messages between the daemon and its planner process in crm mode. Each is one line of JSON on the planner's
  * standard input or output. The daemon asks for plans and relays messages from the peer's planner. The planner sends
  * configurations, plans and problems. Some types and properties have other names in the pipe (`message-names.ts`).
+ *
+ * The planner stores the CIB and runs the scheduler. A plan is the scheduler's list of actions, and `cib.sock` is the
+ * socket over which commands read and change the CIB.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -13,6 +16,7 @@ import { plannerMessageNames } from './message-names.ts';
 export type ToPlanner =
   /** Requests a plan. `question` is the state of both nodes and their resources. */
   | { readonly type: 'ask'; readonly question: CrmQuestion }
+  /** Makes the planner read the configuration from disk again. */
   | { readonly type: 'reload' }
   /** Whether the peer is up or fenced, and the other facts that the replication of the CIB needs. */
   | { readonly type: 'pair'; readonly pair: PairState }

@@ -70,10 +70,17 @@ export function createPlanner(options: PlannerOptions): Planner {
     quietMs: 30_000,
   });
   let restartTimer: NodeJS.Timeout | undefined;
-  /** The last state of the pair and the uncommitted attribute changes of agents are repeated to each new planner. */
+  /**
+   * Whether the peer is reachable or fenced, which the replication of the CIB depends on. It is repeated to each new
+   * planner.
+   */
   let pair: PairState | undefined;
   /** A request for a plan that was made while no planner was running. */
   let unsentQuestion: CrmQuestion | undefined;
+  /**
+   * The changes of permanent attributes that agents have requested. They are repeated to each new planner until it
+   * reports them as `settled`, that is, committed or rejected.
+   */
   let pendingAttributes: readonly PendingAttribute[] = [];
   let startedAtMs = 0;
 
@@ -103,7 +110,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       },
     );
     child = started;
-    // The priority stays raised after startup, because a takeover can wait for a plan.
+    // The planner gets nice -20 and keeps it after its start, because a takeover can wait for a plan.
     if (started.pid !== undefined) raiseStartPriority(started.pid);
     started.stdin.on('error', () => undefined);
     started.once('error', (error) => onChildGone(started, error.message));
@@ -115,6 +122,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       if (rest.length > lineBytesMax) return killChild(started, 'its message exceeds the size limit');
       for (const line of lines) if (child === started) parseLine(line, started);
     });
+    // Tells the planner to open `cib.sock`, over which commands read and change the CIB.
     send({ type: 'serve', runDir: options.runDir, access: options.access });
     if (pair !== undefined) send({ type: 'pair', pair });
     if (pendingAttributes.length > 0) send({ type: 'pendingAttributes', attributes: pendingAttributes });

@@ -14,6 +14,7 @@ import { openSerialPort, type SerialPort } from './serial-port.ts';
 
 interface Line {
   readonly link: SerialLink;
+  /** Takes the result of each open and send, and reports problems and recoveries without repeating itself. */
   readonly health: LinkHealth;
   port: SerialPort | undefined;
 }
@@ -65,6 +66,8 @@ export function createSerialNetwork(links: readonly SerialLink[], options: Netwo
         lines.set(link.id, { link, health: createLinkHealth(link.id, options.nowUs, newHandlers), port: undefined });
       const first = openAll();
       if ([...lines.values()].some(({ port }) => port !== undefined)) return success([]);
+      // `keepTrying` is set if UDP links may carry the keepalives meanwhile. The retries then go on despite the
+      // failure.
       if (options.keepTrying !== true) this.close();
       return failure('no-link-opens', {
         links: links.length,
@@ -72,12 +75,14 @@ export function createSerialNetwork(links: readonly SerialLink[], options: Netwo
         ...first?.fields,
       });
     },
+    // A reload does not change serial links.
     change: () => [],
     transmit(id, bytes) {
       const line = lines.get(id);
       assert(line !== undefined, `transmit on a link that is not configured: ${id}`);
       if (line.port !== undefined) line.health.sent(line.port.send(bytes));
     },
+    // Delivers the frames that have already arrived. The daemon does this before it declares the peer dead.
     drain(done) {
       queueMicrotask(() => {
         for (const { port } of lines.values()) port?.drain();

@@ -1,7 +1,7 @@
 /**
- * Sends and receives frames on one open serial line, for the daemon and the guardian. A keepalive that has waited in a
- * long queue proves nothing about the present. So at most one second's worth of bytes is queued, and further frames are
- * dropped with an error.
+ * Sends and receives frames on one open serial line, for the daemon, and for the process that reports to the peer when
+ * the daemon is gone. A keepalive that has waited in a long queue proves nothing about the present. So at most one
+ * second's worth of bytes is queued, and further frames are dropped with an error.
  */
 import { readSync, writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';

@@ -18,6 +18,7 @@ export interface BackoffOptions {
   readonly most: number;
   /** This many consecutive failures are not counted. */
   readonly free?: number;
+  /** After this long without a failure, the count begins anew. */
   readonly quietMs: number;
 }
 

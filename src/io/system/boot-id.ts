@@ -1,6 +1,6 @@
 /**
- * Reads the ID that the kernel gives to the current boot. The inventory, the record of respawn programs and the journal store it,
- * because process IDs and boot-time timestamps of another boot mean nothing.
+ * Reads the ID that the kernel gives to the current boot. The inventory, the record of respawn programs and the journal
+ * store it, because process IDs and boot-time timestamps of another boot mean nothing.
  */
 import { readFileSync } from 'node:fs';
 

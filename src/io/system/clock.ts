@@ -2,6 +2,9 @@
  * Implements the `Clock` port with CLOCK_BOOTTIME. That clock keeps running while the machine is suspended, so a node
  * that slept past its deadtime notices the gap in its own keepalives (docs/internals/architecture.md, "Stalls and
  * crashes"). One reading takes 0.07 microseconds.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 
 import { usPerSecond } from '../../core/base/types.ts';

@@ -9,7 +9,7 @@
 import { type Activity, readActivity, readScheduling } from './scheduling.ts';
 
 export interface HangLimits {
-  /** How long it may be stopped without running in between. */
+  /** How long the process may be stopped by a signal or a debugger without running in between. */
   readonly stoppedMs: number;
   /** How long it may sleep in total. */
   readonly asleepMs: number;

@@ -21,7 +21,10 @@ export function notifyServiceManager(state: string, environment: NotifyEnvironme
   if (path !== undefined && path !== '') send(path, state, retriesMax);
 }
 
-/** Keeps systemd's start timeout from expiring until `work` has settled. The work must detect by itself that it is stuck. */
+/**
+ * Keeps systemd's start timeout from expiring until `work` has settled. The work must detect by itself that it is
+ * stuck.
+ */
 export async function withoutStartTimeout<Value>(
   work: Promise<Value>,
   notify: (state: string) => void = notifyServiceManager,

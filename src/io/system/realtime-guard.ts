@@ -43,7 +43,10 @@ const busyShare = 0.5;
 const windowUs = 10_000_000;
 /** A process is quiet while it runs for less than this share of the window... */
 const quietShare = 0.25;
-/** ...and is runnable for less than this one. On a loaded machine a busy process gets little CPU time, but it hardly ever sleeps. */
+/**
+ * ...and is runnable for less than this one. On a loaded machine a busy process gets little CPU time, but it hardly
+ * ever sleeps.
+ */
 const quietRunnableShare = 0.8;
 /** How long it must be quiet to get its priority back. The time doubles with each further drop. */
 const firstQuietUs = 60_000_000;

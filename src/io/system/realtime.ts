@@ -3,6 +3,9 @@
  * process may wait 200 ms for a CPU, which would delay keepalives; a SCHED_RR process does not. SCHED_RESET_ON_FORK
  * gives child processes, such as agents and their services, normal priority again. The helper threads of V8 and libuv
  * keep normal priority too.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, libc } from './libc.ts';

@@ -4,6 +4,9 @@
  *
  * In a container, reboot(2) ends only the container. If reboot(2) is not permitted, /proc/sysrq-trigger is tried, but
  * never from a container, because that would reboot the machine that hosts it.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { readlinkSync, writeFileSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';

@@ -14,7 +14,10 @@ export interface Scheduling {
   readonly realtimePriority?: number;
 }
 
-/** `runnable`: it runs or waits for a CPU. `blocked`: it waits uninterruptibly, usually for a disk. `asleep`: it waits for an event. */
+/**
+ * `runnable`: it runs or waits for a CPU. `blocked`: it waits uninterruptibly, usually for a disk. `asleep`: it waits
+ * for an event.
+ */
 export type Activity = 'runnable' | 'blocked' | 'stopped' | 'asleep';
 
 /** Indexes into the fields of /proc/PID/stat that follow the command name. */
@@ -39,8 +42,8 @@ export function readScheduling(pid: number): Scheduling | undefined {
 }
 
 /**
- * A sleeping main thread may be waiting for one of its other threads, or for a child to reach execve(2), which on a busy machine
- * takes long. Their states therefore count too. A process that cannot be read counts as asleep.
+ * A sleeping main thread may be waiting for one of its other threads, or for a child to reach execve(2), which on a
+ * busy machine takes long. Their states therefore count too. A process that cannot be read counts as asleep.
  */
 export function readActivity(pid: number): Activity {
   const own = statFields(`/proc/${pid}`)[field.state];

@@ -1,6 +1,9 @@
 /**
  * Sends datagrams to a Unix socket (unix(7)) through the C library, because Node cannot. Syslog and systemd's
  * notification socket both listen on such sockets.
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { type Libc, libc, linux, littleEndian } from './libc.ts';
 

@@ -2,6 +2,9 @@
  * Opens and controls a Linux watchdog device (the kernel's Documentation/watchdog/watchdog-api.rst), for the agent
  * host. Once the device is open, it resets the machine unless it is written to ("fed") within its timeout. Writing the
  * letter V just before closing disarms it (the magic close).
+ *
+ * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
+ * undefined on a platform for which koffi has no build.
  */
 import { closeSync, constants, openSync, readFileSync, writeSync } from 'node:fs';
 import { basename } from 'node:path';

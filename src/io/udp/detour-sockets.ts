@@ -28,7 +28,10 @@ export interface DetourSockets {
 
 const families = [4, 6] as const;
 
-/** Opens the families that are available. It fails only if neither opens, and then reports the IPv4 problem. */
+/**
+ * Opens the families that are available. `starts` lists the accepted first four characters of a datagram. It fails only
+ * if neither opens, and then reports the IPv4 problem.
+ */
 export function openDetourSockets(
   native: Libc,
   port: number,
@@ -89,10 +92,12 @@ function openSocket(native: Libc, family: 4 | 6, port: number, starts: readonly 
   if (fd < 0) return failed('socket');
   const only = family === 4 ? [options.multicastAll(0)] : [options.onlyVersion6(1), options.multicastAll6(0)];
   const warnings = setOptions(native, fd, 'detour', [options.reuseAddress(1), ...only]);
-  // The filter is attached before binding, so that no unwanted datagram gets in.
+  // The filter drops all broadcasts and multicasts. It is attached before binding, so that no unwanted datagram gets
+  // in.
   if (!attachDatagramFilter(native, fd, starts, { broadcast: 'all' })) return failed('SO_ATTACH_FILTER');
   const local = family === 4 ? encodeSockaddr(anyAddress, port) : encodeSockaddr6(anyAddress6, port, 0);
   if (native.bind(fd, local, local.length) !== 0) return failed('bind');
+  // SO_REUSEADDR was needed only for the bind. It is turned off, so that no other process can take the port.
   allowSharing(native, fd, false);
   return success({ fd, warnings, family, queueLimit: queueLimit(native, fd) });
 }

@@ -28,7 +28,10 @@ export interface NetworkOptions {
   readonly keepTrying?: boolean;
   /** The accepted first four characters of a datagram. If absent, all datagrams are accepted. */
   readonly starts?: readonly string[];
-  /** The port of the detour, which sends and receives unicast over any route (`detour-sockets.ts`). */
+  /**
+   * The port of the detour, which carries keepalives by unicast over any route when all links are down
+   * (`detour-sockets.ts`).
+   */
   readonly detourPort?: number | undefined;
   readonly native?: Libc | undefined;
 }
@@ -40,6 +43,7 @@ interface OpenEnd<Opened> {
 }
 
 interface ReceivingEnd {
+  /** The device, port and address that the socket binds to, and the links that it serves. */
   plan: ReceiverPlan;
   opening: OpenEnd<Receiver> | undefined;
 }
@@ -135,6 +139,7 @@ class UdpLinks {
     return success(this.#warnings.splice(0));
   }
 
+  /** With `to` (`address:port`), the packet takes the detour and `id` is ignored. */
   transmit(id: LinkId, bytes: Uint8Array, to?: string): void {
     if (to !== undefined) return this.#detour?.send(to, bytes);
     const end = this.#sending.get(id);
@@ -144,6 +149,7 @@ class UdpLinks {
     if (end.health.troubled) this.#retryLater();
   }
 
+  /** Delivers the datagrams that have already arrived. The daemon does this before it declares the peer dead. */
   drain(done: () => void): void {
     if (this.#closed) return;
     for (const end of this.#receiving) end.opening?.opened.drain();
@@ -151,7 +157,9 @@ class UdpLinks {
     if (!this.#closed) done();
   }
 
-  /** The count of a socket starts at zero again when it is reopened. */
+  /**
+   * Returns how many datagrams the kernel has dropped. The count of a socket starts at zero again when it is reopened.
+   */
   dropped(): number {
     const counts = this.#receiving.map(({ opening }) =>
       opening ? datagramsDropped(this.#native, opening.opened.fd) : 0,
@@ -166,7 +174,10 @@ class UdpLinks {
     this.#detour?.close();
   }
 
-  /** Opens the detour sockets. The other sockets on the port must allow sharing while these are bound. */
+  /**
+   * Opens the detour sockets, whose datagrams are reported under the made-up link `detourLink`. The other sockets on
+   * the port must allow sharing while these are bound.
+   */
   #openDetour(): void {
     const port = this.#detourPort;
     if (port === undefined || this.#detour !== undefined) return;
@@ -243,6 +254,8 @@ class UdpLinks {
       ({ plan: other }) => other.device === plan.device && other.port === plan.port && other.family === plan.family,
     );
     const open = [...neighbours.flatMap(({ opening }) => opening?.opened.fd ?? []), ...(this.#detour?.fds ?? [])];
+    // The sockets on this port allow sharing (SO_REUSEADDR) only during the bind, so that no other process can join
+    // them.
     for (const fd of open) allowSharing(this.#native, fd, true);
     const socket = openReceiveSocket(this.#native, plan, device.value, port, this.#options.starts);
     if (socket.ok) {

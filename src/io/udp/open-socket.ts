@@ -51,6 +51,10 @@ const leastBytesPerDatagram = 512;
 /** The "low delay" type of service, which Heartbeat also sets on ucast packets. */
 const lowDelay = 0x10;
 
+/**
+ * `plan` says whether to bind to any address, the broadcast address or a multicast group. `starts` lists the accepted
+ * first four characters of a datagram. `port` differs from `plan.port` only in tests.
+ */
 export function openReceiveSocket(
   native: Libc,
   plan: ReceiverPlan,
@@ -66,6 +70,7 @@ export function openReceiveSocket(
     // With CAP_NET_ADMIN the buffer may exceed net.core.rmem_max. A flood fills a buffer of that default size in 30 ms.
     if (!setOption(native, fd, options.receiveBufferForced(wantedReceiveBytes)))
       warnings.push(...setOptions(native, fd, device.name, [options.receiveBuffer(wantedReceiveBytes)]));
+    // Broadcasts are filtered out if another socket on this port receives them for a `bcast` link.
     const broadcast = plan.refuseBroadcasts ? device.broadcast : undefined;
     // Looped-back copies are dropped, except when two nodes on one machine use different ports. They receive each other
     // only through such copies.

@@ -96,17 +96,21 @@ function contextFor(parameters: Readonly<Record<string, string>>, system: Execut
   return {
     parameters,
     machine: machineFor(system),
+    // A task that would normally run after the result is awaited here, because the process is about to exit.
     async detach(task) {
       const problem = await task();
       if (problem !== undefined) system.errorOutput(`${problemText(problem)}\n`);
     },
+    // A start does not check whether another machine uses the address, neither before adding it nor afterwards.
     careful: false,
     conflictCheck: false,
+    // This process has started nothing that it keeps watching, and no stop has to skip a graceful shutdown.
     isStartedHere: false,
     urgent: false,
     held: () => [],
     peerAddresses: () => [],
     pingAddresses: () => [],
+    // Values that an agent would keep between operations are created afresh.
     memory: (_name, create) => create(),
     beforeExit: () => undefined,
     net: system.net(),

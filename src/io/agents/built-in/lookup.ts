@@ -6,8 +6,8 @@
  *
  * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. A resource of the kind `script` is an
  * ordinary haresources entry, and one of the kind `ocf` is written `OCF::type::instance`. For a `call`, the first
- * argument names its agent and parameters in the table `calls`. The daemon manages the Promoted role of a clone instance
- * as a resource of its own, which is a `call` with a second argument.
+ * argument names its agent and parameters in the table `calls`. The daemon manages the Promoted role of a clone
+ * instance as a resource of its own, which is a `call` with a second argument.
  *
  * In the registry, `builtInAgent` returns only the address agents, and `fallbackAgent` the others.
  */

@@ -96,7 +96,10 @@ async function run({ input, ...command }: Command): Promise<Result<CommandResult
   });
 }
 
-/** Starts a long-running program. Returns its name, `PID.STARTTIME`, which still identifies it if the ID is reused. */
+/**
+ * Starts a long-running program. Returns its name, `PID.STARTTIME`, which still identifies it if the ID is reused.
+ * `recordProcess` stores that name in the resource's state file.
+ */
 async function launch(
   { file, args, user, directory, logFile }: Program,
   environment: Readonly<Record<string, string>>,

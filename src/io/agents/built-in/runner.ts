@@ -63,6 +63,7 @@ export type BuiltInResult = Pick<
 };
 
 export interface BuiltInRunner {
+  /** Returns whether a built-in agent handles the resource, and not a script or an installed agent. */
   serves(operation: Pick<Operation, 'resource'>): boolean;
   /**
    * Returns whether an address agent serves the resource. Addresses are released at once, before anything else is
@@ -73,7 +74,10 @@ export interface BuiltInRunner {
   run(operation: Operation, urgent?: boolean): Promise<BuiltInResult>;
   /** Cancels the running start or stop of the resource, and the background tasks that it scheduled. */
   cancel(operation: Pick<Operation, 'group' | 'resource'>): void;
-  /** Moves the background tasks and the released flag of a resource to its new `inventoryKey`. */
+  /**
+   * Called when a running resource gets another `inventoryKey`. Its background tasks, and the record that its stop has
+   * begun, move to the new key.
+   */
   renamed(former: string, present: string): void;
   /** Returns whether the resource's agent must be called when the network changes. */
   wantsRefresh(entry: Pick<InventoryEntry, 'resource'>): boolean;
@@ -132,6 +136,7 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
       if (changesState) cancel(operation);
       const attempt: Attempt = { cancelled: false, timers: new Set(), wake: new Set() };
       if (changesState) attempts.set(inventoryKey(operation), attempt);
+      // A resource in `released` no longer counts as held, so that a late refresh does not restore it.
       if (operation.action === 'stop') shared.released.add(inventoryKey(operation));
       if (operation.action === 'start') shared.released.delete(inventoryKey(operation));
       const context = contextFor(system, operation, parameters.value, attempt, shared, urgent);
@@ -146,6 +151,7 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
     wantsRefresh: ({ resource }) => builtInAgentFor(resource, lookupSettings())?.refresh !== undefined,
     async refresh(entry) {
       const agent = builtInAgentFor(entry.resource, lookupSettings());
+      // A context needs an operation, so the refresh poses as a status query.
       const operation: Operation = { id: 0, ...entry, action: 'status', timeoutMs: refreshTimeoutMs };
       const parameters = agent === undefined ? undefined : parametersOf(entry.resource, agent, lookupSettings());
       if (agent?.refresh === undefined || parameters?.ok !== true || !shared.isHeld(entry)) return;
@@ -254,6 +260,7 @@ function neverStarted({ action, resource }: Operation, exitCode: number): boolea
   return action === 'stop' && resource.kind === 'script' && exitCode === ocf.configured;
 }
 
+/** Returns the result for a resource without an agent or with unreadable parameters. The agent was not called. */
 function refusedParameters(
   agent: BuiltInAgent | undefined,
   operation: Operation,
@@ -284,7 +291,8 @@ function contextFor(
     // The task runs after the result has been sent, because starting a command blocks this process for some
     // milliseconds.
     detach: async (task) => void setImmediate(() => void runLater(attempt, () => logTaskProblem(task, system), system)),
-    // On a start that is not urgent, an address agent checks for a conflict before it adds the address.
+    // `careful` is set on a start outside a takeover. An address agent then checks for a conflict before it adds the
+    // address, and not in parallel.
     careful: operation.careful === true,
     conflictCheck: system.conflictCheck(),
     get isStartedHere() {
@@ -294,6 +302,7 @@ function contextFor(
     held: () => shared.heldParametersOfType(operation.resource.type),
     peerAddresses: () => system.peerAddresses?.() ?? [],
     pingAddresses: () => system.pingAddresses?.() ?? [],
+    // Values that an agent keeps between operations.
     memory: shared.memory,
     beforeExit(name, task) {
       if (task === undefined) shared.exitTasks.delete(name);
@@ -304,6 +313,7 @@ function contextFor(
       filter ??= cancellableFilter(system.filter ?? createPacketFilter(), attempt);
       return filter;
     },
+    // `exclusive` is one lock for all agents, and `withLock` has a lock for each name.
     exclusive: shared.exclusive,
     withLock: shared.withLock,
     nowUs: system.nowUs,
