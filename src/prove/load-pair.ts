@@ -60,6 +60,7 @@ async function loadAsAnyNode(directory: string): Promise<LoadedConfiguration> {
  * a simulation.
  */
 function loadAsNode(directory: string, node: string): Promise<LoadedConfiguration> {
+  // `isCopy` turns those checks off.
   return loadConfiguration({ haDir: directory }, { node, isCopy: true });
 }
 

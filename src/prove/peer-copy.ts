@@ -15,7 +15,11 @@ const timingFields = {
   initdead: 'initdeadMs',
 } as const;
 
-/** `meaning` holds the peer's normalized configuration lines, such as `deadtime 30`. */
+/**
+ * Returns `pair` with `peerOverrides`: the settings (`files`) that replace the local ones on the simulated machine with
+ * that `index`. `node` is the peer's name, and `meaning` holds its normalized configuration lines, such as `deadtime
+ * 30`. The pair is returned unchanged if the local files do not name that node.
+ */
 export function withPeerCopy(pair: UserPair, { node, meaning }: PeerConfiguration): UserPair {
   const index = (pair.names as readonly string[]).indexOf(node);
   const directives = new Map(

@@ -18,6 +18,7 @@ export async function proveDirectory(directory: string, question: ProveQuestion)
   // `meaning` holds the normalized configuration lines, and `onlyThere` those that only the peer has. `protection` says
   // whether the files allow a safe failover.
   const { meaning, protection } = loaded.value;
+  // `peer` is the configuration that the running peer has sent to the local daemon, if there is one.
   const onlyThere = peer === undefined ? [] : differenceOf(meaning, peer.meaning).onlyThere;
   const pair = peer === undefined || onlyThere.length === 0 ? loaded.value.pair : withPeerCopy(loaded.value.pair, peer);
   if (story !== undefined) return success(traceSeed(pair, story));

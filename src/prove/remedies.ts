@@ -55,10 +55,12 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
         ...setup,
         fencing: {
           devices: 1,
+          // Each node has a device of its own.
           shared: false,
           action: 'reset',
           timeoutMs: 60_000,
           delayMs: safeDelayMs,
+          // A node that boots alone waits for its peer instead of fencing it. Each device is tested once an hour.
           waitForAll: true,
           probeIntervalMs: 3_600_000,
           ...typicalFenceDevice,

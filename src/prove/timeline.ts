@@ -20,6 +20,7 @@ export class Timeline {
     this.#world = world;
     this.#pair = pair;
     this.#print = print;
+    // The simulator calls `effect` for everything that a daemon does, and `stepped` after each event.
     const observer: Checker = {
       effect: (_world, { machine }, effect) => {
         if (effect.type !== 'log' || effect.level === 'debug') return;
@@ -45,6 +46,7 @@ export class Timeline {
     const world = this.#world;
     for (const { key } of world.files.groups) {
       const nodes = world.machines.flatMap((machine) =>
+        // A machine serves a group if clients can reach it, and all the group's resources really run there.
         serves(world, machine, key) ? [this.#pair.names[machine.index]!] : [],
       );
       const state = nodes.length === 0 ? 'is unavailable' : `runs on ${nodes.join(' AND ')}`;

@@ -2,6 +2,9 @@
  * Runs one trial of `pairbeat prove` in the simulator: the user's pair boots, one failure occurs, the fault ends, and
  * the pair gets time to recover. The result has the outages, any resource that ran on both nodes, and the groups that
  * stayed down. The seed determines the failure and all timing, so a trial can be repeated exactly.
+ *
+ * `world` is the simulation of both machines, and `setup` its timing, links, groups and fencing. `draw` is a seeded
+ * source of random numbers.
  */
 
 import type { Problem } from '../core/base/result.ts';
@@ -26,6 +29,7 @@ export interface Trial {
   /** The failure, with names and times. */
   readonly description: string;
   readonly outages: readonly Outage[];
+  /** The resources that ran on both nodes at once, and for how long. */
   readonly twice: DoubleRun | undefined;
   /** The groups that were still down long after the fault had ended, and so need an administrator. */
   readonly stillDown: readonly DownGroup[];
@@ -53,6 +57,7 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   const world = new World({ seed, setup, checkers: [] });
   // By default, a simulated script can hang for an hour, which would slow the trial and show nothing.
   for (const { agents } of world.machines) Object.assign(agents.faults, { hangs: 0, slowest: scriptSlowdownMax });
+  // `peerOverrides` has the settings in which the peer's copy of the files differs from the local one.
   if (pair.peerOverrides !== undefined)
     world.machines[pair.peerOverrides.index]!.files = filesOf(pair.peerOverrides.files, pair.setup, setup);
   const measure = new Measure();
@@ -99,6 +104,7 @@ function bootPair(world: World, draw: Draw): void {
   const untilUs = (initdeadMs + 5 * deadtimeMs + 60_000) * 1000;
   while (world.violation === undefined && world.nowUs < untilUs) {
     world.runUntil(world.nowUs + stepOf(world));
+    // The list is empty once both nodes agree and each group runs on one of them. `false` exempts no failed group.
     if (unmetConditions(world, false).length === 0) return;
   }
 }
@@ -130,6 +136,7 @@ function recover(world: World, measure: Measure): void {
   let sinceUs = world.nowUs;
   while (world.violation === undefined && world.nowUs < untilUs && world.nowUs - sinceUs < steadyUs) {
     advance(world, measure, world.nowUs + stepOf(world));
+    // `true` exempts the groups that have failed and wait for an administrator.
     if (unmetConditions(world, true).length > 0) sinceUs = world.nowUs;
   }
 }

@@ -47,6 +47,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
     names,
     networks,
     setup: {
+      // `plainSetup` has the simulator's defaults, and `tuning` the settings of pairbeat.conf.
       ...plainSetup,
       ...pick(timing, 'keepaliveMs', 'deadtimeMs', 'warntimeMs', 'initdeadMs', 'deadpingMs'),
       ...pick(tuning, 'startTimeoutMs', 'stopTimeoutMs', 'stopRetryDelayMs', 'stopRetryMax', 'announceIntervalMs'),
@@ -88,6 +89,7 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
   const oneSided = counts.findIndex((count) => count > 0 && counts.includes(0));
   return {
     devices: Math.max(...counts),
+    // Each node is assumed to have devices of its own, rather than one device for both.
     shared: false,
     action: tuning.fenceAction,
     timeoutMs: tuning.fenceTimeoutMs,

@@ -258,6 +258,7 @@ function countFailedStops(world: World, { machine, engine }: Daemon): void {
 
 function countBoot(world: World, { machine }: Daemon): void {
   const peer = machine.other.daemon;
+  // A boot in the first second of the run is the initial one, and no restart.
   if (peer === undefined || world.nowUs < 1_000_000 || machine.boots === 0) return;
   const { node } = peer.engine;
   if (node.peer.presence === 'up') world.count('restarted before the peer noticed');
@@ -270,6 +271,9 @@ function hasFailedStop({ daemon }: Machine): boolean {
   return daemon?.engine.node.groups.some((group) => ownershipOf(group) === 'stopFailed') === true;
 }
 
+/**
+ * Returns whether the node has found a group running on both nodes (`disputedSinceUs`) and has not resolved that yet.
+ */
 function isResolvingSplit({ groups }: NodeState): boolean {
   return groups.some(({ disputedSinceUs }) => disputedSinceUs !== undefined);
 }

@@ -125,6 +125,7 @@ export const coveragePoints = [
   'both off, the first with power serves',
   'daemon restarted while its peer hangs',
   'fenced but alive, stopped everything',
+  // A node that started alone waited for its peer, instead of fencing it (`wait_for_all`).
   'waited for all',
   'operator confirmed that the peer is off',
   'operator was mistaken',
@@ -136,6 +137,7 @@ export const coveragePoints = [
   'handover done',
   'handover failed',
   'failback',
+  // Both nodes asked to hand over at the same time.
   'crossing standby requests',
   'left gracefully',
   'leaving refused: failed stop',
@@ -147,6 +149,7 @@ export const coveragePoints = [
   'configuration changed',
   'resource added live',
   'resource stopped live',
+  // A reload added a resource that failed to start, or that the peer still runs as part of another group.
   'resource left out',
   'resource elsewhere',
   'group removed',

@@ -19,6 +19,7 @@ export interface Overlap {
 
 export class DoubleRunning {
   readonly observer: Checker = {
+    // The simulator calls `started` and `stopped` at each real start and stop. `node` is 0 or 1.
     started: (world, node, { written, group }) => {
       if (world.truth.find(1 - node, written) === undefined || isShared(world, group)) return;
       this.#now.add(written);

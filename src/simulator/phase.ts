@@ -1,7 +1,8 @@
 /**
  * Determines the phase of a simulated pair: idle, starting, stopping, fencing, handing over or joining. A fault can
- * wait for a phase, and the coverage matrix counts faults by phase. The phase is read from the state of the daemons and
- * agent hosts (the processes that run resource agents), not from their logs.
+ * wait for a phase, and `matrix.ts` counts the injected faults by phase, to show which combinations no run has tested.
+ * The phase is read from the state of the daemons and agent hosts (the processes that run resource agents), not from
+ * their logs.
  */
 import { isHandingOver } from '../core/node/groups/handover-phase.ts';
 import { type NodeState, stageOf } from '../core/node/state.ts';
@@ -41,7 +42,10 @@ function isMoving(node: NodeState): boolean {
   );
 }
 
-/** Returns whether a fence request is waiting, running, or being written to disk. */
+/**
+ * Returns whether this node wants to fence its peer: it is `waiting` for the fence delay or for the next retry, is
+ * `attempting` it with a device, or is `recording` on disk that the peer is off.
+ */
 function isFencing({ daemon }: Machine): boolean {
   const phase = daemon?.engine.node.fencing.phase.value;
   return phase === 'waiting' || phase === 'attempting' || phase === 'recording';

@@ -4,6 +4,11 @@
  * `pairbeat replay --json` prints the recorded names. A name after `as` must never change.
  *
  * Checkpoints are translated differently, by version (`recording/former-names.ts`).
+ *
+ * The journal is the daemon's flight recorder of the events that its logic receives and the effects that it returns. In
+ * the tables, a key is the name in the code, and `as` gives the name in the file. `fields` descends into an object, and
+ * `each` into the elements of an array. For example, the event `stall` is written as `ownPause`. Imported values such
+ * as `hostHelloNames` are tables of the same form. What the fields mean does not matter here.
  */
 
 import { createMessageTranslation, type Translation } from '../base/format-names.ts';

@@ -19,6 +19,7 @@ export type JournalRecord =
   | CheckpointRecord
   | LostRecord
   | PacketsRecord
+  // A milestone of a failover, such as a declared silence, a fencing result or a start.
   | FailoverRecord
   | StepRecord
   | QuietStepsRecord

@@ -24,8 +24,12 @@ import { decodeOwnership } from '../node/ownership/state-letters.ts';
 import type { JournalRecord } from './records.ts';
 
 export interface FailoverReport {
-  /** `failure`: a group failed on the peer, and this node took it over. */
+  /**
+   * `failure`: a group failed on the peer, and this node took it over. `crash`: the peer fell silent. `standby`: a
+   * handover on request. `stop`: a handover for a shutdown. `start`: this daemon started.
+   */
   readonly kind: 'crash' | 'standby' | 'stop' | 'start' | 'failure';
+  /** The node that fell silent or gave the groups up. For a `start`, it is the node that booted. */
   readonly from: string;
   readonly agoMs: number;
   readonly groups: readonly string[];
@@ -47,6 +51,7 @@ export interface Episode {
   readonly zeroUs: Microseconds;
   readonly silentUs?: Microseconds;
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };
+  /** The time at which the giving node of a handover had stopped its groups. */
   readonly releasedUs?: Microseconds;
   readonly firstStartUs?: Microseconds;
   /** The episode's starts, by `group/index`. Finished ones have their times. */
@@ -153,6 +158,7 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
       const { startedUs, finishedUs, confirmed } = record;
       return confirmed ? { ...touched, fence: { startedUs, finishedUs } } : touched;
     }
+    // This record marks a new configuration. If nothing was started since the boot, the boot's episode is over.
     case 'configured':
       return episode.kind === 'start' && episode.firstStartUs === undefined ? { ...episode, isOver: true } : episode;
     case 'handoverReleased':

@@ -48,7 +48,11 @@ export function historyName(resource: Resource): string {
   return clone === undefined || clone.unique ? resource.id : resource.name;
 }
 
-/** Returns where a primitive runs for the purpose of placement. During a live migration, that is still the source node. */
+/**
+ * Returns where a primitive runs for the purpose of placement. During a live migration, that is still the source node.
+ * `migrating` is set on the source's presence, and `arrived` once the target has the resource; from then on the target
+ * counts.
+ */
 export function currentPresence({ active }: Primitive): Presence | undefined {
   return (
     active.find(({ migrating }) => migrating?.arrived === false) ??

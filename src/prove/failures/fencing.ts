@@ -23,6 +23,7 @@ const unreachable: FailureKind = {
     return {
       description: `${context.nameOf(context.activeNode)} and its fence device had no power for ${seconds(forMs)}`,
       faults: [
+        // `paths` would be heartbeat links that fail with the devices. The power fails 10 ms after the devices.
         context.fault('fenceUnreachable', { devices, paths: [], forMs }),
         context.fault('powerLoss', { nodes: [context.activeNode], forMs }, 10),
       ],
@@ -49,6 +50,7 @@ const misbehaves: FailureKind = {
     return {
       description: `nothing got through between the nodes for ${seconds(forMs)}, and fence devices ${description}`,
       faults: [
+        // `often` is the probability that a device handles a command in this way.
         context.fault('fenceMisbehaves', { behaviour, often: draw.pick([0.5, 1]), forMs }),
         context.fault('cut', { paths: context.everyPath(), forMs }, 10),
       ],

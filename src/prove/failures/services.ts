@@ -105,6 +105,7 @@ function duringMove(
 ): Failure {
   const forMs = context.drawDurationMs(draw, 2, 4);
   const name = context.nameOf(context.activeNode);
+  // A node without power runs no stop scripts, so a failing stop always needs `hb_standby`.
   const isPowerLoss = kind !== 'stopFailure' && draw.chance(0.5);
   return {
     description: `${description} while ${isPowerLoss ? `${name} lost power` : `an administrator ran hb_standby on ${name}`} (${seconds(forMs)})`,

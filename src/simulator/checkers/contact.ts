@@ -14,6 +14,7 @@ import type { World } from '../world/world.ts';
 /** Returns whether both daemons run and each has received a report that is addressed to its current incarnation. */
 export function areInContact(world: World): boolean {
   return world.machines.every(({ daemon, other }) => {
+    // A daemon that is suspended, or whose machine is frozen, exists, but `runs` is false.
     if (daemon === undefined || !daemon.runs) return false;
     const { node, transport } = daemon.engine;
     const peer = other.daemon?.engine.node;

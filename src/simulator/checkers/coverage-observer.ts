@@ -74,6 +74,7 @@ export function createCoverageObserver(): Checker {
       const name = ofLogCode[code];
       if (name !== undefined) world.count(name);
       const restarted = engine.node.groups.find(({ configuration }) => configuration.key === fields['group'])?.monitor;
+      // `restartedFrom` is set during a restart in place, to the index of the first resource that is restarted.
       if (code === 'group-start-failed' && restarted?.restartedFrom !== undefined)
         world.count('restart in place failed');
       if (code === 'handover-asked' && fields['reason'] === 'failback') world.count('failback');
@@ -115,6 +116,7 @@ export function createCoverageObserver(): Checker {
         return;
       for (const group of node.groups) {
         const ownership = ownershipOf(group);
+        // `watching` is false once the group as a whole is no longer running.
         if (group.monitor.restartedFrom !== undefined && !group.monitor.watching) {
           // The whole group is being stopped before its restart in place has finished.
           if (ownership === 'stopping') world.count('restart in place overtaken');
@@ -125,6 +127,7 @@ export function createCoverageObserver(): Checker {
           if (there !== undefined && ownershipOf(there) === 'startFailed') world.count('start failed on both nodes');
         }
         if (ownership === 'unknown') world.count('unknown after lost operation');
+        // `withdrawnAtVersion` is the version of the state report in which this node took an offer back, or 0.
         if (ownership === 'stopped' && group.withdrawnAtVersion > 0) {
           world.count('offer withdrawn');
           // The peer has not yet acknowledged the version of our report that withdrew the offer.
@@ -137,6 +140,7 @@ export function createCoverageObserver(): Checker {
       if (
         event?.to === 'node' &&
         event.event.type === 'boot' &&
+        // The agent host lists a resource as `unknown` if its start or stop has not finished.
         event.event.hello.inventory.some((entry) => entry.state === 'unknown')
       ) {
         world.count('daemon restarted in the middle of an operation');

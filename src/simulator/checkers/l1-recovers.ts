@@ -43,6 +43,8 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
     const states = world.machines.map((machine) =>
       ownershipOf(machine.daemon!.engine.node.groups.find((group) => group.configuration.key === key)!),
     );
+    // Each node has its own state of the group. A state in transition, such as `starting`, is one that must still
+    // change.
     if (states.some(isInTransition)) {
       problems.push(`${key}: still in transition (${states.join(' ')})`);
       continue;
@@ -68,6 +70,7 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
       problems.push(
         `${key}: ${running[0]} and ${running[1]} of ${resources.length} resources run (${states.join(' ')})`,
       );
+    // `isHeld` means that, by its state, the group runs or may run on that node.
     else if (states[owner] !== 'running' || isHeld(states[1 - owner]!))
       problems.push(`${key}: the nodes report ${states.join(' ')}`);
     else if (!haveReported(world, key, owner))
@@ -110,6 +113,7 @@ function leftovers(world: World, exceptFailed: boolean): string[] {
 function haveReported(world: World, key: string, owner: number): boolean {
   return world.machines.every((machine) => {
     const { node } = machine.daemon!.engine;
+    // `statementOf` returns the state of the group that the peer's keepalives last reported to this node.
     const ownership =
       statementOf(node, node.groups.find((group) => group.configuration.key === key)!)?.ownership ?? 'stopped';
     return machine.index === owner ? !isHeld(ownership) : ownership === 'running';

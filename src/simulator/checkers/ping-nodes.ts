@@ -30,6 +30,8 @@ export function createPingNodeChecker(): Checker {
       if (isLog(effect, 'ping-node-dead') && fineForUs > deadpingUs + slackUs)
         world.violate('outside', `${machine.name}: declares a ping node dead that was reachable all the time`);
       if (!isLog(effect, 'ipfail-gives')) return;
+      // `ipfail-gives` is logged when ipfail hands the resources over, with the number of ping nodes that each node
+      // reaches.
       const { ours, theirs } = effect.message.fields;
       if (Number(ours) >= Number(theirs))
         world.violate(

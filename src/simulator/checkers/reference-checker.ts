@@ -33,6 +33,7 @@ export function createReferenceChecker(): Checker {
   };
 }
 
+/** Returns the daemon's model, which is created on first use, or `undefined` in a run without models. */
 export function modelOf(world: World, daemon: Daemon): ReferenceModel | undefined {
   if (!world.usesReferenceModel) return undefined;
   daemon.model ??= new ReferenceModel(daemon);

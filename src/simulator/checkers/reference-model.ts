@@ -94,6 +94,7 @@ export class ReferenceModel {
     const isForUs = isFromPeer && this.#isMeantForUs(packet);
     const report = isForUs ? decodeReport(packet!.message) : undefined;
     if (report !== undefined) this.#keep(packet!.generation, report);
+    // `shutdone` announces a completed shutdown, and a packet of type `status` is a keepalive.
     if (isForUs && packet!.type === 'shutdone') this.#shutDown.add(packet!.generation);
     if (isForUs && packet!.type === guardianReportType) this.#recordGuardianReport(packet!);
     const before = transport.accounts.counters.accepted ?? 0;
@@ -117,6 +118,8 @@ export class ReferenceModel {
     if (event?.to !== 'node') return;
     const { event: what } = event;
     if (what.type === 'rejoined') this.#forget(what.generation);
+    // At boot, `fencedPeer` is a stored confirmation that the peer is off, and `fencingRule.needsProof` is the stored
+    // fact that the pair requires fencing.
     if (what.type === 'boot' && what.fencedPeer !== undefined) this.#proven = this.#highestKnown();
     if (what.type === 'command' && (what.command.verb === 'cleanup' || what.command.verb === 'confirmOff'))
       this.#hasOperatorConfirmed = true;
@@ -129,7 +132,7 @@ export class ReferenceModel {
 
   does(effect: EngineEffect): void {
     if (effect.type === 'fence') this.#requests.add(effect.attempt);
-    // Only the first resource of a group needs evidence, because the others follow from the same decision.
+    // Only the first resource of a group (`index` 0) needs evidence, because the others follow from the same decision.
     if (effect.type !== 'operation' || effect.operation.action !== 'start' || effect.operation.index > 0) return;
     if (effect.evidence !== undefined) this.#judge(effect, effect.evidence);
   }
@@ -231,11 +234,13 @@ export class ReferenceModel {
     if (statement === undefined) return 'the report does not name the group';
     if (isHeld(statement.ownership)) return `the report shows ${statement.ownership}`;
     const ours = this.#daemon.engine.node.groups.find(({ configuration }) => configuration.key === group)!;
+    // `owner` is the preferred node in haresources. If the two nodes' files disagree, the lower name wins.
     const owner = effectiveOwner(ours.configuration.owner, statement.owner);
     // `found` means that the group was found running here, so this node need not be its preferred owner.
     if (found !== true && owner !== this.#daemon.machine.name && !isOffered(statement.ownership))
       return 'it is neither ours nor offered';
     const withdrawnAt = this.#withdrawnAt.get(group);
+    // `ack` is the version of our newest report that the peer had seen when it wrote this one.
     if (withdrawnAt !== undefined && report.ack < withdrawnAt) return 'the peer may still accept our last offer';
     return undefined;
   }

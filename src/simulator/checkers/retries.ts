@@ -38,7 +38,10 @@ export function createRetryChecker(): Checker {
       const { action, group, index } = operation;
       if (action === 'migrate_to') hasNotLeft.add(group);
       // In haresources mode the administrator configures how often and how fast a stop is retried.
+      // Such retries (`stopRetryMax`) are exempt. A stop with the outcome `unknown` was lost rather than failed, and
+      // counts.
       if (action === 'stop' && outcome !== 'unknown' && daemon.engine.node.options.stopRetryMax > 1) return;
+      // `index` is the position of the resource in its group.
       const name = `${daemon.machine.name}: ${action} of ${group}#${index}`;
       const recent = [...(failedAtUs.get(name) ?? []), world.nowUs].filter((atUs) => world.nowUs - atUs < usPerSecond);
       failedAtUs.set(name, recent);

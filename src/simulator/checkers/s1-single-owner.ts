@@ -103,6 +103,7 @@ function clearUnprotectedFlags(world: World): void {
       const group = machine.daemon?.engine.node.groups.find(
         (candidate) => candidate.configuration.key === instance.group,
       );
+      // The daemon keeps `takenUnfenced` from a takeover without fencing until the peer has agreed to it.
       if (group !== undefined && ownershipOf(group) === 'running' && !group.takenUnfenced) instance.unprotected = false;
     }
   }
@@ -140,6 +141,7 @@ function hasDivergedDefinitions(world: World, name: string): boolean {
     return digest === undefined || resource === undefined ? undefined : { key, digest, args: resource.args.join() };
   });
   if (first === undefined || other === undefined) return false;
+  // `digest` identifies each node's CIB version, `key` is the resource's name there, and `args` are its parameters.
   return first.digest !== other.digest && first.key !== other.key && first.args !== other.args;
 }
 

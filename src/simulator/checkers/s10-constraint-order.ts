@@ -46,6 +46,8 @@ const isUp = ({ engine }: Daemon, key: string): boolean =>
  */
 function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
+  // `isUnmanaged` comes from the CIB and always exempts the resource. `group.unmanaged` comes from the command
+  // `pairbeat unmanage`, which a shutdown overrides.
   if (crmResource(daemon.engine.node.options.crm, key)?.isUnmanaged === true) return false;
   return group?.ownership === 'running' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
 }
@@ -53,8 +55,9 @@ function isToStop(daemon: Daemon, key: string, base: string): boolean {
 /** Returns whether the stop is part of a planned shutdown, rather than the resolution of a split brain. */
 function isLeavingInOrder({ engine: { node } }: Daemon, key: string): boolean {
   if (stageOf(node) !== 'leaving') return false;
-  // The stop is in this node's own transition (`begun` holds task indexes), or the peer runs the transition and asks
-  // for it.
+  // The stop is planned in two cases. This node is executing a transition (`plan`) and has begun that stop (`begun`
+  // holds indexes into `tasks`). Or the peer is executing the transition, and its keepalives ask for the stop
+  // (`stops`).
   const plan = node.crm?.plan;
   const planned = [...(plan?.begun ?? [])].map((at) => plan!.tasks[at]!);
   return (

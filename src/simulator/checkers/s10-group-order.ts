@@ -26,9 +26,11 @@ export function createGroupOrderChecker(): Checker {
       const { resources } = state.configuration;
       const index = resources.findIndex(({ written }) => written === resource.written);
       if (index < 0) return;
+      // `beingRemoved` lists the resources that a reload has removed from the group and that are still to be stopped.
       const before = resources.slice(0, index).filter((each) => !state.beingRemoved.includes(each));
       if (action === 'start') checkStartOrder(world, daemon, group, before, resource.written);
-      // While a reload changes the group in place, single resources may stop out of order.
+      // While a reload changes the group in place, single resources may stop out of order. The change is over once the
+      // definition in use (`configuration`) is the configured one (`wanted`).
       else if (state.beingRemoved.length === 0 && state.configuration === state.wanted)
         checkStopOrder(world, daemon, group, resources.slice(index + 1), resource.written);
     },

@@ -50,6 +50,7 @@ export class AtomicFileChecker {
     this.#machine = machine;
   }
 
+  /** Records that a write has begun. `written` follows if the write is reported as durable. */
   writing(name: string, bytes: Uint8Array): void {
     this.#of(name).possible.push(textOf(bytes));
     this.#writeBegins(name);
@@ -80,6 +81,7 @@ export class AtomicFileChecker {
     this.#writeEnds(name);
   }
 
+  /** Checks what a starting daemon has read. `bytes` is `undefined` if the file does not exist. */
   read(name: string, bytes: Uint8Array | undefined): void {
     const versions = this.#of(name);
     const found = bytes === undefined ? undefined : textOf(bytes);
@@ -90,6 +92,7 @@ export class AtomicFileChecker {
     if (!allowed.includes(found))
       this.#machine.world.violate('S14', `${this.#machine.name}: ${name} reads as ${found}, not as ${versions.sure}`);
     if (versions.possible.includes(found ?? '')) this.#machine.world.count('unfinished write survived');
+    // `peersFile` stores the last generation that this node accepted from its peer.
     else if (found !== versions.sure && name === peersFile) this.peersAreOld = true;
     // A content that did not become the file may have become its previous copy.
     versions.before = withOlder(versions.before, [versions.sure, ...versions.possible]);

@@ -25,13 +25,18 @@ export function expectNoEffect(daemon: Daemon, take: () => void): void {
   });
   take();
   stopWatching();
+  // The transport (the daemon's packet layer) is `paused` from a noticed stall until the daemon has rejoined.
   if (hasStalled || transport.paused || !transport.started) return;
   if (seen.length > 0) machine.world.violate('S15', `${machine.name}: a forged packet causes ${seen.join(' ')}`);
   const after = fingerprint(daemon);
   if (after !== before) machine.world.violate('S15', `${machine.name}: a forged packet changes ${before} to ${after}`);
 }
 
-/** Serializes the parts of the daemon's state that a valid packet could change, for a comparison before and after. */
+/**
+ * Serializes the parts of the daemon's state that a valid packet could change, for a comparison before and after. These
+ * are our own message counters, the stored run numbers (generations), what is known of the peer's liveness and of its
+ * message numbers, and the membership state. Only equality matters, not the meaning of each value.
+ */
 function fingerprint({ engine: { transport, node } }: Daemon): string {
   const { peer } = transport;
   return JSON.stringify([
@@ -63,6 +68,7 @@ export class ReplayChecker {
     const before = counters.accepted ?? 0;
     const packet = this.#packets.read(transport, bytes);
     take();
+    // The counter of accepted packets has not risen if the daemon rejected this one.
     if ((counters.accepted ?? 0) === before || packet === undefined) return;
     const name = `${packet.uuid} ${packet.generation} ${packet.sequence}`;
     const { world, disk, name: node } = daemon.machine;

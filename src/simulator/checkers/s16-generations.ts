@@ -9,6 +9,8 @@ export function createGenerationChecker(): Checker {
   const highest = [0, 0];
   return {
     stepped(world, { machine, engine }) {
+      // `peer.generation` is the generation that this node currently accepts. `highest` has the highest so far, by
+      // node.
       const { peer } = engine.transport;
       if (peer === undefined || peer.heard === 'never') return;
       const node = machine.index;
@@ -23,6 +25,7 @@ export function createGenerationChecker(): Checker {
           `${machine.name}: accepts generation ${peer.generation} of the peer after ${highest[node]}`,
         );
       highest[node] = Math.max(highest[node]!, peer.generation);
+      // The simulated disk knows the highest generation that a daemon on that machine has ever had.
       const real = machine.other.disk.generation;
       if (peer.generation > real)
         world.violate(

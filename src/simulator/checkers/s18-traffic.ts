@@ -69,7 +69,8 @@ function checkRate(world: World, { engine: { transport }, machine }: Daemon, tra
   if (nowUs - traffic.windowStartUs >= windowUs)
     Object.assign(traffic, { windowStartUs: nowUs, transmittedBefore: transmitted, keepaliveMs: Infinity });
   traffic.keepaliveMs = Math.min(traffic.keepaliveMs, options.timing.keepaliveMs, ownDeadtime.deadtimeMs / 3);
-  // Each keepalive interval allows a short and a full status, and per link a request for small datagrams and a probe.
+  // Each keepalive interval allows two keepalives, a short and a full one. Per link, it also allows a request to send
+  // smaller datagrams, and a packet of the link test.
   const scheduled = (1 + windowUs / usPerMs / traffic.keepaliveMs) * (2 + 2 * options.links.length);
   const sent = transmitted - traffic.transmittedBefore;
   if (sent > scheduled + budgetedPerWindow) world.violate('S18', `${machine.name}: ${sent} messages within 2 s`);
@@ -81,7 +82,9 @@ function checkSizes(world: World, { engine: { transport }, machine }: Daemon, ef
     const { peer, nowUs, startedUs, options } = transport;
     // A peer that has not been heard within initdead may be an older release, which cannot join a message that is split
     // into parts. The sender may then use large datagrams.
+    // `readsParts` says whether the peer can join parts, and is `undefined` until the first contact.
     const mayBeOlder = peer?.readsParts === undefined && nowUs - startedUs >= options.timing.initdeadMs * usPerMs;
+    // `hasOneRelease` is false once either node has run the previous release.
     if (!mayBeOlder && world.network.hasOneRelease)
       world.violate('S18', `${machine.name}: a datagram of ${effect.bytes.length} bytes, at most ${datagramBytesMax}`);
   }

@@ -27,10 +27,13 @@ function check(world: World, daemon: Daemon): void {
   const { machine, engine } = daemon;
   const { peer } = engine.transport;
   if (peer === undefined) return;
+  // `lastStatusUs` is the arrival of the last keepalive that the transport (the daemon's packet layer) accepted.
   const heardUs = peer.lastStatusUs;
   const deadlineUs = heardUs + peer.deadtimeMs * usPerMs;
   if (machine.clock() < deadlineUs)
     world.violate('S2', `${machine.name}: the peer is declared dead before its deadtime has expired`);
+  // `arrivals` are the undamaged datagrams that reached the socket. Their times are the simulation's own, and `clockOf`
+  // converts them to this machine's clock.
   for (const { atUs, bytes } of daemon.arrivals) {
     const arrivedUs = machine.clockOf(atUs);
     if (arrivedUs <= heardUs || arrivedUs >= deadlineUs - usPerMs) continue;
@@ -79,6 +82,7 @@ function isSameIncarnation(reported: string | undefined, present: string | undef
  */
 function wasGivenUp({ transport }: Daemon['engine'], sequence: number): boolean {
   const { peer, accounts } = transport;
+  // The transport still accepts a number beyond the highest that it has seen (`last`), or one that it is `missing`.
   const isOpen = peer !== undefined && (sequence > peer.window.last || peer.window.missing.has(sequence));
   return !isOpen && (accounts.counters['given-up'] ?? 0) > 0;
 }

@@ -31,6 +31,8 @@ export function createEvidenceChecker(): Checker {
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       if (effect.evidence === undefined)
         world.violate('S2', `${daemon.machine.name}: start of ${effect.operation.group} without evidence`);
+      // One decision starts a whole group, so only its first resource is checked. `heldHere` is a separate decision: a
+      // start inside a group that already runs here.
       else if (effect.operation.index === 0 || effect.evidence.kind === 'heldHere')
         check(world, daemon, effect, effect.evidence, left);
     },
@@ -117,6 +119,10 @@ function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
     reportViolation(world, daemon, start, `it is being started there on ${theirs.evidence.kind}`);
 }
 
+/**
+ * Checks that this run of the peer's daemon has really shut down (`hasLeft`), and has left nothing of the group
+ * running.
+ */
 function shutDown(world: World, daemon: Daemon, start: Start, hasLeft: boolean): void {
   if (!hasLeft) return reportViolation(world, daemon, start, 'the peer announced no shutdown');
   const { other } = daemon.machine;
@@ -160,6 +166,7 @@ function reallyOff(world: World, daemon: Daemon, start: Start): void {
  */
 function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): void {
   const { node, transport } = daemon.engine;
+  // S8 forbids a takeover without fencing on a node that has fence devices.
   if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
   if (transport.peer?.heard === 'up')
     return reportViolation(world, daemon, start, "the transport receives the peer's keepalives");

@@ -12,7 +12,7 @@ import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
 
-/** The number of steps between two checks. */
+/** The number of steps between two checks. A step is one event that a daemon processes. */
 const every = 50;
 
 export function createHonestStatusChecker(): Checker {
@@ -42,7 +42,9 @@ export function createHonestStatusChecker(): Checker {
       for (const group of node.groups) {
         const { key } = group.configuration;
         // A resource that is migrating to this node enters the inventory before it arrives.
+        // Such a resource (`isArriving`) is skipped, and so is a group with a start or stop in progress (`inFlight`).
         if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isArriving === true) continue;
+        // `written` is a resource's ID. A resource on which an agent is working right now does not count.
         const held = [...machine.host.inventory.values()].filter((entry) => entry.group === key);
         const running = held.find(
           ({ state, resource }) => state === 'running' && machine.host?.isBusyWith(resource.written) !== true,

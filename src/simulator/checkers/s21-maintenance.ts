@@ -19,6 +19,7 @@ export function createMaintenanceChecker(): Checker {
     stepped(world, { machine, engine: { node } }) {
       if (node.options.crm === undefined) return;
       const here = unmanaged[machine.index]!;
+      // In crm mode, each of the daemon's `groups` is one resource, and `ownership` is its state on this node.
       for (const { key, ownership } of node.groups) {
         if (crmResource(node.options.crm, key)?.isUnmanaged !== true) here.delete(key);
         else if (ownership === 'running' && world.truth.ofGroup(machine.index, key).length > 0) here.add(key);
@@ -26,6 +27,7 @@ export function createMaintenanceChecker(): Checker {
       }
     },
     stopped: (_, node, { group }) => void unmanaged[node]!.delete(group),
+    // Called whenever a daemon or a guardian asks for a stop.
     stopOrdered(world, machine, group) {
       // `stopOrder` is the guardian's copy of the configuration. A stop is a violation only if that copy has the flag
       // too.
@@ -49,6 +51,8 @@ export function createMaintenanceChecker(): Checker {
 
 /**
  * Returns whether the peer's keepalives say that it holds the resource too. A clone instance (`isShared`) never counts.
+ * To hold it is to run it, or possibly run it. `report` is the last list of states that the peer addressed to this run
+ * of our daemon, and `latestReport` is its newest list, whichever run that was for.
  */
 function isActiveOnPeer({ world, daemon }: Machine, group: string): boolean {
   const peer = daemon?.engine.node.peer;

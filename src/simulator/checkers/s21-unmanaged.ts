@@ -10,7 +10,10 @@
  * or hangs. A stall means that the daemon did not run for longer than the deadtime.
  */
 
-/** The events that may stop an unmanaged group. */
+/**
+ * The events that may stop an unmanaged group: a stall, the guardian's report that it has stopped everything, the death
+ * of the agent host, the greeting of its replacement (`hostReady`), and a request to shut down.
+ */
 
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
@@ -38,18 +41,22 @@ export function createUnmanagedChecker(): Checker {
           node.groups.flatMap(({ unmanaged, configuration }) => (unmanaged === undefined ? [] : [configuration.key])),
         );
       if (wasUnmanaged.length === 0) return void yielding.delete(daemon);
+      // `split-yielded` is logged when this node loses a split brain and gives up the group.
       const now = effects.flatMap((each) => (isLog(each, 'split-yielded') ? [each.message.fields['group']] : []));
       const yielded = [...(yielding.get(daemon) ?? none), ...now];
+      // `isHeld` means that the group runs, or may still run, on this node.
       const isThere = (name: unknown): boolean =>
         node.groups.some(({ key, ownership }) => key === name && isHeld(ownership));
       yielding.set(daemon, yielded.filter(isThere));
+      // A node that is joining, stalled or shutting down is not a `member`, and is exempt.
       if (stageOf(node) !== 'member' || isForced(event)) return;
       if (daemon.machine.version === 'previous') return;
       for (const effect of effects) {
         // `announce` only repeats the gratuitous ARP of an address.
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
         const { group, action } = effect.operation;
-        // A status check is allowed for the role of an unmanaged instance, because the node must know whether it is
+        // In a promotable clone, the daemon models the Promoted role as a separate group beside the instance. A status
+        // check of that role is allowed while the instance is unmanaged, because the node must know whether it is
         // promoted.
         if (action === 'status' && !wasUnmanaged.includes(group)) continue;
         // `instanceOf` maps the group of a promoted role to its clone instance, so that each of the two protects the

@@ -3,8 +3,8 @@
  * them must wait for `fence_delay`.
  *
  * Both nodes decide from the same two reports, so they must reach opposite results, unless the state changed just
- * before the partition. If both are fenced anyway, because of a slow device or a short delay, that is counted but is
- * not a violation.
+ * before the partition. The checker compares the two delays that the nodes log with `fencing-needed`. It does not
+ * object if both are fenced anyway, because of a slow device or a short delay.
  *
  * A report is the list of group states that a node sends in every keepalive.
  */
@@ -59,7 +59,8 @@ export function createOneSurvivorChecker(): Checker {
 }
 
 /**
- * Returns whether neither daemon has restarted or rejoined since `sinceUs`, so that both still have the same reports.
+ * Returns whether neither daemon has restarted (`bootedUs`) or rejoined after a stall (`waitingSinceUs`) since
+ * `sinceUs`, so that both still have the same reports.
  */
 function hasNotBooted(world: World, sinceUs: number): boolean {
   return world.machines.every(
@@ -67,6 +68,7 @@ function hasNotBooted(world: World, sinceUs: number): boolean {
   );
 }
 
+/** Returns the states of all groups on both nodes as one text, such as `running | stopped`. */
 function machineStatesOf(world: World): string {
   return world.machines
     .map(({ daemon }) => daemon!.engine.node.groups.map((group) => String(group.snapshot.value)).join(' '))

@@ -25,7 +25,9 @@ export function createNeedlessFencingChecker(): Checker {
       // or by declaring the node off (`confirmation`).
       const { confirmation, ordered } = engine.node.fencing;
       if ((confirmation ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
+      // `presence` is the membership logic's view of the peer, which unlike `heard` knows of a clean shutdown.
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
+      // A peer that was never heard has no deadtime to wait for. The S7 checker (wait for all) covers that case.
       if (peer === undefined || peer.heard === 'never') return;
       if (peerReportsFailure(engine.node)) return;
       const silentMs = (machine.clock() - peer.lastStatusUs) / usPerMs;

@@ -50,7 +50,8 @@ export function createWaitForAllChecker(): Checker {
       if (!isStart && effect.type !== 'fence') return;
       const { presence } = engine.node.peer;
       if (released.has(daemon) || presence === 'up' || presence === 'left') return;
-      // This start is part of a group that an earlier daemon of this boot had started.
+      // `heldHere` means that the start is inside a group that already runs here, because an earlier daemon of this
+      // boot started it.
       if (isStart && effect.evidence?.kind === 'heldHere') return;
       if (isStart && world.fences.hasReportedOff(machine)) mayStart.add(daemon);
       if (isStart && mayStart.has(daemon)) return;
@@ -68,7 +69,8 @@ export function createWaitForAllChecker(): Checker {
       const { presence } = daemon.engine.node.peer;
       const what = event?.to === 'node' ? event.event : undefined;
       const isConfirmation = what?.type === 'command' && what.command.verb === 'confirmOff';
-      // The daemon continues a predecessor that had just fenced the peer, or whose release it inherits.
+      // A booting daemon is released if it inherits the release, or if it finds on disk that the peer was fenced
+      // (`fencedPeer`) and its predecessor sent a keepalive within the last deadtime.
       const follows =
         what?.type === 'boot' &&
         ((what.fencedPeer !== undefined &&

@@ -43,10 +43,12 @@ export function createFailedStopChecker(): Checker {
       const { node } = daemon.engine;
       const command = event?.to === 'node' && event.event.type === 'command' ? event.event.command : undefined;
       const cleaned = command?.verb === 'cleanup' ? command : undefined;
+      // A daemon's first event carries the failed stops that its predecessor wrote to disk.
       if (event?.to === 'node' && event.event.type === 'boot') known.set(daemon, new Set(event.event.stopFailedAtPeer));
       let failedStops = known.get(daemon);
       for (const group of node.groups) {
         const { key } = group.configuration;
+        // A cleanup without a group applies to all groups.
         if (cleaned !== undefined && (cleaned.group === undefined || cleaned.group === key)) {
           failedStops?.delete(key);
           continue;
@@ -64,8 +66,8 @@ export function createFailedStopChecker(): Checker {
 }
 
 /**
- * Returns whether this evidence ends a failed stop: an operator's confirmation, fencing, or a later successful stop by
- * the peer's guardian. The S2 checker verifies that the evidence is true.
+ * Returns whether this evidence shows that the resource no longer runs on the peer: an operator's confirmation,
+ * fencing, or a later successful stop by the peer's guardian. The S2 checker verifies that the evidence is true.
  */
 const wasEnded = (evidence: string | undefined): boolean =>
   ['operator', 'peerFenced', 'guardianStopped'].includes(evidence ?? '');

@@ -33,6 +33,7 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
         if (!linksAreSymmetric) return;
       }
       // If the peer could not stop the group, this node must yield, whichever ran it first (S9).
+      // The first field of the log message is the name of the group.
       const group = String(Object.values(effect.message.fields)[0]);
       if (peerReportsStopFailed(engine.node, group)) return;
       const ours = world.truth.ofGroup(machine.index, group)[0];
@@ -46,6 +47,7 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
       if (theirs.evidence === 'peerFenced' && !isTakenUnfenced(engine.node, group)) return;
       // The record of unfenced takeovers was corrupted, and its previous copy still listed this group.
       if (isTakenUnfenced(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted) return;
+      // Only the peer's instance comes from a takeover, so this node ran the group first and should have kept it.
       if (!ours.unprotected && theirs.unprotected) {
         world.violate('split', `${machine.name}: yields ${group}, which it had before the split`);
       }
@@ -67,7 +69,10 @@ function isTakenUnfenced(node: NodeState, key: string): boolean {
   return node.groups.some(({ configuration, takenUnfenced }) => configuration.key === key && takenUnfenced);
 }
 
-/** Returns whether a daemon died after an unfenced start, before it had written that fact to disk. */
+/**
+ * Returns whether a daemon died after an unfenced start, before it had written that fact to disk. `daemon.written` is
+ * what the present daemon read from disk at its start.
+ */
 function hasForgotten({ daemon }: Machine, { group, sinceUs, unprotected }: Instance): boolean {
   if (daemon === undefined) return true;
   return unprotected && daemon.bootedUs > sinceUs && !daemon.written.takenUnfenced.includes(group);

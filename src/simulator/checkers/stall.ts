@@ -13,6 +13,8 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
   const { transport } = daemon.engine;
   const { machine } = daemon;
   const gapUs = machine.clock() - transport.lastKeepaliveUs;
+  // The gap is measured from the last keepalive that this daemon sent. `paused` means that the daemon had already
+  // noticed an earlier stall, and has not rejoined yet.
   const hasStalled = transport.started && !transport.paused && gapUs > transport.ownDeadtime.deadtimeMs * 1000;
   if (!hasStalled) return () => {};
   world.count('stall detected');
@@ -27,6 +29,8 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
       // The address is gone, or the process that runs the agents is working on it. `written` is its ID.
       if (world.truth.find(machine.index, written) === undefined || machine.host?.isBusyWith(written)) continue;
       const known = daemon.engine.node.groups.find((candidate) => candidate.configuration.key === group);
+      // An address is excused if the daemon has failed to stop its group, or has the group as stopped and so does not
+      // know of the address.
       if (known?.snapshot.value === 'stopFailed' || known?.snapshot.value === 'stopped') continue;
       world.violate('F2', `${machine.name}: stalled for ${gapUs} us and still has ${group}#${index}`);
     }

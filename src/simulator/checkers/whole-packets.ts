@@ -24,6 +24,7 @@ export class WholePackets {
    */
   read({ authentication, options }: TransportState, bytes: Uint8Array): VerifiedPacket | undefined {
     const opened = openPacket(bytes, authentication, options.hashes);
+    // `readHeader` wants the link on which the packet arrived. The checkers do not use it, so any link will do.
     const link = options.links[0]!;
     const packet = opened.ok ? readHeader(link, opened.value) : undefined;
     if (packet?.type !== partType) return packet;

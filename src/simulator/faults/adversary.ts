@@ -1,7 +1,7 @@
 /**
  * Simulator faults on the network: an attacker who does not know the key (`../world/adversary.ts`), a path that drops
- * large packets, and a link that flaps. A path is one direction of one link, and `episode` changes paths until the
- * repair.
+ * large packets, and a link that flaps. A path is one direction of one link, and `episode(world, paths, begin, end)`
+ * applies the settings `begin` to paths and returns a repair that applies `end`.
  *
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`

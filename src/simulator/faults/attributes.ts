@@ -28,6 +28,7 @@ export const attributeChange: FaultKind<AttributeChange> = {
     const { daemon } = machine;
     // The fault skips a node that runs the previous release.
     if (daemon === undefined || machine.version !== 'present') return 'missed';
+    // The current time makes each value a new one. The same command without a value deletes the attribute.
     daemon.command({ verb: 'attribute', name, value: String(world.nowUs) });
     if (deleteAfterMs !== undefined)
       world.schedule(toUs(deleteAfterMs), () => daemon.command({ verb: 'attribute', name }), 0);

@@ -29,6 +29,7 @@ export const plugPulled: FaultKind<PlugPulled> = {
   inject: (world, { node, steps, offMs, restartMs }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
     if (!machine.powered || machine.disk.plugIsToBePulled) return 'missed';
+    // A step is one file operation, such as a write, a rename or an fsync. The machine stays off for `offMs`.
     machine.disk.pullPlugAfter(steps, () => {
       machine.crash();
       world.schedule(toUs(offMs), () => machine.powerOn(), 0);
@@ -42,6 +43,7 @@ export const plugPulled: FaultKind<PlugPulled> = {
   },
 };
 
+/** Flips one bit in a state file that has an intact second copy. It misses if there is no such file. */
 export const bitRot: FaultKind<{ readonly node: string }> = {
   share: 1,
   draw: (draw) => ({ node: draw.pick(nodeNames) }),

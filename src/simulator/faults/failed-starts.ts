@@ -60,6 +60,7 @@ export function failStart(machine: Machine, stage: StartStage, connectedUs: numb
     machine.killDaemon();
   } else if (host?.alive === true) {
     host.connectWithoutBoot();
+    // `hasStartingDaemon` is false if a real daemon has connected meanwhile, which must not be disconnected.
     world.schedule(connectedUs, () => machine.runUnlessFrozen(() => host.hasStartingDaemon && host.disconnect()));
   }
 }

@@ -36,6 +36,7 @@ export const fenceUnreachable: FaultKind<{
   },
   inject: (world, { devices, paths }) => {
     for (const device of devices) world.fences.unreachable.add(device);
+    // A path is one direction of one heartbeat link. `episode` cuts the paths and returns their repair.
     const repairPaths = paths.length === 0 ? undefined : episode(world, paths, { cut: true }, { cut: false });
     return () => {
       for (const device of devices) world.fences.unreachable.delete(device);
@@ -114,6 +115,7 @@ export const operatorConfirms: FaultKind<{
     if (other.powered) world.count('operator was mistaken');
     const confirm = (): void => daemon.command({ verb: 'confirmOff', node: other.name });
     confirm();
+    // A daemon refuses the first confirmation if a fence device reports the peer as on. Repeating it is insisting.
     if (insists === true) world.schedule(insistsAfterUs, confirm, 0);
     return () => other.powerOn();
   },

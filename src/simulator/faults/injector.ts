@@ -41,8 +41,8 @@ export class Faults {
     for (const [place, fault] of faults.entries()) {
       const { applies } = faultKinds[fault.kind as FaultName];
       if (applies?.(setup) === false) continue;
-      // The last argument orders events with equal times. Giving it avoids a random draw, which would change the rest
-      // of the run.
+      // The last argument of `schedule`, here and below, orders events with equal times. Giving it avoids a random
+      // draw, which would change the rest of the run.
       world.schedule(toUs(fault.atMs), () => this.#due(fault), place);
     }
   }
@@ -65,6 +65,7 @@ export class Faults {
       Object.assign(machine.disk.faults, { slowness: 1, fails: 0 });
       machine.agents.repair();
       machine.powerOn();
+      // Resume a frozen machine and a daemon that was suspended with SIGSTOP.
       machine.thaw();
       machine.daemon?.continue();
       if (world.configurations === undefined && machine.files !== world.files) machine.write(world.files);

@@ -34,6 +34,7 @@ export const keyRotation: FaultKind<{
   }),
   inject: (world, { first, inOrder, everyMs }) => {
     if (world.keyRotation !== undefined) return 'missed';
+    // `sendIndex` is the number of the key with which a node signs: the `auth` line of authkeys.
     const index = Math.max(...world.machines.map(({ keys }) => keys.sendIndex)) + 1;
     const there = world.machines.find(({ name }) => name === first)!;
     const steps = (['add', 'sign', 'drop'] as const).flatMap((step) =>
@@ -91,6 +92,7 @@ export const wallJump: FaultKind<{ readonly node: string; readonly wallSeconds: 
     if (daemon === undefined || !daemon.runs) return 'missed';
     const effects: string[] = [];
     const stopWatching = world.watchEffects((effect) => effects.push(effect.type));
+    // The daemon's logic learns the wall clock only through this event, which must cause no effect.
     daemon.feed({ to: 'transport', event: { type: 'environment', wallSeconds, loadAverage: '9.99 9.99 9.99 9/9 9' } });
     stopWatching();
     if (effects.length > 0)

@@ -45,6 +45,7 @@ export const reordering: FaultKind<Delay> = {
   },
 };
 
+/** `cut` cuts all links, `oneWay` everything that one node sends, and `oneLink` one link in both directions. */
 export const cut = cutOf((_draw, { setup }) => allPaths(setup));
 export const oneWay = cutOf((draw, { setup }) => {
   const from = draw.pick(nodeNames);
@@ -82,6 +83,7 @@ export const outsideCut: FaultKind<{ readonly nodes: readonly string[]; readonly
   share: 1,
   applies: ({ pingNodes }) => pingNodes.length > 0,
   draw: (draw, pair) => ({
+    // `together` is the chance that both nodes are hit.
     nodes: drawNodes(draw, { ...pair, together: 0.4 }),
     forMs: deadtimes(draw, pair, 0.3, 20),
   }),
@@ -101,6 +103,7 @@ export const unplugged: FaultKind<{ readonly nodes: readonly string[]; readonly 
     forMs: roundMs(draw.logUniform(100, 20_000)),
   }),
   inject: ({ network }, { nodes }) => {
+    // `true` pulls the cable out, and `false` plugs it in again.
     network.plug(nodes, true);
     return () => network.plug(nodes, false);
   },

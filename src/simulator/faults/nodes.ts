@@ -43,6 +43,7 @@ export const daemonKill = nodeFault(0.02, 20, (machine) => {
 export const bothKill = nodeFault(0.02, 20, (machine) => {
   if (machine.daemon === undefined) return 'missed';
   machine.killDaemon();
+  // The argument is the delay before a live daemon replaces the host. There is no daemon here, so it has no effect.
   machine.killHost(0);
   return () => machine.startDaemon();
 });

@@ -18,6 +18,9 @@ interface Command {
   /** `acknowledgeSplit` dismisses the alarm that a split brain leaves behind. */
   readonly verb: 'standby' | 'takeover' | 'cleanup' | 'acknowledgeSplit';
   readonly nodes: readonly string[];
+  /**
+   * As in `hb_standby`: all groups, those that prefer this node (`local`), or those that prefer the peer (`foreign`).
+   */
   readonly scope?: StandbyScope;
   /** The index of the group. Without it, the command applies to all groups. */
   readonly group?: number;
@@ -90,6 +93,7 @@ export const workByHand: FaultKind<{
     const { daemon } = machines.find(({ name }) => name === node)!;
     if (daemon === undefined) return 'missed';
     const group = setup.groups[place % setup.groups.length]!.key;
+    // `at` is the time of the request as a text, which is only displayed.
     daemon.command(verb === 'unmanage' ? { verb, group, at: 'now' } : { verb, group });
     return undefined;
   },

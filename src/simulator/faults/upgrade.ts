@@ -1,6 +1,6 @@
 /**
- * A simulator fault that upgrades one node to the present release or downgrades it to the previous one. It checks that
- * a pair with mixed releases keeps its invariants.
+ * A simulator fault that upgrades one node to the present release or downgrades it to the previous one. The run then
+ * has a pair with mixed releases, on which the simulator's checkers watch the usual invariants.
  *
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
@@ -43,7 +43,8 @@ export const upgrade: FaultKind<{
     if (inPlace) machine.killDaemon();
     else daemon.requestStop();
     const start = (): void => {
-      // A node with a failed stop cannot shut down, so the start waits until it has.
+      // The old daemon may still be there, for example because a failed stop keeps it from shutting down. The start is
+      // then tried again later. On a frozen machine, `runUnlessFrozen` delays the start until it resumes.
       if (machine.daemon === daemon) world.schedule(toUs(offMs), start, 0);
       else machine.runUnlessFrozen(() => machine.startDaemon());
     };

@@ -114,6 +114,7 @@ export class AgentHost {
     this.daemon = daemon;
     this.hasStartingDaemon = false;
     this.sender.daemonConnected(daemon.guardianCredentials);
+    // `isLeftRunning` marks the unmanaged resources, which the guardian does not stop.
     const inventory = markLeftRunning([...this.inventory.values()], this.stopOrder);
     const stopOrder = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.stopOrder : undefined;
     const hello = {
@@ -121,6 +122,8 @@ export class AgentHost {
       adopted,
       inventory,
       ...(stopOrder === undefined ? {} : { stopOrder }),
+      // The next three tell the daemon whether the guardian has intervened, when the previous daemon last sent a
+      // keepalive, and which deadtime that keepalive announced to the peer.
       guardianActed: this.#guardian.hasActedSinceKeepalive() || this.sender.isIncarnationEnded(),
       lastBeatUs: this.lastBeatUs,
       promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),

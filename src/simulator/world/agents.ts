@@ -63,6 +63,8 @@ export class Agents {
     const tookUs = this.#duration(operation);
     if (action !== 'start' && action !== 'stop') return { tookUs: 200, outcome: 'done', runsAfterwards: true };
     const { truth } = this.#world;
+    // Like stock agents, these refuse to stop a promoted instance and to promote a stopped one. `truth` is what really
+    // runs.
     if (isRefused(truth, this.#node, operation))
       return { tookUs, outcome: 'failed', runsAfterwards: action === 'stop', isRefused: true };
     // The Promoted role is modelled as a resource whose stop is the demotion. Here its clone instance no longer runs.

@@ -3,8 +3,9 @@
  * The Promoted role is modelled as a separate resource, named after its instance with a suffix, which can run only
  * where that instance runs.
  *
- * In crm mode, a `group` of the daemon is one resource or role. `instanceOf` strips the suffix, so it changes only the
- * name of a role; starting a role promotes, and stopping it demotes. `truth` is what really runs on each node.
+ * In crm mode, a `group` of the daemon is one resource or role. `instanceOf` strips the suffix, so `instanceOf(group)
+ * !== group` means that `group` is a role. Starting a role promotes, and stopping it demotes. `truth` is what really
+ * runs on each node.
  */
 import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Operation } from '../../ports/agents.ts';

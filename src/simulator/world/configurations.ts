@@ -12,7 +12,10 @@ export interface Configurations extends Checker {
   /** Called when the daemon on the machine has exited, and with it the planner, the process that hosts the store. */
   ended(machine: Machine): void;
   powerLost(machine: Machine): void;
-  /** Commits a change on the machine. The change is drawn from the seed `change`. */
+  /**
+   * Commits a change on the machine. The change is drawn from the seed `change`. Returns `missed` if no commit is
+   * possible there now, so that the fault injector tries again later.
+   */
   edit(machine: Machine, change: number): 'missed' | undefined;
   /** Ends all faults of the stores. */
   heal(): void;

@@ -29,6 +29,8 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     hello,
     firstStart: generation === 1,
     peerNeverHeard: machine.disk.peers.length === 0,
+    // Groups whose stop failed here, that were taken over without fencing, whose stop failed on the peer, and that were
+    // in a split brain which no administrator has acknowledged.
     stickyStopFailures: written.stickyStopFailures,
     takenUnfenced: written.takenUnfenced,
     stopFailedAtPeer: written.stopFailedAtPeer,
@@ -36,6 +38,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     unmanaged: written.unmanaged,
     ...(written.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: written.unmanagedAtPeer }),
     crmFailures: written.crmFailures,
+    // A confirmation that the peer is off, whether the pair requires fencing, and the last contact with the peer.
     ...(written.fencedPeer === undefined ? {} : { fencedPeer: written.fencedPeer }),
     ...(written.fencingRule === undefined ? {} : { fencingRule: written.fencingRule }),
     ...(written.peerContact === undefined ? {} : { peerContact: written.peerContact }),
@@ -43,13 +46,19 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
   };
 }
 
-/** Describes how the previous daemon ended, as `src/daemon/state/run-record.ts` does. */
+/**
+ * Describes how the previous daemon ended, as `src/daemon/state/run-record.ts` does. `followedUs` is the start of the
+ * new daemon.
+ */
 function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
   const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
   return { beganUs: node.bootUs, end, followedUs: machine.clock() };
 }
 
-/** Builds the event that reports the carrier of the device that has the service addresses. */
+/**
+ * Builds the event that reports the carrier of the device that has the service addresses. `isOut` means that its cable
+ * is unplugged. Only the carrier is simulated, so the event's other findings (`missing`, `cutOff`) are always empty.
+ */
 export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
   const withAddress = machine.files.groups.filter(({ resources }) => resources.some(isAddressResource));
   const groups = withAddress.map(({ key }) => ({

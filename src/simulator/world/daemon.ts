@@ -324,6 +324,7 @@ export class Daemon {
         return world.network.transmit(machine.index, effect.link, effect.bytes);
       case 'keepaliveSent':
         return machine.host?.keepaliveSent();
+      // The deadtime that the peer now applies to this node, from which the guardian computes when to act.
       case 'ownDeadtime':
         return machine.host?.setDeadtime(effect.deadtimeMs);
       case 'guardianIdentity':
@@ -336,6 +337,7 @@ export class Daemon {
       case 'keep':
         // These resources were found running, and the agent host adds them to its inventory.
         return machine.host?.keep(effect.operations);
+      // A reload has changed the order of a group's resources.
       case 'regroup':
         return machine.host?.reorder(effect.group, effect.resources);
       case 'rename':
@@ -361,6 +363,7 @@ export class Daemon {
         return world.fences.cancel(machine, effect.attempt);
       case 'probeFenceDevice':
         return world.fences.probe(machine, this, effect);
+      // A request to the planner, the process that runs the scheduler in crm mode.
       case 'ask':
         return world.askPlanner(effect.question, (plan) => planAnswered(this, plan));
       case 'ping':
@@ -369,6 +372,7 @@ export class Daemon {
       case 'log':
         if (effect.message.code === 'operator-confirmed-off') world.fences.operatorConfirmed(machine);
         return;
+      // These effects go to other processes, the journal or a client, and change nothing in the simulated world.
       case 'storeMessage':
       case 'clusterEvent':
       case 'record':
@@ -414,6 +418,7 @@ export class Daemon {
     });
   }
 
+  /** Writes a new generation, no lower than `atLeast`, to disk and joins again with it. */
   #rejoin(atLeast = 0): void {
     const { machine } = this;
     machine.disk.nextGeneration(atLeast, (generation) =>

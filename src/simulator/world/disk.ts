@@ -261,7 +261,7 @@ export class SimDisk {
         const costUs = step.do === 'writeSynced' ? contentUs : step.do === 'syncDirectory' ? directoryUs : 0;
         if (costUs > 0) {
           // The bytes are written now and synced after the delay, so the power can fail before or between the two.
-          /** Counts one step towards a scheduled power loss, and cuts the power if it is due. */
+          // `#isPulled` cuts the power if a scheduled power loss is due.
           if (step.do === 'writeSynced' && this.#isPulled()) return;
           if (step.do === 'writeSynced' && failing !== 'EROFS') this.#model.write(step.path, step.bytes);
           machine.world.schedule(costUs, () =>
@@ -303,6 +303,7 @@ export class SimDisk {
     return resumeProcedure(procedure, step, { model: this.#model, draw: this.#draw, failing });
   }
 
+  /** Counts one step towards a scheduled power loss, and cuts the power if it is due. */
   #isPulled(): boolean {
     const pull = this.#pull;
     if (pull === undefined || --pull.steps > 0) return false;

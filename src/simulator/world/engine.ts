@@ -52,8 +52,9 @@ export function createEngine(machine: Machine, generation: number): Engine {
 }
 
 /**
- * Builds the resource list of crm mode, in which each group is one resource. `isShared` marks a clone instance, and
- * `roleOf` marks the Promoted role of the instance that it names.
+ * Builds the resource list of crm mode, in which each group is one resource. `call` names the agent and parameters with
+ * which a resource is run; here the group's key serves. `isShared` marks a clone instance, and `roleOf` marks the
+ * Promoted role of the instance that it names.
  */
 function crmConfiguration(files: Setup): CrmConfiguration {
   const { groups, startTimeoutMs, stopTimeoutMs, fencing, crmDigest, stopOrder } = files;
@@ -99,6 +100,7 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
 /** Returns the node settings. In crm mode, a daemon may have to start before it has a CIB. */
 export function settingsOf({ name, files, fenceLines, isConfigured }: Machine): NodeSettings {
   const settings = nodeSettings(files, fenceLines);
+  // With `awaitsCib`, the node starts and stops nothing until a reload brings the CIB.
   if (!isConfigured) return { ...settings, groups: [], crm: undefined, awaitsCib: true };
   const { crm } = settings;
   return crm === undefined ? settings : { ...settings, crm: withMaintenance(crm, files.maintenance?.[name]) };
@@ -123,6 +125,7 @@ function nodeSettings(files: Setup, lines: FenceLines): NodeSettings {
     monitoring: files.monitoring,
     fencing: fencingSettings(files, lines),
     ...(files.crm === true ? { crm: crmConfiguration(files), awaitsCib: false } : {}),
+    // The settings for ping nodes and ipfail. pingd is not simulated.
     reach: {
       pingNodes: files.pingNodes.map((name) => ({
         name,

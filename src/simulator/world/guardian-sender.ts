@@ -26,9 +26,12 @@ export function guardianSenderSystemOf(machine: Machine, host: SenderHost): Guar
   return {
     clock: { nowUs: () => machine.clock(), wallSeconds: () => 1_700_000_000 },
     hashes: world.hashes,
+    // A fixed text in place of random bytes, so that a run can be repeated.
     entropy: `entropy of the host on ${machine.name}`,
     held: () => ({ groups: new Set(host.held()), busy: new Set(host.busy()) }),
+    // A real host answers false if its predecessor's inventory file was damaged. That is not simulated.
     isInventoryComplete: () => true,
+    // The machine keeps this record, so that it outlives the agent host.
     endedIncarnation: () => machine.endedIncarnation,
     endIncarnation(incarnation) {
       machine.endedIncarnation = incarnation;

@@ -58,9 +58,11 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
   return createGuardian({
     clock: { nowUs: () => machine.clock() },
     timers,
+    // The inventory is the agent host's list of started resources.
     inventory: { entries: () => [...host.inventory.values()], isEmpty: () => host.inventory.size === 0 },
     executor: {
       submit: (operation, answer) => operations.submit(operation, (outcome) => answer(resultOf(operation, outcome))),
+      // Removes the service addresses at once, ahead of all other stops.
       release(stops, answer) {
         world.coverage.count('guardian acted');
         world.trace(machine, 'guardian', () => 'no keepalive: stops everything');
@@ -70,6 +72,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
       killInFlight: operations.killInFlight,
       isBusy: () => host.busy,
     },
+    // The sender tells the peer which resources are still being stopped, so that the peer waits for them.
     sender: host.sender,
     // The real daemon also publishes the time of its last keepalive in shared memory. That is not simulated.
     sharedKeepaliveUs: () => undefined,
@@ -81,10 +84,12 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     acted(remaining) {
       unsent = remaining;
     },
+    // The real agent host reacts to a failed or late release. A simulated release always succeeds at once.
     releaseFailed: () => undefined,
     deadlinePassed: () => undefined,
     // Without a daemon and without resources, the agent host exits.
     nothingLeft: () => host.kill(),
+    // `hasStartingDaemon`: a daemon has connected that will fail before it sends a keepalive.
     isConnected: () => host.daemon !== undefined || host.hasStartingDaemon,
   });
 }

@@ -20,6 +20,7 @@ export function withMaintenance(crm: CrmConfiguration, here: NodeMaintenance | u
   return {
     ...crm,
     resources: crm.resources.map((resource) => withUnmanagedFlag(resource.id, resource)),
+    // The stop order has one entry per resource. The guardian leaves a resource running if its entry has the flag.
     stopOrder: Object.fromEntries(
       Object.entries(crm.stopOrder ?? {}).map(([id, entry]) => [id, withUnmanagedFlag(id, entry)]),
     ),

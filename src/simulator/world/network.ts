@@ -93,6 +93,7 @@ export class SimNetwork {
       const damaged = draw.chance(path.corrupt);
       if (damaged) world.coverage.count('datagram damaged');
       const arriving = damaged ? damage(bytes, draw.between(0, bytes.length * 8 - 1)) : bytes;
+      // The last argument of `receive` tells the checkers that this is an intact, original packet of the peer.
       world.schedule(delayUs, () => world.machines[1 - from]!.receive(link, arriving, !damaged));
     }
   }

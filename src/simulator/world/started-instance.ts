@@ -43,7 +43,8 @@ export function isUnprotected(
     // With fence devices, a silent peer never excuses an overlap.
     (world.setup.fencing === undefined && daemon?.engine.node.peer.presence !== 'up') ||
     world.truth.ofGroup(index, group).some(({ unprotected }) => unprotected) ||
-    // The resource may have been the only running part of its group before it died.
+    // The resource may have died as the only running part of its group. Its restart then inherits the flag from its
+    // previous run (`last`).
     world.truth.last(index, resource.written)?.unprotected === true
   );
 }

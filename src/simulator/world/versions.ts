@@ -18,6 +18,10 @@ import { createTransport } from '../../core/transport/state.ts';
 
 export type Version = 'present' | 'previous';
 
+/**
+ * The entry points of a core. `stepEngine` processes one event and `stepTimers` the due timers, and both return
+ * effects. `engineDeadline` returns the time of the next timer.
+ */
 export interface Core {
   readonly createNode: typeof createNode;
   readonly createTransport: typeof createTransport;
@@ -49,6 +53,7 @@ export function statementOf(
   { peer }: Pick<NodeState, 'peer'>,
   { configuration }: Pick<GroupState, 'configuration'>,
 ): GroupStatement | undefined {
+  // A report is the list of group states that the peer sends in every keepalive.
   const statement = peer.report?.groups.find(({ key }) => key === configuration.key);
   if (statement === undefined || !('letter' in statement)) return statement;
   // The previous release keeps the letter of the wire format in its decoded reports.

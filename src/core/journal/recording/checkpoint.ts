@@ -1,7 +1,8 @@
 /**
- * Converts the node machine's state to a checkpoint and back, and computes its digest. Each journal segment begins with
- * a checkpoint, from which replay.ts resumes; the restored state behaves exactly like the original. A checkpoint of an
- * older release is translated with former-names.ts, and gets defaults for the fields that it lacks.
+ * Converts the state of the node machine (the daemon's pure logic) to a checkpoint and back, and computes its digest.
+ * Each segment (file) of the journal, the daemon's flight recorder, begins with a checkpoint, from which replay.ts
+ * resumes; the restored state behaves exactly like the original. A checkpoint of an older release is translated with
+ * former-names.ts, and gets defaults for the fields that it lacks.
  */
 
 import { createCrm } from '../../node/crm/crm-state.ts';
@@ -31,6 +32,7 @@ export function restoreNode(plain: unknown): NodeState {
   return held.crm === undefined ? state : { ...state, crm: { ...createCrm(), ...held.crm } };
 }
 
+/** The sub-objects of the state whose missing fields also get their initial values. */
 const parts = [
   'peer',
   'reach',
@@ -85,6 +87,7 @@ function recorded({ effects: _ofTheLastStep, groups, ...state }: NodeState): Rec
   };
 }
 
+/** Adds the fields that `recorded` leaves out. `snapshot` is the state of the group's own state machine. */
 function withDerivedFields(group: RecordedGroup): GroupState {
   const { configuration, snapshot } = group;
   return {
@@ -96,7 +99,9 @@ function withDerivedFields(group: RecordedGroup): GroupState {
 }
 
 /**
- * Older releases recorded a pending group with an empty resource list. If it is no longer configured, it is dropped.
+ * Converts a pending group, which after a reload may not be started or probed yet. Older releases recorded it with an
+ * empty resource list, instead of `isPending`. It gets the resources of its configured definition (`wanted`), or is
+ * dropped if it is no longer configured.
  */
 function withResources(group: GroupState): GroupState[] {
   group.isPending ??= false;

@@ -13,6 +13,7 @@ export function digestOf(value: unknown): string {
   return hex(finish(lanes.a)) + hex(finish(lanes.b ^ lanes.a));
 }
 
+/** Two independent 32-bit hashes, which together form the digest. */
 interface Lanes {
   a: number;
   b: number;
@@ -35,6 +36,7 @@ function mix(lanes: Lanes, value: unknown): void {
     mixText(lanes, '[');
     for (const held of value) mix(lanes, held);
   } else mixFields(lanes, value as Readonly<Record<string, unknown>>);
+  // No character has this value or 0x10000, so they mark the end of a container and of a text.
   mixUnit(lanes, 0x1ffff);
 }
 
@@ -42,6 +44,7 @@ function mixFields(lanes: Lanes, fields: Readonly<Record<string, unknown>>): voi
   mixText(lanes, '{');
   for (const name of Object.keys(fields).sort(compareText)) {
     const held = fields[name];
+    // Fields named `secret` are never written to the journal, so they must not affect the digest.
     if (held === undefined || name === secret) continue;
     mixText(lanes, name);
     mix(lanes, held);

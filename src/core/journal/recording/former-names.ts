@@ -1,6 +1,8 @@
 /**
- * Lists the properties and values of `NodeState` that have been renamed, so that the checkpoints of older journals still
- * restore and their digests can still be compared (checkpoint.ts applies the list, with the functions of renaming.ts).
+ * Lists the renamed properties and values of `NodeState`, the daemon's whole decision state. A checkpoint is a copy of
+ * that state in the journal, from which `pairbeat replay` starts. The names are only data here. The list exists so that
+ * the checkpoints of older journals still restore and their digests can still be compared (checkpoint.ts applies the
+ * list, with the functions of renaming.ts).
  *
  * To rename a field, append one line. Never change, reorder or remove a released line: a checkpoint records how many lines
  * existed when it was written, and only the later ones are applied to it, in order. So `in` uses the names that were current

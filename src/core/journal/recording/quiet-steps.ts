@@ -2,6 +2,9 @@
  * Packs and unpacks quiet steps for the journal (step-writer.ts, replay.ts). A step is quiet if it decides nothing:
  * most keepalives, timers and successful monitors. They are recorded exactly but compactly, with about a second of them
  * on one line, and each keepalive as its differences from the previous one.
+ *
+ * The journal is the daemon's flight recorder. A step is one event that the daemon's logic processes, with the effects
+ * that it returns.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -33,7 +36,10 @@ export function noteStatus(last: LastStatus, event: NodeEvent): void {
   if (isStatus(event)) last.event = event;
 }
 
-/** Packs a step, and updates `last` if it is a keepalive. */
+/**
+ * Packs a step, and updates `last` if it is a keepalive. The result has the time since `fromUs`, the packed event, and
+ * the hash of the step's effects (`digest`) if it had any.
+ */
 export function packQuiet(last: LastStatus, event: NodeEvent, fromUs: Microseconds, digest?: string): QuietStep {
   const changes = isStatus(event) ? changesSince(last.event, event) : undefined;
   noteStatus(last, event);
@@ -68,6 +74,10 @@ const timer = 0;
 /** The index of a changed field in the message, and its new value. */
 type Change = readonly [number, string];
 
+/**
+ * Returns the changed text fields, or `undefined` if anything else differs and the keepalive must be recorded whole.
+ * `generation` numbers the runs of the sender, and `linkViewVersion` counts the changes in its liveness.
+ */
 function changesSince(before: MessageEvent | undefined, { message, ...event }: MessageEvent): Change[] | undefined {
   if (before === undefined || before.message.fields.length !== message.fields.length) return undefined;
   if (before.from !== event.from || before.generation !== event.generation) return undefined;
@@ -80,6 +90,7 @@ function changesSince(before: MessageEvent | undefined, { message, ...event }: M
     const former = formerFields[at]!;
     // The decoder returns an unchanged field as the same object (transport/codec/netstring.ts).
     if (field === former) continue;
+    // `opaqueType` is the wire type of a field that is passed on without being decoded.
     if (field.name !== former.name || field.opaqueType !== former.opaqueType) return undefined;
     if (typeof field.value !== 'string') {
       if (!sameBytes(field, former)) return undefined;
@@ -102,6 +113,7 @@ function changed(message: Message, changes: readonly Change[]): Message {
   return { fields };
 }
 
+/** Returns whether the event is a keepalive: a Heartbeat message whose type field `t` is `status`. */
 function isStatus(event: NodeEvent): event is MessageEvent {
   return event.type === 'message' && textOf(event.message, 't') === 'status';
 }

@@ -1,7 +1,13 @@
 /**
- * Replays a journal through the node machine, for `pairbeat replay`. It starts from a checkpoint, applies each recorded
- * event, and compares the effects and the state summary with the recorded ones. The whole state is compared at digests
- * and at later checkpoints. After a gap it resumes at the next checkpoint, and it stops at the first divergence.
+ * Replays a journal (the daemon's flight recorder) through the node machine, for `pairbeat replay`. The node machine is
+ * the daemon's pure logic: in one step it takes an event and returns effects. It starts from a checkpoint, applies each
+ * recorded event, and compares the effects and the state summary with the recorded ones. The whole state is compared at
+ * digests and at later checkpoints. After a gap it resumes at the next checkpoint, and it stops at the first
+ * divergence.
+ *
+ * A segment is one file of the journal, and begins with a checkpoint, a copy of the whole state. A digest is a hash.
+ * The state summary is a short text that each step records as `said`. Quiet steps decide nothing, like most keepalives
+ * and timers, and are recorded packed, many to a record.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -104,6 +110,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   const presentStep = options.step ?? stepNode;
   /** The step function for the release that wrote the current segment. */
   let step = presentStep;
+  // The peer's last keepalive. A packed keepalive holds only its differences from that one.
   const last: LastStatus = { event: undefined };
   const counts = { segments: 0, daemons: 0, events: 0, decisions: 0, stepsCompared: 0, statesCompared: 0 };
   const gaps: Gap[] = [];
@@ -172,6 +179,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   }
 
   function begin(record: CheckpointRecord): void {
+    // The checkpoint continues the replayed daemon if it has the current step number. Step 0 is a new daemon.
     const continues = state !== undefined && record.step !== undefined && record.step > 0 && record.step === stepNumber;
     if (continues) compareState(record.us, record.digest ?? '');
     if (divergence !== undefined) return;
@@ -184,6 +192,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     namesVersion = namesVersionOf(content.node);
     isOwnShape = digestInFormerNames(restored, namesVersion) === record.digest;
     otherRelease ||= !isOwnShape;
+    // An old journal lacks the effects that were added since, so those are left out of the comparison.
     step = predatesAddedEffects(content.node) ? withoutAddedEffects(presentStep) : presentStep;
     if (!continues) counts.daemons += record.step === 0 || counts.daemons === 0 ? 1 : 0;
     state = restored;
@@ -230,6 +239,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
       if (event === undefined) return gap('damage', record.us, 1);
       if (isAfter(event.nowUs)) return;
       const before = summaryOf(state);
+      // `quiet[2]` is the digest of the recorded effects, and is absent if there were none.
       const effects = replayStep(event, quiet[2] === undefined ? [] : undefined, false);
       if (effects === undefined) return;
       const digest = effects.length === 0 ? undefined : digestOf(effects);

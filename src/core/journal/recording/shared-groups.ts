@@ -2,6 +2,9 @@
  * Packs and unpacks a `reconfigure` event for the journal. A reload may pass groups and resources that are the same
  * objects as those in the node's state, and some rules compare them by identity. The record refers to such objects by
  * index, so that a replay sees the same identities.
+ *
+ * The journal is the daemon's flight recorder, whose events `pairbeat replay` feeds to the same logic again. A
+ * `reconfigure` event carries the new settings of a reload.
  */
 import type { NodeEvent } from '../../node/events.ts';
 import type { NodeState } from '../../node/state.ts';
@@ -37,6 +40,10 @@ export function unpackReconfigure(state: NodeState, event: Reconfigure): Reconfi
   return { ...event, settings: { ...event.settings, groups } };
 }
 
+/**
+ * Lists the group definitions in the state, their resource lists and their resources, in a fixed order. A group has two
+ * definitions: the one in use (`configuration`), and the configured one (`wanted`), which is absent if it was removed.
+ */
 function knownObjects({ options, groups }: NodeState): object[] {
   const all = new Set<object>();
   const configurations = [...options.groups, ...groups.flatMap(({ configuration, wanted }) => [configuration, wanted])];

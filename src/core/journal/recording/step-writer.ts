@@ -1,7 +1,12 @@
 /**
- * Records every step of the node machine in the journal, so that replay.ts can repeat it. The engine calls `before` and
- * `after` around each step, and the driver calls `settled` when it is idle. Steps that decide nothing are buffered for
- * up to a second (quiet-steps.ts). A checkpoint and the records after it are all that a replay needs.
+ * Records every step of the node machine in the journal (the daemon's flight recorder), so that replay.ts can repeat
+ * it. The node machine is the daemon's pure logic for membership, fencing and resources; in one step it takes an event
+ * and returns effects. The daemon calls `before` and `after` around each step, and `settled` when it has no more events
+ * to process. Steps that decide nothing are buffered for up to a second (quiet-steps.ts). A checkpoint and the records
+ * after it are all that a replay needs.
+ *
+ * A segment is one file of the journal, and begins with a checkpoint: a copy of the whole state. A digest is a hash, by
+ * which a replay compares a state or effects without their full text.
  */
 
 import type { Microseconds } from '../../base/types.ts';
@@ -53,6 +58,7 @@ const digestPauseUs = 500 * usPerMs;
 const digestGroupsMax = 32;
 
 export function createStepWriter(sink: StepSink): StepWriter {
+  // The peer's last keepalive. A buffered keepalive is stored as its differences from that one.
   const last: LastStatus = { event: undefined };
   let step = 0;
   let lastSummary = '';
@@ -96,12 +102,14 @@ export function createStepWriter(sink: StepSink): StepWriter {
     before(state, event) {
       if (step === 0) boundary();
       rest = state.idle;
+      // A reload shares objects with the state, and is packed so that a replay sees the same identities.
       underWay = { event, packed: event.type === 'reconfigure' ? packReconfigure(state, event) : event };
     },
     after(state, event, effects) {
       const packed = underWay?.packed ?? event;
       underWay = undefined;
-      // The idle fast path (node/idle.ts) has handled the event, so nothing has changed.
+      // `state.idle` is set while the node has nothing to decide, and lets routine events skip the rules
+      // (node/idle.ts). If it is still the same object, the event took that fast path and nothing has changed.
       if (rest !== undefined && state.idle === rest && effects.length === 0) return hold(event, undefined);
       const now = summaryOf(state);
       if (now === lastSummary && mayBeQuiet(event) && areQuiet(effects)) {
@@ -148,7 +156,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
   };
 }
 
-/** The effects that count as a decision. */
+/** The effects that count as a decision. `record` marks a milestone of a failover, and `rejoin` follows a stall. */
 const decisive: ReadonlySet<NodeEffect['type']> = new Set([
   'operation',
   'releaseAddresses',
@@ -159,8 +167,10 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
 ]);
 
 /**
- * Returns a short summary of the state, in which every decision without an effect shows. It is recorded as `said`, so
- * its text must stay.
+ * Returns a short summary of the state, in which every decision without an effect shows. It has the membership stage,
+ * one letter per group (with `*` after a takeover without fencing), the handover phase, whether the peer is up, whether
+ * its list of group states is current (`fresh`), and the version of our own list. It is recorded as `said`, so its text
+ * must stay.
  */
 export function summaryOf(state: NodeState): string {
   const letters = state.groups

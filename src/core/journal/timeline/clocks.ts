@@ -42,6 +42,7 @@ export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
     us: receivedUs,
     bound: receivedUs - sentUs,
   }));
+  // Both lists hold receive time minus send time. For `lower`, that is the negated bound.
   const lower = matches(ours.sent, theirs.received).map(({ sentUs, receivedUs }) => ({
     us: sentUs,
     bound: receivedUs - sentUs,
@@ -97,6 +98,10 @@ function matches(
   });
 }
 
+/**
+ * Returns the offset by the wall clocks. `segment`, an epoch's first record, has one instant on both of a node's
+ * clocks.
+ */
 function wallOffset(ours: Epoch, theirs: Epoch): Microseconds {
   const zero = ({ segment }: Epoch): number => segment.wallSeconds * usPerSecond - segment.us;
   return Math.round(zero(theirs) - zero(ours));

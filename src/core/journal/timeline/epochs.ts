@@ -135,6 +135,7 @@ export function createEpochReader(): EpochReader {
     switch (event.type) {
       case 'boot':
         return booted(epoch, us, event.generation, event.hello);
+      // The first keepalive of the peer, or with `returning` the first after a silence.
       case 'peerHeard':
         noteReceived(epoch, event.generation, undefined, us);
         return note(epoch, us, '', event.returning ? 'moment-peer-returns' : 'moment-peer-heard', {
@@ -143,6 +144,7 @@ export function createEpochReader(): EpochReader {
         });
       case 'message':
         return noteReceivedMessage(epoch, event);
+      // The daemon itself did not run for longer than the deadtime.
       case 'stall':
         return note(epoch, us, 'detect', 'moment-own-pause', { ms: event.gapUs / usPerMs });
       case 'command':
@@ -165,6 +167,8 @@ export function createEpochReader(): EpochReader {
   function booted(epoch: MutableEpoch, us: Microseconds, generation: number, hello: HostHello): void {
     daemonGone(epoch);
     isDaemonRunning = true;
+    // `hello` is the agent host's greeting to a new daemon, with the resources that it has started. `written` is their
+    // ID.
     const running = hello.inventory.filter(({ state }) => state === 'running').map(({ resource }) => resource.written);
     runSpans.adopt(running, us);
     note(epoch, us, '', running.length > 0 ? 'moment-boot-adopts' : 'moment-boot', {
@@ -237,10 +241,12 @@ export function createEpochReader(): EpochReader {
           device: effect.device,
           action: effect.action,
         });
+      // The effect `record` carries a milestone of a failover, such as a declared silence.
       case 'record':
         return takeMilestone(epoch, effect.record);
       case 'exit':
         isDaemonRunning = false;
+        // With `keepHost`, the agent host and its resources keep running for the next daemon.
         runSpans.exit(us, effect.keepHost);
         return note(epoch, us, '', 'moment-exit', {});
       default:
@@ -289,6 +295,7 @@ export function createEpochReader(): EpochReader {
       if (record.step === 0) daemonGone(epoch);
       else isDaemonRunning = true;
     } else if (record.kind === 'packets' && record.said !== undefined) {
+      // In a record of packet counts, `said` is this node's newest message and its send time.
       const newest = epoch.sent.at(-1);
       if (newest?.sequence !== record.said.sequence || newest.generation !== record.said.generation)
         epoch.sent.push(record.said);

@@ -145,6 +145,7 @@ const ends: ReadonlySet<string> = new Set([
   'moment-boot-adopts',
 ]);
 
+/** An episode is one failover as waterfall.ts measured it. `zeroUs` is its beginning, on this node's clock. */
 interface PlacedEpisode {
   readonly episode: Episode;
   readonly zeroUs: Microseconds;
@@ -193,6 +194,9 @@ const causes: readonly { readonly code: string; readonly kind: Incident['kind'] 
   { code: 'moment-starts', kind: 'start' },
 ];
 
+/**
+ * Intersects the periods in which resources ran (`held`) on the two nodes. Clone instances (`isShared`) do not count.
+ */
 function ownedByBoth(ours: Epoch, theirs: Epoch, clocks: ClockComparison): OwnedByBoth[] {
   const found: OwnedByBoth[] = [];
   for (const here of ours.held) {

@@ -55,8 +55,8 @@ export class RunSpans {
   }
 
   /**
-   * Closes the spans that the guardian has ended. `left` is the inventory that remains; an `unknown` entry there does
-   * not count as running.
+   * Closes the spans that the guardian has ended. `left` is the inventory that remains, and `written` is a resource's
+   * ID there. An entry is `unknown` if its start or stop has not finished, and does not count as running.
    */
   guardian(left: readonly InventoryEntry[], us: Microseconds): void {
     const kept = left.filter(({ state }) => state !== 'unknown').map(({ resource }) => resource.written);

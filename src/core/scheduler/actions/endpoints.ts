@@ -27,6 +27,7 @@ function actionsOf(
   name: keyof PseudoActions,
 ): readonly Action[] {
   if (resource.kind !== 'primitive') return asList(graph.pseudoActions.get(resource)?.[name]);
+  // A `Lifecycle` holds a primitive's candidate actions. It has one stop for each node on which the primitive runs.
   const { start, stops, promote, demotes } = graph.lifecycles.get(resource) as Lifecycle;
   if (task === 'stop') return stops;
   return task === 'demote' ? demotes : asList(task === 'start' ? start : promote);
@@ -48,6 +49,7 @@ export function undoActionsOf(graph: GraphBuilder, resource: Resource, task: Ord
   if (actions.length < 2) return actions;
   // The key is only an internal name, which no output shows.
   const combined = addAction(graph, { task: 'pseudo', key: `${resource.id} anew for ${task}` });
+  // `triggered-by` makes each action needed as soon as the pseudo-action is needed.
   for (const action of actions)
     addDependency(graph, action, 'triggered-by', [combined], { rule: 'order', by: resource.id });
   return [combined];

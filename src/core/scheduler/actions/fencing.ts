@@ -3,9 +3,9 @@
  * them. An unclean node may still run resources, so a resource that requires fencing starts only after every such node
  * has been fenced. No node is fenced while no resource is managed.
  *
- * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
- * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
- * blocked; `unless` drops it if the other is needed.
+ * A dependency of action A on action B reads as a sentence: A `after` B only orders them; A `requires` B orders them,
+ * and blocks A if B cannot run; A `blocked-with` B blocks A if B cannot run, without ordering them; A `triggered-by` B
+ * makes A needed if B is needed; A `unless` B drops A if B is needed.
  */
 import type { Action, ClusterOptions, Node, Primitive, Reason } from '../model.ts';
 import { needsFencing } from '../resource-queries.ts';
@@ -15,7 +15,10 @@ export function addFencing(graph: GraphBuilder): void {
   const { nodes, canFence, quorum, options, primitives } = graph.cluster;
   if (primitives.every(({ options: { unmanaged } }) => unmanaged !== undefined)) return;
   for (const node of nodes) {
+    // `node.fence` is the reason why the node must be fenced, if it must.
     if (node.fence === undefined) continue;
+    // An impossible fencing stays in the graph, where it blocks the actions that require it. Without quorum, only a
+    // node that is still a member may be fenced.
     let impossible: Reason | undefined;
     if (!canFence) impossible = { rule: 'no-fence-device' };
     else if (!quorum && options.noQuorumPolicy !== 'ignore' && !node.online) impossible = { rule: 'no-quorum' };
@@ -62,6 +65,7 @@ export function addUnfencing(graph: GraphBuilder): void {
       if (stop === undefined || !isAffectedByUnfencing(primitive)) continue;
       addDependency(graph, stop, 'triggered-by', [action], why);
       addDependency(graph, action, 'after', [stop], why);
+      // The resource must really restart, so it cannot migrate live.
       const migration = graph.migrations.get(primitive);
       if (migration !== undefined) addDependency(graph, migration.migrateTo, 'unless', [action], why);
     }

@@ -5,9 +5,10 @@
  * constraints can refer to them.
  *
  * An action is `required` if it is needed in any case, `impossible` if it cannot run, and `implied` if another action,
- * such as fencing, has the same effect. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an
- * action if the other is blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and
- * `if-blocked` if the other is blocked; `unless` drops it if the other is needed.
+ * such as fencing, has the same effect. A dependency of action A on action B reads as a sentence: A `after` B only
+ * orders them; A `requires` B orders them, and blocks A if B cannot run; A `blocked-with` B blocks A if B cannot run,
+ * without ordering them; A `triggered-by` B makes A needed if B is needed; A `if-blocked` B makes A needed if B cannot
+ * run; A `unless` B drops A if B is needed.
  */
 import type {
   Action,

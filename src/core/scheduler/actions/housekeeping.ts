@@ -8,6 +8,7 @@
  */
 import { addAction, addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
 
+/** Adds the clean-ups of one primitive. `stops` has its candidate stop on each node where it runs. */
 export function addHistoryCleanup(graph: GraphBuilder, { primitive, stops, start }: Lifecycle): void {
   for (const [node, { expired }] of primitive.failures) {
     if (!expired || !node.online) continue;
@@ -16,8 +17,8 @@ export function addHistoryCleanup(graph: GraphBuilder, { primitive, stops, start
     addDependency(graph, start, 'after', [clear], why);
   }
   for (const [node, { obsolete }] of primitive.records) {
-    // The history is kept if it may hold the failure that keeps the node in standby, or shows that an unmanaged
-    // resource runs.
+    // An obsolete history is kept on a node that `on-fail=standby` has put in standby (`standbyOnFail`), because it may
+    // hold that failure. It is also kept while an unmanaged resource runs, because only the history shows that.
     if (
       !obsolete ||
       !node.online ||

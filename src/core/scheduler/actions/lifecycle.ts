@@ -9,9 +9,8 @@
  *
  * A presence (an entry of `active`) is the state of a primitive on one node where it runs. A primitive is untouchable
  * if it is unmanaged, in maintenance, or blocked by a failure. It is frozen if it has lost a ticket with
- * `loss-policy=freeze`. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the
- * other is blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if
- * the other is blocked; `unless` drops it if the other is needed.
+ * `loss-policy=freeze`. A dependency of action A on action B reads as a sentence: A `requires` B orders them, and
+ * blocks A if B cannot run; A `triggered-by` B makes A needed if B is needed; A `unless` B drops A if B is needed.
  */
 
 import {

@@ -5,9 +5,9 @@
  *
  * A `Lifecycle` holds the candidate demote, stop, start and promote actions of one primitive, and its assignment: the
  * node and role that placement chose. A primitive is untouchable if it is unmanaged, in maintenance, or blocked by a
- * failure. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is
- * blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other
- * is blocked; `unless` drops it if the other is needed.
+ * failure. A dependency of action A on action B reads as a sentence: A `after` B only orders them; A `requires` B
+ * orders them, and blocks A if B cannot run; A `triggered-by` B makes A needed if B is needed; A `unless` B drops A if
+ * B is needed.
  */
 import {
   type Action,
@@ -116,6 +116,7 @@ function addCancellations(
   for (const { name, intervalMs } of primitive.records.get(node)?.recurring ?? []) {
     const isSame = (candidate: OperationSetting): boolean =>
       candidate.name === name && candidate.intervalMs === intervalMs;
+    // An operation that is no longer configured is cancelled only with `stop-orphan-actions=true`.
     if (applicable.some(isSame) || (!operations.some(isSame) && !graph.cluster.options.cancelRemovedActions)) continue;
     const cancel = addAction(graph, { task: 'cancel', resource: primitive, node, intervalMs, required: true });
     addDependency(graph, cancel, 'unless', actionsOn(node, stops), monitoring);

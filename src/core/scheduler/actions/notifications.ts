@@ -3,9 +3,9 @@
  * instance is notified before and after any instance is demoted, stopped, started or promoted. For example, starting
  * `db:1` gives: a pre-notification to `db:0`, the start, and post-notifications to both.
  *
- * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
- * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
- * blocked; `unless` drops it if the other is needed.
+ * A dependency of action A on action B reads as a sentence: A `after` B only orders them; A `requires` B orders them,
+ * and blocks A if B cannot run; A `blocked-with` B blocks A if B cannot run, without ordering them; A `triggered-by` B
+ * makes A needed if B is needed; A `unless` B drops A if B is needed.
  */
 import type { Action, Clone, Reason } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
@@ -65,6 +65,7 @@ function addNotificationRound(
   addDependency(graph, confirmed, 'after', [first], why);
   const calls = primitivesOf(clone).flatMap((member) => {
     const { primitive, assignment, start, stops } = graph.lifecycles.get(member) as Lifecycle;
+    // `assignment.node` is the node that placement chose, and `active` lists where the instance runs now.
     const nodes = recipients === 'afterwards' ? [assignment.node] : primitive.active.map(({ node }) => node);
     return nodes.flatMap((node) => {
       if (node === undefined || !node.online || graph.fences.has(node)) return [];

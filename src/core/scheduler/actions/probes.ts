@@ -19,9 +19,11 @@ export function addProbes(graph: GraphBuilder): void {
   // One probe for each node serves all instances of an anonymous clone.
   const shared = new Map<string, Action>();
   for (const { primitive, start } of lifecycles.values()) {
+    // An orphan, which has a history but is no longer configured, is not probed.
     if (primitive.removed) continue;
     const anonymous = enclosingClone(primitive)?.unique === false;
     for (const node of probedNodes) {
+      // `records` has an entry for each node whose history shows whether the resource runs.
       if (primitive.records.has(node) || forbidden(primitive, node)) continue;
       const name = `${anonymous ? primitive.name : primitive.id} ${node.name}`;
       const probe = shared.get(name) ?? addProbe(graph, primitive, node);

@@ -7,10 +7,10 @@
  *
  * A resource that is ordered after `g` waits for `g_running_0`. The members' own actions must already be in the graph.
  *
- * A primitive is untouchable if it is unmanaged, in maintenance, or blocked by a failure. Kinds of dependency: `after`
- * only orders two actions; `blocked-with` blocks an action if the other is blocked; `requires` does both;
- * `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is blocked; `unless` drops it if
- * the other is needed.
+ * A primitive is untouchable if it is unmanaged, in maintenance, or blocked by a failure. A dependency of action A on
+ * action B reads as a sentence: A `after` B only orders them; A `requires` B orders them, and blocks A if B cannot run;
+ * A `blocked-with` B blocks A if B cannot run, without ordering them; A `triggered-by` B makes A needed if B is needed;
+ * A `if-blocked` B makes A needed if B cannot run.
  */
 
 import { sortedBy } from '../collections.ts';

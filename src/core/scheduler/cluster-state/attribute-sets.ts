@@ -52,6 +52,7 @@ export function addPairs(
     if (set.rule !== undefined && !ruleHolds(set.rule, context)) continue;
     for (const written of set.pairs) {
       const pair = written.idRef === undefined ? written : references.get<NvPair>(written.idRef);
+      // A pair with an `id-ref` takes the value of its target, but may give it another name.
       const name = written.name ?? pair?.name;
       if (name !== undefined && pair?.value !== undefined && pair.value !== unset && !values.has(name))
         values.set(name, pair.value);

@@ -31,7 +31,10 @@ export class CibReader {
     this.context = {
       nowS: environment.nowS,
       ruleById: { get: (id: string) => this.references.get<Rule>(id) },
-      /** Notes a future time at which the result may change. The earliest one is kept in `recheckAtS`. */
+      /**
+       * A date rule calls this with each future time at which its result may change. The earliest is kept in
+       * `recheckAtS`.
+       */
       recheck: (atS) => this.recheck(atS),
     };
     const sets = cib.configuration.properties;
@@ -45,7 +48,10 @@ export class CibReader {
     if (atS > this.environment.nowS && atS < (this.recheckAtS ?? Number.POSITIVE_INFINITY)) this.recheckAtS = atS;
   }
 
-  /** Evaluates `sets` into `values`. The first value for a name wins, also across calls with the same map. */
+  /**
+   * Evaluates `sets` into `values`. `about` gives the node, agent or operation that their rules may test. The first
+   * value for a name wins, also across calls with the same map.
+   */
   pairs(
     sets: readonly NvSet[],
     about: Partial<RuleContext> = {},

@@ -278,8 +278,8 @@ class ConstraintReader {
     then: Resource,
     thenAction: OrderedAction,
   ): void {
-    // With require-all=false or clone-min, the start is mandatory whatever `kind` says. A group always counts as
-    // enough.
+    // With require-all=false or clone-min, the start is mandatory whatever `kind` says. If one of the alternatives is a
+    // group, it always counts as enough, so the order is only optional.
     const anyOfKind = first.some(isGroup) ? 'optional' : 'mandatory';
     const kind = about.anyOf && firstAction === 'start' ? anyOfKind : about.kind;
     this.constraints.orders.push({ ...about, kind, first, firstAction, then, thenAction, reverse: false });

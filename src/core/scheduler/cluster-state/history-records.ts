@@ -1,7 +1,8 @@
 /**
  * Indexes the resource histories of the CIB's status section by resource name, for `resources.ts`. It also estimates
  * whether a history leaves its resource running. That estimate is needed to match anonymous clone instances to nodes,
- * before `history.ts` can read their histories in full.
+ * before `history.ts` can read their histories in full. Finally, it finds the resources that may run on Pacemaker
+ * Remote nodes, which the caller makes unmanaged.
  */
 import { parseInteger } from '../../cib/values.ts';
 import { append } from '../collections.ts';
@@ -9,6 +10,10 @@ import type { CibReader } from './cib-reader.ts';
 import type { HistoryRecord } from './history.ts';
 import { isRemote, type NodeDraft } from './nodes.ts';
 
+/**
+ * Returns the non-empty histories by resource name; `web:1` is filed under `web`, with the number 1. A `NodeDraft` is a
+ * node that is still being read, and its `state` is its `<node_state>` element.
+ */
 export function historyRecordsByResource(nodes: readonly NodeDraft[]): Map<string, HistoryRecord[]> {
   const records = new Map<string, HistoryRecord[]>();
   for (const node of nodes)

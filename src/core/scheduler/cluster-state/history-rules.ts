@@ -46,6 +46,7 @@ export class HistoryRules {
   /** Returns the reaction to a failure of this operation in this role. */
   onFailOf(operation: string, intervalMs: number, currentRole: Role): OnFail {
     const setting = this.#settingOf(operation, intervalMs, currentRole);
+    // `writtenOnFail` is the configured text, and `setting.onFail` is that value corrected to one that is possible.
     const configured = setting?.writtenOnFail === undefined ? this.#onFailOfDemote(operation) : setting.onFail;
     const onFail = configured ?? defaultOnFail(operation, this.#cibReader.options.fencing);
     // By default, a resource that fails to stop inside a container is stopped by restarting the container.
@@ -77,6 +78,7 @@ export class HistoryRules {
     );
     const expired = (!neverExpires || this.#primitive.isCloned) && count > 0 && this.overdueS(lastS) > 0;
     const failCount = expired ? 0 : count;
+    // `shownCount` is for the status commands. It differs later, if changed parameters reset `failCount`.
     return { failCount, shownCount: failCount, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
   }
 

@@ -46,9 +46,9 @@ export function defaultOnFail(name: string, fencing: boolean): OnFail {
 const onFailValues = optionNamed('operation', 'on-fail')?.values ?? [];
 
 /**
- * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled, even for a stop. The default
- * replaces a configured `stop` and `standby` for a stop, and `demote` for anything but a promotion or the promoted
- * role.
+ * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled, even for a stop. A stop operation
+ * cannot have `on-fail=stop` or `standby`, which would need the very stop that failed, and gets the default. So does
+ * `on-fail=demote`, except on a promote operation or an operation of the promoted role.
  */
 function effectiveOnFail(value: string | undefined, name: string, role: Role | undefined, fencing: boolean): OnFail {
   if (value === undefined || !onFailValues.includes(value)) return defaultOnFail(name, fencing);

@@ -85,6 +85,7 @@ function progressWithoutArrival(
 ): Progress {
   if (!targetNode.online) return 'lost';
   // A target without history will be probed, and one with a pending start is starting the resource anyway.
+  // `known`: the history shows whether the resource runs. `expired`: it has a failure that has timed out.
   const hasHistory = target?.known || target?.expired;
   const wasStoppedManually = migrateTo.failed && source.role === stopped && !isManaged;
   if (!hasHistory || target.pending === 'start' || wasStoppedManually) return 'irrelevant';

@@ -110,14 +110,16 @@ function summarizeNodes(
       delete summary.anyPending;
       delete summary.unresolvedStop;
     }
-    // Changed parameters clear the failures. An anonymous clone keeps its fail count until they have been cleared.
+    // `outdated`: the parameters have changed since the last failure, which clears the failures. An anonymous clone
+    // keeps its fail count until they have been cleared.
     const counted = failures.get(node);
     if (summary.outdated && counted !== undefined) {
       const isAnonymous = primitive.isCloned && !primitive.isUnique;
       failures.set(node, { ...counted, failCount: isAnonymous ? counted.failCount : 0, expired: true });
     }
 
-    // An anonymous clone can have several records on a node. The higher role wins, and the instance's own record if it is active.
+    // An anonymous clone can have several records on a node. An earlier record is kept if its role is at least as high,
+    // or if it shows this instance as active and the new record belongs to another instance (`ofOtherInstance`).
     const previous = own.get(node);
     if (previous?.known && (previous.role >= summary.role || (ofOtherInstance && previous.role > stopped))) continue;
     if (!ofOtherInstance || summary.role === stopped) own.set(node, summary);
@@ -137,6 +139,7 @@ function nodeHistories(
   const histories = new Map<NodeDraft, NodeHistory>();
   for (const [node, { summary, history }] of seen) {
     const hasAgentChanged = isOfAnotherAgent(history, primitive.agent);
+    // A history that does not show whether the resource runs (`known`) is left out, so that the node is probed.
     if (!summary.known && !hasAgentChanged && !primitive.removed) continue;
     histories.set(node, {
       id: history.id,
@@ -166,6 +169,8 @@ function findPresences(
   let blocked: Reason | undefined;
   const blockedBy = ({ operation, code }: Failure): Reason => reason('failure', name, { operation, code });
   for (const [node, { role, failure, unresolvedStop, pending, onlyStarted }] of summaries) {
+    // `unresolvedStop` is a stop that returned "not installed". It blocks even if the failure was ignored or has
+    // expired.
     if (unresolvedStop !== undefined && (role === stopped || failure === undefined))
       blocked = blockedBy(unresolvedStop);
     if (role === stopped) continue;
@@ -188,6 +193,7 @@ function findPresences(
       node,
       role,
       ...optional('pending', pending),
+      // The resource was started, and no operation has shown its role since.
       ...optional('onlyStarted', onlyStarted === true ? onlyStarted : undefined),
       ...optional('failure', failureCounts ? failure : undefined),
       ...optional('migrating', migrations.get(node)),

@@ -21,10 +21,12 @@ export function agentPromotionScore(instance: Resource, node: Node): number | un
 function scoreOfPrimitive(primitive: Primitive, node: Node): number | undefined {
   const clone = enclosingClone(primitive);
   if (clone?.promotable !== true) return undefined;
+  // The instances of an anonymous clone share one attribute, while each instance of a `unique` clone has its own.
   const interchangeable = clone.unique
     ? [primitive]
     : primitivesOf(clone).filter(({ name }) => name === primitive.name);
   const isVacant = (candidate: Node): boolean => !interchangeable.some((instance) => isActiveOn(instance, candidate));
+  // `records` has the nodes with a history of the resource, and `active` those on which this instance runs.
   const isKnownStoppedSomewhere = [...primitive.records.keys()].some(isVacant);
   // A unique instance is new if no node has a history of it. An anonymous one is new if it is stopped; on a node that
   // runs another instance, only if no node has found the resource stopped.

@@ -81,6 +81,7 @@ function applyTicketLoss(tickets: readonly TicketDependency[]): void {
 /** Makes a primitive unmanaged if it runs on a node in maintenance or lacks a fence device, and drops a void shutdown lock. */
 function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], lacksFenceDevice: boolean): void {
   const { active, options } = primitive;
+  // The source of a live migration does not count once the resource has `arrived` on the target.
   const runsOn = (node: Node): boolean =>
     active.some((presence) => presence.node === node && !presence.migrating?.arrived);
   const maintenanceNode = nodes.find((node) => node.maintenance && runsOn(node));
@@ -93,5 +94,6 @@ function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], 
   else if (options.unmanaged === undefined && lacksFenceDevice)
     primitive.options = { ...options, unmanaged: { rule: 'no-fence-device' } };
   // A node that is fenced has not shut down cleanly, so no resource waits for it.
+  // `lockedTo` is the node for whose return the resource waits under `shutdown-lock`.
   if (active.some(({ node }) => node.fence !== undefined)) delete primitive.lockedTo;
 }

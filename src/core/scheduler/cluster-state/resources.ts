@@ -192,6 +192,7 @@ export class ResourceTreeReader {
       (member) => !withoutParameters.includes(member.class ?? this.#templates.get(member.template ?? '')?.class ?? ''),
     );
     const unique = canBeUnique && (parseBoolean(reader.raw('globally-unique')) ?? nodeMax > 1);
+    // `clone-max` defaults to the number of nodes, without the former nodes that ha.cf no longer names.
     const members = this.#nodes.filter(({ attributes }) => !attributes.has(formerNodeAttribute)).length;
     const max = this.#boundedCloneMax(written.id, parseInteger(reader.raw('clone-max')) ?? Math.max(1, members));
     // `legacyMaster` is the old `<master>` element.

@@ -54,7 +54,8 @@ function placementRank(
 
 /** Estimates, before any scores exist, whether the clone may not run on `node`. */
 function isIneligible(clone: Clone, node: Node, cluster: Constrained): boolean {
-  // Further down, `refused` is a hard error such as "not installed".
+  // A node is ruled out if it is unhealthy or shutting down, is not opted in, has had a hard error such as "not
+  // installed" (`refused`) or too many failures, or is forbidden by a location constraint.
   if (node.health < 0 || node.leaving) return true;
   const locations = cluster.locations.filter(({ resource }) => resource === clone);
   if (!cluster.options.symmetric && !locations.some(({ scores }) => scores.has(node))) return true;

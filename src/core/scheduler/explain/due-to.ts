@@ -17,6 +17,7 @@ const ruleTexts: Readonly<Record<string, string>> = {
   'multiple-active': 'being multiply active',
 };
 
+/** The texts for the reasons to fence a node. */
 const fencingTexts: Readonly<Record<string, string>> = {
   'never-seen': 'node is unclean',
   'membership-lost': 'peer is no longer part of the cluster',
@@ -40,6 +41,7 @@ export function withReasons(decision: Decision, entries: readonly ActionEntry[])
       return fence === undefined ? entry : { ...entry, reason: fencingTexts[fence.rule] ?? describeReason(fence) };
     }
     const id = instance ?? resource;
+    // A stop or restart is explained by its stop on the old node, and any other blocked entry by its start.
     const isStop = entryAction === 'stop' || entryAction === 'restart';
     const action = isStop ? actions.get(`stop ${id} ${from}`) : blocked ? actions.get(`start ${id} ${to}`) : undefined;
     const reason = action === undefined ? undefined : dueTo(decision, action);

@@ -50,6 +50,7 @@ export function outcomeOf({ placement, actions, resolutions }: Decision, primiti
   }
 
   const ownActions = actions.filter(({ resource, intervalMs }) => resource === primitive && intervalMs === 0);
+  // A resolution says whether an action is `scheduled`, `blocked` or `unneeded`, and gives the cause.
   const resolutionOf = (task: Task, node?: Node): Resolution | undefined => {
     const found = ownActions.find((action) => action.task === task && (node === undefined || action.node === node));
     return found && resolutions.get(found);

@@ -49,7 +49,10 @@ function rejectedOnFailCode(onFail: string): string {
   return isKnown ? 'on-fail-not-for-operation' : 'on-fail-not-understood';
 }
 
-/** Returns warnings about `on-fail` values and clone options that cannot be applied as configured. */
+/**
+ * Returns warnings about `on-fail` values and clone options that cannot be applied as configured. `writtenOnFail` is
+ * the configured value, and `onFail` the one that applies.
+ */
 function ignoredOptionWarnings(resource: Resource): Warning[] {
   const operations = primitivesOf(resource.kind === 'clone' ? (resource.instances[0] ?? resource) : resource).flatMap(
     ({ name, operations }) =>
@@ -65,6 +68,10 @@ function ignoredOptionWarnings(resource: Resource): Warning[] {
   return isNodeMaxIgnored ? [...operations, { code: 'clone-node-max-ignored', fields: { clone } }] : operations;
 }
 
+/**
+ * Returns the warnings about a running primitive: it is no longer configured (`removed`), a failure blocks it until a
+ * cleanup, or it is `active` on several nodes without a live migration.
+ */
 function primitiveWarnings({ options }: ClusterState, primitive: Primitive): Warning[] {
   const { id: resource, active, blocked, removed, options: resourceOptions } = primitive;
   const nodes = active.map(({ node }) => node.name);

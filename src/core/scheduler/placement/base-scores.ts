@@ -103,6 +103,7 @@ function addStickiness(primitive: Primitive, table: ScoreTable): void {
         rule: 'failure',
         fields: { operation: failure.operation, code: failure.code },
       });
+    // A primitive that is blocked as multiply active, or frozen by a lost ticket, gets no such preference.
     else if (untouchable !== undefined && !['multiple-active', 'ticket'].includes(untouchable.rule))
       table.add(primitive, nodeIndex, infinity, untouchable);
   }
@@ -153,6 +154,7 @@ function addFailureBans(primitive: Primitive, counts: FailCounts, table: ScoreTa
     if (clone?.unique === false) table.ban(clone, nodeIndex, why);
     table.ban(primitive, nodeIndex, why);
   };
+  // Once a failure has been ignored (`on-fail=ignore`), the fail count no longer bans the primitive.
   for (const [node, count] of counts.get(primitive.id) ?? [])
     if (limit > 0 && count >= limit && !primitive.failureIgnored)
       ban(nodeIndexes.get(node)!, { rule: 'failures', by: primitive.name, fields: { node: node.name, count, limit } });

@@ -49,12 +49,15 @@ export function evaluateNodes(state: PlacementState, primitive: Primitive, conte
 
   const { parent } = primitive;
   const laterMembers = parent?.kind === 'group' ? parent.members.slice(parent.members.indexOf(primitive) + 1) : [];
+  // A colocation is applicable once its primary has been assigned, unless it concerns only promotion.
   const contributions = [...colocations.primariesOf(primitive), ...(context?.primaries ?? [])]
     .filter((colocation) => isApplicable(state, colocation))
     .flatMap((colocation) => applyColocation(state, colocation, scores, laterMembers));
 
   const withDependents = colocations.withDependents(primitive, scores, context?.dependents);
 
+  // The primitive should fit together with its mandatory dependents. `full` lists the nodes without enough capacity,
+  // and `first` is the emptiest node if none can take them all.
   const fit = state.capacity?.check(colocatedUnassigned(primitive, colocations, state.assignments), withDependents);
   const fullNodes = fit?.full ?? [];
   for (const nodeIndex of fullNodes)

@@ -29,6 +29,7 @@ type AssignInstance = (instance: Instance, context: CloneContext) => number | un
 
 /** Assigns all instances of `clone`, whose primaries have been assigned, and chooses the instances to promote. */
 export function assignClone(state: PlacementState, clone: Clone, assignInstance: AssignInstance): void {
+  // The clone's own score on each node, plus the weighted preferences of the resources that are colocated with it.
   const cloneScores = state.colocations.withDependents(clone);
   recordFinalScores(state, clone, cloneScores);
   const instanceCounts = state.cluster.nodes.map(() => 0);
@@ -61,7 +62,8 @@ function cloneContext(
   isExcluded: CloneContext['isExcluded'],
 ): CloneContext {
   const { colocations, cluster } = state;
-  // If there is an instance for every node, a positive preference cannot change where instances run.
+  // If there is an instance for every node, a positive preference cannot change where instances run, and is dropped. A
+  // mandatory colocation with a primary is kept even then, because it forbids the nodes without that primary.
   const affectsInstances = ({ score }: Colocation): boolean => clone.max < cluster.nodes.length || score < 0;
   return {
     clone,
@@ -97,7 +99,11 @@ function instancesInOrder(state: PlacementState, clone: Clone, cloneScores: Node
   });
 }
 
-/** Returns whether no node is better for `instance` than its current one. A failed instance stays only if it is a group. */
+/**
+ * Returns whether `instance` may keep its node in pass 1, because no node is better. A failed primitive must be
+ * restarted anyway, so it waits for pass 2. A group with a failed member still has its other members on the node, so it
+ * may stay. `current` is -1 for a stopped instance.
+ */
 function canKeepNode(state: PlacementState, instance: Instance, current: number, context: CloneContext): boolean {
   const { scores } = evaluateNodes(state, primitivesOf(instance)[0]!, context);
   const isOnBestNode = current >= 0 && isEligible(scores[current]!) && scores[current] === Math.max(...scores);

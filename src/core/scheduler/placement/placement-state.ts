@@ -118,6 +118,7 @@ export function primaryLocations(
     if (isMandatoryWithClone && isBlockedOrFrozen(instance)) return [];
     const { node, role } = state.assignments.get(instance) ?? {};
     if (node === undefined || (primaryRole !== undefined && role !== primaryRole)) return [];
+    // `attribute` is the colocation's `node-attribute`. If a clone's node lacks it, only that node itself counts.
     const key = isMandatoryWithClone && !node.attributes.has(attribute) ? '#uname' : attribute;
     return [...nodes.keys()].filter((nodeIndex) => nodes[nodeIndex]!.attributes.get(key) === node.attributes.get(key));
   });

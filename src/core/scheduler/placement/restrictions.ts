@@ -44,7 +44,10 @@ export function reasonToStayStopped(primitive: Primitive, cluster: ClusterState)
   return cluster.options.stopAll ? { rule: 'stop-all' } : haltReason(primitive);
 }
 
-/** Returns the incident that stops a primitive everywhere: `multiple-active=stop_only`, or a failure with `on-fail=stop`. */
+/**
+ * Returns the incident that stops a primitive everywhere: `multiple-active=stop_only`, or a failure with
+ * `on-fail=stop`. `halted` holds such a failure, until a cleanup.
+ */
 export function haltReason({ active, options, halted }: Primitive): Reason | undefined {
   // The nodes on which it runs. The source of a completed live migration does not count.
   const presences = active.filter(({ migrating }) => migrating?.arrived !== true);

@@ -73,6 +73,8 @@ export function resourceTable({ primitives }: ClusterState, isAfterTransition = 
     const name = historyName(primitive);
     resources[name] ??= {};
     flags[name] ??= new Set();
+    // `pending` is an operation that has begun and has no result yet. `active` lists the nodes where the primitive
+    // runs.
     const pendingRole = isAfterTransition ? undefined : pendingRoles[primitive.pending ?? ''];
     // The source of a completed migration is shown as stopped, unless it has a failure.
     for (const activity of active)
@@ -97,10 +99,15 @@ function isHidden(top: Resource): boolean {
   if (active.length === 0 || active.some(({ node }) => node.online)) return false;
   if (top.kind === 'primitive')
     return top.removed && top.options.unmanaged === undefined && active.every(({ node }) => hasLeft(node));
-  // Being unmanaged only for lack of a fence device does not count.
+  // Every active member must be unmanaged (`unmanaged` holds the reason). Being unmanaged only for lack of a fence
+  // device does not count.
   return parts.every(({ options }) => !['no-fence-device', undefined].includes(options.unmanaged?.rule));
 }
 
+/**
+ * Returns the flags that the status shows. `removed` is an orphan. A resource that a lost ticket has frozen is
+ * unmanaged internally, but is not shown so.
+ */
 function flagsOf({ active, blocked, options, removed }: Primitive): string[] {
   return [
     ...(active.some(({ failure }) => failure !== undefined) ? ['failed'] : []),

@@ -18,6 +18,8 @@ export function transitionEntries({ transition, cluster }: Decision): Transition
   return visible.map((action): TransitionEntry => {
     const { task, key, resource, node, intervalMs, implied } = action;
     if (task === 'pseudo') return { pseudo: key };
+    // `implied`: no agent is called, because fencing stops the resource or it keeps running. `historyName` is its name,
+    // without the instance number if the clone is anonymous.
     if (implied && resource !== undefined) return { pseudo: `${historyName(resource)}_${task}_0` };
     if (task === 'fence') return { op: 'fence', node: node?.name ?? '', how: fenceActionOf(action, cluster.options) };
     return {

@@ -61,6 +61,10 @@ function applyAction(status: StatusEditor, decision: Decision, action: Action, r
   }
 }
 
+/**
+ * Returns the exit code of a successful action. A probe (a monitor with interval 0) finds the current state, and a
+ * recurring monitor finds the node and role that placement has assigned.
+ */
 function expectedExitCode({ placement }: Decision, { task, intervalMs, node }: Action, resource: Primitive): number {
   if (task !== 'monitor') return 0;
   if (intervalMs === 0) return resource.active.some((presence) => presence.node === node) ? 0 : ocfExit.notRunning;

@@ -54,6 +54,7 @@ function injectNodeState(status: StatusEditor, node: string, state: 'up' | 'down
   if (state === 'down') status.nodeDown(node);
   else
     status.setNodeAttributes(node, {
+      // A failed node is no longer a member (`in_ccm`) but is still `expected` to be one, which makes it unclean.
       in_ccm: String(state === 'up'),
       crmd: 'online',
       join: 'member',

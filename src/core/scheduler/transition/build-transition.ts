@@ -26,6 +26,7 @@ export function buildTransition(cluster: ClusterState, placement: Placement): De
   const graph = createGraphBuilder(cluster, placement);
   addFencing(graph);
   for (const primitive of cluster.primitives) {
+    // A lifecycle holds the primitive's candidate demote, stop, start and promote actions.
     const lifecycle = addLifecycle(graph, primitive);
     addMigration(graph, lifecycle);
     addMonitors(graph, lifecycle);

@@ -22,7 +22,8 @@ function addMandatoryColocation(
   graph: GraphBuilder,
   { id, dependent, primary, primaryRole, dependentRole }: Colocation,
 ): void {
-  // For a primary in an uncloned group, only its location counts.
+  // If the primary is an uncloned group or a member of one, the colocation affects only placement. A blocked start of
+  // such a primary does not block the dependent.
   if (topLevelOf(primary).kind === 'group') return;
   const why = { rule: 'colocation', by: id };
   const task = taskFor(dependentRole);

@@ -4,9 +4,8 @@
  * needs a restart, the container is restarted.
  *
  * A `Lifecycle` holds the candidate demote, stop, start and promote actions of one primitive, and its assignment: the
- * node and role that placement chose. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an
- * action if the other is blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and
- * `if-blocked` if the other is blocked; `unless` drops it if the other is needed.
+ * node and role that placement chose. A dependency of action A on action B reads as a sentence: A `after` B only orders
+ * them; A `requires` B orders them, and blocks A if B cannot run; A `triggered-by` B makes A needed if B is needed.
  */
 
 import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
@@ -18,6 +17,7 @@ export function addContainerDependencies(graph: GraphBuilder): void {
   for (const content of graph.lifecycles.values()) {
     const container = graph.cluster.resourceById.get(content.primitive.options.meta.get('container') ?? '');
     const outer = container?.kind === 'primitive' ? graph.lifecycles.get(container) : undefined;
+    // The container must be a configured primitive, not an orphan (`removed`) or the resource itself.
     if (outer?.primitive.removed === false && outer !== content) addContainment(graph, outer, content);
   }
 }

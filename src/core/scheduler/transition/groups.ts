@@ -3,9 +3,9 @@
  * member). Members start in sequence and stop in reverse. A member restarts when the previous one does, and stops if
  * the previous one cannot run. For `group g ip web`, a restart of `ip` gives: stop web, stop ip, start ip, start web.
  *
- * Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is blocked;
- * `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other is
- * blocked; `unless` drops it if the other is needed.
+ * A dependency of action A on action B reads as a sentence: A `after` B only orders them; A `requires` B orders them,
+ * and blocks A if B cannot run; A `triggered-by` B makes A needed if B is needed; A `if-blocked` B makes A needed if B
+ * cannot run.
  */
 
 import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';

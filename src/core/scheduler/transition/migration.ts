@@ -8,9 +8,9 @@
  *
  * A `Lifecycle` holds the candidate demote, stop, start and promote actions of one primitive, and its assignment: the
  * node and role that placement chose. A presence (an entry of `active`) is the state of a primitive on one node where
- * it runs. Kinds of dependency: `after` only orders two actions; `blocked-with` blocks an action if the other is
- * blocked; `requires` does both; `triggered-by` makes it needed if the other is needed, and `if-blocked` if the other
- * is blocked; `unless` drops it if the other is needed.
+ * it runs. A dependency of action A on action B reads as a sentence: A `after` B only orders them; A `requires` B
+ * orders them, and blocks A if B cannot run; A `blocked-with` B blocks A if B cannot run, without ordering them; A
+ * `if-blocked` B makes A needed if B cannot run; A `unless` B drops A if B is needed.
  */
 
 import {
@@ -41,6 +41,7 @@ export function addMigration(graph: GraphBuilder, lifecycle: Lifecycle): void {
   if (target === undefined || source === undefined || !target.online || start.impossible !== undefined) return;
   if (!source.node.online || graph.fences.has(source.node)) return;
   if (primitive.active.some(({ failure }) => failure !== undefined)) return;
+  // A new migration must be allowed. One in progress needs no further action once the resource has `arrived`.
   if (inProgress === undefined ? !canMigrateFrom(lifecycle, source) : inProgress.migrating?.arrived) return;
   const migrateFrom = addAction(graph, { task: 'migrate_from', resource: primitive, node: target, required: true });
   for (const action of [...stops, start]) addDependency(graph, action, 'after', [migrateFrom], migration);
@@ -117,6 +118,7 @@ export function withMigrationOrdering(
     for (const other of others) {
       if (other.resource === action.resource || (other.task === 'pseudo' && why.rule !== 'order')) continue;
       const otherMigration = migrationOf.get(other);
+      // If the other resource migrates too, only the order of the starts is kept: its migration completes first.
       if (otherMigration === undefined)
         result.push({ action: ownMigration.migrateTo, kind: 'after', others: [other], why });
       else if (action.task === 'start')

@@ -24,7 +24,8 @@ export function addOrderDependencies(graph: GraphBuilder): void {
   const symmetricalIds = new Set(orders.filter(({ reverse }) => reverse).map(({ id }) => id));
   const seenPairs = new Set<string>();
   for (const order of orders) {
-    // Only the first order between the same two actions counts. One with require-all=false or clone-min counts in addition.
+    // Only the first order between the same two actions counts. An order with require-all=false or clone-min is no
+    // duplicate of an ordinary order, so `anyOf` is part of the key.
     const resourceIds = [...order.first, order.then].map(({ id }) => id).join(' ');
     const pair = `${resourceIds} ${order.firstAction} ${order.thenAction} ${order.anyOf}`;
     if (seenPairs.has(pair)) continue;
