@@ -73,6 +73,7 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/cli/pacemaker/crm-mon/crm-mon.ts': 'a background process that outlives the command',
   'src/cli/pacemaker/crm-mon/external-agent.ts': 'an agent in its own session',
   'src/client/cluster-cib.ts': 'the planner as a co-process',
+  'src/daemon/reload/start-check.ts': 'the real-time daemon must not stall to load a library',
   'src/io/agent-host/host-launch.ts': 'the agent host outlives the daemon',
   'src/io/agents/agent-catalogue.ts': 'metadata of agents',
   'src/io/agents/agent-metadata.ts': 'metadata of agents',

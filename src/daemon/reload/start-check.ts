@@ -2,6 +2,7 @@
  * Finds out, without starting it, why a resource could not start on this machine: an invalid or already configured address, a missing
  * or broken script, or an unknown systemd unit. `obstacles.ts` uses it to refuse a reload that adds such a resource.
  */
+import { execFile } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { addressFault, addressTypes, builtInAgentTypes } from '../../core/config/parse/resource.ts';
@@ -55,10 +56,11 @@ function whyNoScript({ file }: AgentFile): string | undefined {
 }
 
 async function whyNoUnit({ file }: AgentFile): Promise<string | undefined> {
-  // execa is loaded only here, so that it does not delay the start of the daemon.
-  const { execa } = await import('execa');
-  const { stdout } = await execa('systemctl', loadStateArguments(file), { timeout: systemctlTimeoutMs, reject: false });
-  const state = refusedLoadState(stdout ?? '');
+  // Loading execa would block the daemon for about 30 ms, which is longer than a short deadtime.
+  const output = await new Promise<string>((resolve) => {
+    execFile('systemctl', loadStateArguments(file), { timeout: systemctlTimeoutMs }, (_error, text) => resolve(text));
+  });
+  const state = refusedLoadState(output);
   return state === undefined ? undefined : `systemd reports the load state ${state} for ${file}`;
 }
 
