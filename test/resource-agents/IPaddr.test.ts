@@ -112,7 +112,7 @@ describe('the placement of an address', () => {
   });
 
   it.each([
-    [{ ip: '192.168.1.100', nic: 'eth7' }, 5, 'There is no network device eth7'],
+    [{ ip: '192.168.1.100', nic: 'eth7' }, 5, 'this node has no network device eth7'],
     [{ ip: '10.9.9.9', nic: 'eth0' }, 1, 'eth0 has no connected network'],
     [{ ip: '192.168.1.100', nic: 'eth0', iflabel: 'much-too-long' }, 1, undefined],
     [{}, 6, 'No address is given'],
