@@ -12,6 +12,9 @@ import type { GroupKey, Microseconds } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { StopOrderTable } from '../config/resources/stop-order.ts';
 
+/**
+ * `status` is a probe or a monitor. `announce` tells the network again that an address is here, as by gratuitous ARP.
+ */
 export type AgentAction =
   | 'start'
   | 'stop'
@@ -48,7 +51,10 @@ export interface Operation {
    * without another stop.
    */
   readonly endsHold?: true;
-  /** Set with the `keep` effect if a resource that was found running may stay. No start follows. */
+  /**
+   * Set in a `keep` effect, which enters resources that already run into the host's inventory without calling an agent.
+   * It means that this resource may stay as it was found, so no start follows.
+   */
   readonly isAdopted?: true;
   /** The interval of a recurring `status` (a monitor). It is absent for a probe. */
   readonly intervalMs?: number;

@@ -1,9 +1,7 @@
 /**
  * Raises and ends the node's alarms. An alarm is a problem with a start time, which `pairbeat status` shows until its
- * cause ends or an administrator runs a cleanup. The rules of the node machine call these functions; logging is up to
+ * cause ends or an administrator runs a cleanup. The daemon's decision rules call these functions; logging is up to
  * the caller.
- *
- * The node machine is the daemon's pure state machine, which takes events and returns effects.
  */
 
 import type { Problem } from '../base/result.ts';
@@ -14,6 +12,7 @@ export function raiseAlarm(state: NodeState, problem: Problem, subject = ''): vo
   state.alarms.set(alarmName(problem.code, subject), { problem, sinceUs: state.nowUs });
 }
 
+/** Ends the alarm with this code and subject, if it is raised. */
 export function endAlarm(state: NodeState, code: string, subject = ''): void {
   // Usually there are no alarms, and this is called in every step.
   if (state.alarms.size === 0) return;
@@ -24,7 +23,10 @@ export function hasAlarm(state: NodeState, code: string, subject = ''): boolean 
   return state.alarms.size > 0 && state.alarms.has(alarmName(code, subject));
 }
 
-/** Moves the alarms of a renamed group to its new name. */
+/**
+ * Moves the alarms of a renamed group to its new name. An alarm's key is `CODE GROUP`, or `CODE GROUP RESOURCE` for one
+ * resource of a group.
+ */
 export function renameAlarms({ alarms }: NodeState, former: string, present: string): void {
   for (const [name, { problem, sinceUs }] of [...alarms]) {
     const [code, subject, ...more] = name.split(' ');

@@ -2,6 +2,9 @@
  * Emits `clusterEvent` effects, in the form of Heartbeat messages, for listeners outside the core: the administrator's
  * hooks in rc.d, and the host cache. Heartbeat runs a hook for every message, including its own, and for every change
  * of a node's or a link's status. No decision depends on these events.
+ *
+ * Each event carries `formerStatus`, the status of its source node before the event. `published.peerStatus` is the
+ * peer's status as the hooks last saw it. The host cache is Heartbeat's file of known nodes.
  */
 
 import type { LinkId, NodeName } from '../base/types.ts';
@@ -26,7 +29,10 @@ export function emitOwnMessages(state: NodeState): void {
   }
 }
 
-/** Returns true for the messages by which Pairbeat nodes compare their configurations. Hooks do not receive them. */
+/**
+ * Returns true for the request (`pbask`) and the reply (`pbmeaning`) by which Pairbeat nodes compare their
+ * configuration files. Hooks do not receive them.
+ */
 function isInternalMessage(message: Message): boolean {
   return ['pbask', 'pbmeaning'].includes(textOf(message, 't') ?? '');
 }
@@ -43,6 +49,7 @@ export function emitStatusChanges(state: NodeState): void {
   state.published.peerStatus = status;
   // Heartbeat's fencing results: `unneeded` after a clean shutdown, and `n_stnth` for "no STONITH device".
   const result = state.peer.presence === 'left' ? 'unneeded' : 'n_stnth';
+  // Heartbeat emits a `stonith` message before every `dead` status, even if nothing is fenced.
   if (status === 'dead') emitClusterEvent(state, { t: 'stonith', node: peer, result, src: self }, former);
   const { generation, deadtimeMs } = state.peer;
   // Heartbeat's field names: type, status, deadtime and generation.
@@ -71,7 +78,8 @@ function textFields(message: Message): Record<string, string> {
 }
 
 /**
- * Returns this node's status as Heartbeat names it. A node that is not a member yet, or is about to rejoin, is `up`.
+ * Returns this node's status as Heartbeat names it. It is `up` while the node is not a member yet (`joining`), or must
+ * rejoin after its daemon hung for longer than the deadtime (`paused`).
  */
 export function ownStatus(state: NodeState): string {
   const stage = stageOf(state);

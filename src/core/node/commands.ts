@@ -46,10 +46,13 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
     case 'takeover':
       return manager.move(state, command, requestId);
     case 'cleanup':
+      // `reprobe` is a refresh: it also ends the locks that `shutdown-lock` has put on the resource.
       if (command.reprobe === true) clearShutdownLocks(state, command.group);
+      // In crm mode the cleanup is sent to the peer too. The result is true if it was meant for the peer alone.
       if (forwardCleanup(state, command)) return replyToCommand(state, requestId, undefined);
       return cleanup(state, command, requestId, who, manager);
     case 'failures':
+      // Sets a fail count, in crm mode.
       return replyToCommand(state, requestId, setFailures(state, command));
     case 'unmanage':
       return replyToCommand(state, requestId, unmanage(state, command.group, { who, at: command.at }));
@@ -62,19 +65,23 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
     case 'acknowledgeSplit':
       return acknowledgeSplit(state, requestId);
     case 'outdatePeer':
+      // DRBD asks that the peer's copy be marked as outdated.
       return outdatePeer(state, command.resource, command.timeoutMs, requestId);
     case 'askClient':
+      // `cl_status clientstatus` asks whether a Heartbeat client, such as ipfail, runs on the peer.
       return queryPeerClient(state, command.client, requestId);
     case 'attribute':
       return changeAttributeOn(state, command, requestId);
     case 'say':
+      // A script's own message is sent to the cluster, for the hooks.
       return sendScriptMessage(state, command.message, requestId);
   }
 }
 
 /**
  * Clears the failures on this node. If the peer is down after a failed stop, the cleanup also confirms that the group
- * no longer runs there.
+ * no longer runs there. Without `key`, it applies to all groups. `who` names the administrator. A group's `ownership`
+ * is its state on this node.
  */
 export function cleanup(
   state: NodeState,
@@ -99,6 +106,7 @@ export function cleanup(
     const isMissing = isNotInstalled(state, group.key);
     if (ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
+    // Resources that a reload added, but whose start failed, get another attempt.
     clearLeftOut(state, group);
     if (reprobe === true || isMissing) probeAfterCleanup(state, group);
     if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
@@ -108,6 +116,7 @@ export function cleanup(
       endAlarm(state, code, group.configuration.key);
   }
   manager.clearFailures(state, key);
+  // A full cleanup also enables the fence devices that were disabled after a false confirmation.
   if (key === undefined) trustDevicesAgain(state);
   endAlarm(state, 'leave-refused');
   endAlarm(state, 'guardian-acted');
@@ -125,8 +134,9 @@ export function cleanup(
 }
 
 /**
- * Returns whether a probe can establish that the resource has stopped. That needs a crm-mode agent, and a role can be
- * probed only through its instance.
+ * Returns whether a probe can establish that the resource has stopped, so that the failed stop need not be repeated.
+ * That needs an agent of crm mode (the kind `call`). A Promoted role (`roleOf` names its instance) cannot be probed by
+ * itself.
  */
 function hasReliableMonitor(state: NodeState, { configuration: { resources, roleOf } }: GroupState): boolean {
   return (
@@ -134,7 +144,10 @@ function hasReliableMonitor(state: NodeState, { configuration: { resources, role
   );
 }
 
-/** Probes a group again, running or not, because an administrator may have started or stopped it manually. */
+/**
+ * Probes a group again, running or not, because an administrator may have started or stopped it manually. A stopped
+ * group is skipped while the peer reports that it runs or may run there.
+ */
 function probeAfterCleanup(state: NodeState, group: GroupState): void {
   if (group.ownership === 'running') checkAllNow(state, group);
   else if (group.ownership === 'stopped' && !isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped'))

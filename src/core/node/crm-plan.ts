@@ -39,6 +39,7 @@ export interface CrmFailure {
 export const isDegradedResult = ({ task, exitCode, count }: Pick<CrmFailure, 'task' | 'exitCode' | 'count'>): boolean =>
   task === 'monitor' && count === 0 && (exitCode === 190 || exitCode === 191);
 
+/** What the daemon knows about one node, as input for the scheduler. */
 export interface CrmNode {
   readonly name: string;
   /**
@@ -52,15 +53,18 @@ export interface CrmNode {
   readonly underWay?: Readonly<Record<string, 'start' | 'stop' | 'probe'>>;
   readonly failures: readonly CrmFailure[];
   readonly attributes: Readonly<Record<string, string>>;
-  /** By resource, the former name that its agent on that node still receives, and uses in attribute names. */
+  /**
+   * For each resource that was renamed while it ran on that node, its former name. Its agent still receives that name,
+   * and uses it in attribute names.
+   */
   readonly called?: Readonly<Record<string, string>>;
   /** The resources to treat as unmanaged there: under `pairbeat unmanage`, or left running by an absent node. */
   readonly unmanaged?: readonly string[];
   /** The resources under `shutdown-lock` for that node, with the age of each lock in milliseconds. */
   readonly awaited?: Readonly<Record<string, number>>;
   /**
-   * The addresses whose device has lost its carrier there. `avoided` means that the address should run on the other
-   * node if it can.
+   * The address resources whose network device has lost its link signal there. `lost` only states that, while `avoided`
+   * also asks that the address run on the other node if it can.
    */
   readonly noCarrier?: Readonly<Record<string, 'avoided' | 'lost'>>;
 }

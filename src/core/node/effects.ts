@@ -26,8 +26,9 @@ import type { FenceAction } from './fencing/settings.ts';
 import type { FailoverRecord } from './milestones.ts';
 
 export type NodeEffect =
-  /** `send` and `advertise` go to the transport: one message, and the content of future keepalives. */
+  /** Has the transport send one message. */
   | { readonly type: 'send'; readonly message: Message; readonly dest?: NodeName }
+  /** Sets the content of future keepalives. With `immediately`, the transport sends one now. */
   | {
       readonly type: 'advertise';
       readonly status: NodeStatus;
@@ -52,7 +53,7 @@ export type NodeEffect =
   | { readonly type: 'persist'; readonly recordId: number; readonly name: string; readonly content: string }
   /**
    * Starts a new incarnation: the driver stores the next generation, then sends `rejoin` to the transport and
-   * `rejoined` to the node.
+   * `rejoined` to the node. `atLeast` is a lower bound for that generation, which the peer has proposed.
    */
   | { readonly type: 'rejoin'; readonly atLeast?: number }
   /** Writes a failover milestone to the journal. */

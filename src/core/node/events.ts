@@ -30,8 +30,8 @@ import type { NodeSettings } from './settings.ts';
 
 export type NodeEvent =
   /**
-   * The first event of a daemon. `stickyStopFailures` lists the groups whose stop had failed here. It carries the agent
-   * host's inventory and the state files of previous daemons.
+   * The first event of a daemon. It carries the agent host's inventory (in `hello`) and the state files of previous
+   * daemons. `stickyStopFailures` lists the groups whose stop had failed here.
    */
   | {
       readonly type: 'boot';
@@ -94,8 +94,11 @@ export type NodeEvent =
       readonly result: OperationResult;
       readonly isFollowed?: true;
     }
+  /** The agent host has died or cannot be reached. No agent can run until `hostReady`. */
   | { readonly type: 'hostLost'; readonly nowUs: Microseconds; readonly reason: string }
+  /** An agent host is connected again. `hello` is its greeting, with its inventory. */
   | { readonly type: 'hostReady'; readonly nowUs: Microseconds; readonly hello: HostHello }
+  /** The guardian found this daemon hung, and has begun to stop the resources of `inventory`. */
   | { readonly type: 'guardianActed'; readonly nowUs: Microseconds; readonly inventory: readonly InventoryEntry[] }
   /** Another host on the network answers for an address that runs here. */
   | { readonly type: 'addressConflict'; readonly nowUs: Microseconds; readonly conflict: AddressConflict }
@@ -134,7 +137,9 @@ export type NodeEvent =
   | { readonly type: 'planned'; readonly nowUs: Microseconds; readonly plan: CrmPlan }
   | { readonly type: 'plannerLost'; readonly nowUs: Microseconds }
   // From the disk, commands and signals:
+  /** The write of the state file with this `recordId` has ended. */
   | { readonly type: 'recordPersisted'; readonly nowUs: Microseconds; readonly recordId: number; readonly ok: boolean }
+  /** The generation for a new incarnation, which this node had requested, is on disk. */
   | { readonly type: 'rejoined'; readonly nowUs: Microseconds; readonly generation: number }
   | {
       readonly type: 'command';
@@ -149,7 +154,10 @@ export type NodeEvent =
   | { readonly type: 'stopRequested'; readonly nowUs: Microseconds };
 
 export type NodeCommand =
-  /** Hands the groups of the scope over to the peer. `groups` restricts that to the named ones. */
+  /**
+   * Hands the groups of the scope over to the peer. `groups` restricts that to the named ones. The scope is `local`
+   * (the groups that haresources assigns to this node), `foreign` (the peer's) or `all`.
+   */
   | { readonly verb: 'standby'; readonly scope: StandbyScope; readonly groups?: readonly string[] }
   /** Asks the peer to hand groups over to this node. */
   | { readonly verb: 'takeover'; readonly scope: StandbyScope; readonly groups?: readonly string[] }

@@ -22,7 +22,7 @@ export type StartEvidence =
       readonly letter: StateLetter;
       /**
        * The group was found running here, and this incarnation has held it since its first report. So this node need
-       * not be its owner.
+       * not be the group's owner, which is normally the only node that may start it without the other's permission.
        */
       readonly found?: true;
     }
@@ -51,6 +51,7 @@ export type StartEvidence =
       readonly deadtimeMs: number;
       readonly linkViewVersion: number;
     }
+  /** The administrator `who` has confirmed that the peer is off, or that the group has stopped there. */
   | { readonly kind: 'operator'; readonly who: string }
   /** The peer reports that it has migrated the running resource here. It is taken over without a start. */
   | { readonly kind: 'migration'; readonly peerGeneration: number; readonly reportVersion: number }
@@ -66,7 +67,10 @@ export type StartEvidence =
       readonly first: FirstEvidence;
     };
 
-/** `adopted`: a previous daemon of this boot started the group, and only its journal has the evidence. */
+/**
+ * The kind of evidence of a group's original start. `adopted` means that a previous daemon of this boot started the
+ * group, and only its journal has the evidence.
+ */
 export type FirstEvidence =
   | 'peerConfirmedStopped'
   | 'peerShutDown'

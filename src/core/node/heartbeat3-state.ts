@@ -7,6 +7,10 @@
  * docs/internals/heartbeat-interop.md for the safety argument.
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ *
+ * A claim is Heartbeat's `resource` message; it is stable if the sender is not starting or stopping anything.
+ * `reqnodes` asks for the node list, `starting` asks for a claim, and `done` ends one side's part of a handover. In the
+ * comments below, "it" is the peer.
  */
 
 import type { Microseconds } from '../base/types.ts';

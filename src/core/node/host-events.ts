@@ -71,11 +71,14 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   for (const group of state.groups) {
     adoptInventory(state, group, event.hello.inventory);
     const hadFailedStop = event.stickyStopFailures.includes(group.configuration.key);
+    // Each group takes the first case that applies. The inventory is damaged; or the group was left running as
+    // unmanaged; or its state is in doubt; or the guardian did not cover the gap, so that the peer may have taken over.
     if (event.hello.inventoryLost === true && group.ownership === 'stopped')
       handleLostInventory(state, group, hadFailedStop);
     else if (!hadFailedStop && isLeftRunning(state, group, event.hello, unmanagedKeys))
       startProbe(state, group, entriesOf(group, event.hello), true);
     else if (!hadFailedStop && (needsProbe(state, group, event.hello) || isUnverifiedRename(group))) {
+      // `isNew` would mark it as added after the boot and still to be probed.
       if (renamed.has(group.key)) group.isNew = false;
       startProbe(state, group, entriesOf(group, event.hello));
     } else if (!wasGuarded(state, event.hello)) stopUnguarded(state, group);
@@ -85,6 +88,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-adopted', fields } });
     }
   }
+  // Groups that were taken over without fencing keep that mark, which makes this node yield them after a split brain.
   adoptTakenUnfenced(state, event.takenUnfenced?.map(currentName) ?? []);
   // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
   if (
@@ -120,7 +124,11 @@ function wasGuarded(state: NodeState, hello: HostHello): boolean {
   return !hello.guardianActed && hello.lastBeatUs > 0 && nowUs - hello.lastBeatUs <= options.deadtimeMs * usPerMs;
 }
 
-/** A daemon that restarts before the first start's probes were decided continues as a first start. */
+/**
+ * A daemon that restarts before the first start's probes were decided continues as a first start. On a first start, no
+ * daemon has run here and the peer was never heard, so whatever runs was started before the cluster existed. `found`
+ * marks an inventory entry whose probe is undecided.
+ */
 function isFirstStart(state: NodeState, { firstStart, peerNeverHeard, hello }: EventOf<'boot'>): boolean {
   const continuesProbe = wasGuarded(state, hello) && hello.inventory.some(({ found }) => found === true);
   return peerNeverHeard === true && (firstStart === true || continuesProbe);
@@ -135,8 +143,10 @@ function needsProbe(state: NodeState, group: NodeState['groups'][number], hello:
   // Without a CIB its dependents are unknown. So a resource that ran before its agent host died is probed, not stopped.
   if (state.options.awaitsCib === true)
     return group.ownership === 'unknown' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
+  // Its resource list is still being changed to the configured one.
   if (!isListSettled(group)) return false;
   const entries = entriesOf(group, hello);
+  // If another group was started under this name, a probe would report on that group.
   if (entries.length === 0) return group.ownership === 'stopped' && !isAgentNameInInventory(hello.inventory, group.key);
   if (hello.guardianActed || group.ownership === 'stopFailed') return false;
   if (group.ownership === 'running' && wasGuarded(state, hello)) return false;
@@ -157,7 +167,8 @@ function isLeftRunning(
 }
 
 /**
- * The guardian of an older release, or one that did not know of the maintenance yet, also stops unmanaged resources.
+ * Returns whether the guardian stops the group, which it does unless the entries are marked `isLeftRunning`. The
+ * guardian of an older release, or one that did not know of the maintenance yet, also stops unmanaged resources.
  */
 const isStoppedByGuardian = ({ key }: GroupState, inventory: readonly InventoryEntry[]): boolean =>
   inventory.some(({ group, isLeftRunning }) => group === key && isLeftRunning !== true);
@@ -191,6 +202,10 @@ function markSuspect(state: NodeState, group: NodeState['groups'][number], outco
   sendToGroup(state, group, { type: 'suspect' });
 }
 
+/**
+ * Passes a result to whichever rule requested the operation: a probe, a monitor, a notification, a reload of
+ * parameters, or a start or stop.
+ */
 export function operationResult(state: NodeState, result: OperationResult, manager: Manager): void {
   const probed = state.probes.get(result.id);
   if (probed !== undefined) manager.probed(state, probed, result);

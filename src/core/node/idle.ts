@@ -29,6 +29,7 @@ const stampedNames: ReadonlySet<string> = new Set(['seq', 'ts', 'ld', 'auth']);
 /** Handles the event if the fast path applies. Returns false if a full step is needed. */
 export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
   const { idle: idleKeepalive } = state;
+  // `state.idle` is the keepalive that last had no effect. A reload replaces `options`, and so invalidates it.
   if (idleKeepalive === undefined || idleKeepalive.options !== state.options) return false;
   let isMonitorDue = false;
   for (const [name, atUs] of state.timers.armed) {
@@ -70,6 +71,7 @@ export function updateIdleState(state: NodeState, event: NodeEvent): void {
     stageOf(state) === 'member' &&
     peer.presence === 'up' &&
     peer.product === 'pairbeat' &&
+    // The peer's group states are current, and it receives our packets.
     peer.fresh &&
     peer.notReceivingSinceUs === undefined &&
     // No comparison of the two nodes' configuration files is in progress.
@@ -120,13 +122,14 @@ function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
 function refreshLivePingNodes({ reach, nowUs }: NodeState, address: string): boolean {
   for (const node of reach.nodes) {
     if (!node.options.targets.some((target) => target.address === address)) continue;
+    // `ping` is Heartbeat's status for a live ping node.
     if (node.status !== 'ping') return false;
     node.heardUs = nowUs;
   }
   return true;
 }
 
-/** Returns whether a ping node is due to be declared dead. */
+/** Returns whether a ping node is due to be declared dead. `nextAskUs` is unset until pinging has begun. */
 function isPingNodeSilent({ reach, nowUs }: NodeState): boolean {
   for (const { status, heardUs, options, nextAskUs } of reach.nodes)
     if (nextAskUs !== undefined && status !== 'dead' && nowUs - heardUs >= options.deadUs) return true;

@@ -31,6 +31,10 @@ const lingerMs: readonly number[] = [15, 40];
 const lingerWithHeartbeat3Ms: readonly number[] = [1000];
 const lastLinger = 'linger last';
 
+/**
+ * Handles SIGTERM: moves the node to the stage `leaving`, and records the time from which the journal measures the
+ * handover.
+ */
 export function stopRequested(state: NodeState): void {
   if (stageOf(state) === 'leaving' || stageOf(state) === 'left') return;
   const { self, peer } = state.options;
@@ -44,6 +48,10 @@ export function stopRequested(state: NodeState): void {
   }).snapshot;
 }
 
+/**
+ * Runs after every event while the node is leaving. Once no managed group may still run here, the stage becomes `left`
+ * (the event `emptied`), and `shutdone` is sent.
+ */
 export function settleLeaving(state: NodeState, manager: Manager): void {
   if (stageOf(state) !== 'leaving') return;
   manager.leave(state);
@@ -69,13 +77,17 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
   }
 }
 
-/** A pending probe is awaited, because the resource may turn out not to run here. */
+/**
+ * Returns whether the group is unmanaged and keeps running after the exit. A probe whose result is not known yet
+ * (`isReported`) is awaited, because the resource may turn out not to run here.
+ */
 const isLeftRunning = (state: NodeState, group: GroupState): boolean =>
   staysRunning(state, group) && (group.probe === undefined || group.probe.isReported);
 
 /** Repeats `shutdone` when a timer of `lingerMs` expires, and exits after the last one. */
 export function linger(state: NodeState, name: string, manager: Manager): void {
   if (!isHeartbeat3Peer(state)) sendShutdone(state, manager);
+  // With `keepHost: false`, the process that runs the agents ends with the daemon.
   if (name === lastLinger) state.effects.push({ type: 'exit', code: 0, keepHost: false });
 }
 

@@ -72,6 +72,7 @@ export type FailureFields = Readonly<Record<string, string | number>>;
 
 export type MoveCommand = Extract<NodeCommand, { verb: 'standby' | 'takeover' }>;
 
+/** Sends the final reply to a command: success, or the problem. */
 export function replyToCommand(state: NodeState, requestId: number, problem: Problem | undefined): void {
   if (problem === undefined) state.effects.push({ type: 'reply', requestId, ok: true, final: true });
   else state.effects.push({ type: 'reply', requestId, ok: false, problem, final: true });

@@ -2,7 +2,9 @@
  * The milestones of a failover or handover, such as "peer silent", "fenced" and "started". The node machine and the
  * daemon's recorder write them to the journal, and journal/waterfall.ts computes the duration of each phase from them.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * Each record has its time in `us`. A `group` is a line of haresources, or one resource in crm mode, and `index` is a
+ * resource's position in it. `announcedUs` is when an address was first announced to the network. The node machine is
+ * the daemon's pure state machine.
  */
 import type { Microseconds, NodeName } from '../base/types.ts';
 import type { OperationResult } from './agents.ts';

@@ -11,14 +11,20 @@ export interface LastPublished {
   report: Report | undefined;
   /** The same report as text, by which two reports are compared. */
   reportContent: string;
-  /** The digest of this node's resource lists. */
+  /**
+   * The digest of which resources each group has here. By it the peer notices that a reload has moved a resource to
+   * another group.
+   */
   listsDigest: string;
   /** The version of the first report that carried `listsDigest`. */
   listsVersion: number;
   /** The version of the peer's report that this node has acknowledged. */
   ack: number;
   configurationDigest: string;
-  /** The content of Heartbeat's `resource` message: the held classes, and whether they are stable. */
+  /**
+   * The content of Heartbeat's `resource` message: whether this node holds its own groups, the peer's, both or none,
+   * and whether that is stable.
+   */
   heldClasses: string;
   /** This node's status, as Heartbeat names it: `up`, `active` or `dead`. */
   status: string;

@@ -28,6 +28,8 @@ export function addressesToAdvertise(state: NodeState): string {
   if (own === undefined || options.awaitsCib === true) return '';
   if (own.cached !== undefined && isMadeFrom(own.cached.resources, groups)) return own.cached.text;
   const resources = groups.flatMap(listsOf);
+  // `written` is a resource as the configuration spells it. Its arguments are also joined again, because splitting at
+  // `::` cuts an IPv6 address apart.
   const named = resources
     .flat()
     .flatMap(({ written, args }) => [written, ...args, args.join('::')].flatMap(addressesIn));
@@ -54,13 +56,20 @@ function addressesIn(text: string): string[] {
 
 type Lists = readonly (readonly ResourceConfiguration[])[];
 
+/**
+ * Returns a group's resource lists. They differ during a reload: the active one, the newly configured one (`wanted`),
+ * and the resources that are being stopped.
+ */
 const listsOf = ({ configuration, wanted, beingRemoved }: GroupState): Lists => [
   configuration.resources,
   wanted?.resources ?? none,
   beingRemoved,
 ];
 
-/** Compares by identity and allocates nothing, because the lists are nearly always the same. */
+/**
+ * Returns whether the cached lists are still those of the groups. It compares by identity and allocates nothing,
+ * because they nearly always are.
+ */
 function isMadeFrom(lists: Lists, groups: readonly GroupState[]): boolean {
   let at = 0;
   for (const { configuration, wanted, beingRemoved } of groups) {

@@ -15,9 +15,12 @@ import type { NodeEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
 const timerName = 'go on';
-/** A start takes two effects. */
+/** A step is full once it has emitted this many effects. A start takes two. */
 const effectsMax = 32;
-/** With more pending results than this, the agent host is busy for longer than `gatherUs`. */
+/**
+ * With more pending results than this, further ones will arrive within `gatherUs`, so settling waits that long for
+ * them.
+ */
 const manyResults = 16;
 const gatherUs = 25 * usPerMs;
 
@@ -41,12 +44,17 @@ export function settleDelayUs(state: NodeState, event: NodeEvent): Microseconds 
   return event.isFollowed === true ? 0 : undefined;
 }
 
+/**
+ * Counts the agent calls that await a result: the probes, and each group's running start, stop or migration
+ * (`inFlight`).
+ */
 function pendingResults({ groups, probes }: NodeState): number {
   let count = probes.size;
   for (const { inFlight } of groups) if (inFlight !== undefined) count++;
   return count;
 }
 
+/** Schedules a step after `waitUs`, unless an earlier one is scheduled already. */
 export function scheduleNextStep({ timers, nowUs }: NodeState, waitUs: Microseconds): void {
   arm(timers, timerName, Math.min(nowUs + waitUs, timers.armed.get(timerName) ?? Number.POSITIVE_INFINITY));
 }

@@ -38,27 +38,37 @@ type MessageHandler = (state: NodeState, message: Message, event: MessageEvent) 
 const handlers = new Map<string, MessageHandler>([
   ['status', receiveStatus],
   ['shutdone', receiveShutdone],
+  // The handover of groups, and the peer's request for one.
   ['ask_resources', (state, _, event) => handoverMessage(state, event)],
   ['hb_takeover', receiveTakeoverRequest],
   ['addnode', noteNodeList],
   ['delnode', noteNodeList],
+  // `cl_status clientstatus`.
   ['query-cstatus', answerClientQuery],
   ['respond-cstatus', receiveClientStatus],
+  // The protocol of Heartbeat's ipfail.
   ['num_ping_nodes', ipfailMessage],
   ['you_are_dead', ipfailMessage],
   ['abort_giveup', ipfailMessage],
   ['hbapi-clstat', ipfailMessage],
+  // The protocol of DRBD's dopd.
   ['start_outdate', dopdMessage],
   ['outdate_rc', dopdMessage],
+  // The request for the peer's configuration lines, and its reply.
   ['pbask', answerConfigurationRequest],
   ['pbmeaning', receiveConfigurationPart],
+  // Node attributes: updates, their acknowledgement, and a request to change one of ours.
   ['pbattrs', receiveUpdates],
   ['pbattrsheard', receiveAttributeAcknowledgement],
   ['pbattrset', receiveChangeRequest],
+  // The peer asks to be fenced, or says why it could not fence this node.
   ['pbfence', receiveFenceRequest],
 ]);
 
-/** Pairbeat's own message types, which the administrator's hooks do not receive. */
+/**
+ * Pairbeat's own message types, which the administrator's hooks do not receive. The last two set fail counts and
+ * forward a cleanup, and go to the manager of crm mode.
+ */
 const privateTypes: ReadonlySet<string> = new Set([
   'pbask',
   'pbmeaning',
@@ -75,6 +85,7 @@ export function handlePeerMessage(state: NodeState, event: MessageEvent, manager
   // The peer believes that it has fenced this node, so this node releases everything and rejoins.
   if (namesUsAsFenced(state, message) && fencedAlive(state)) return;
   if (isOfFencedIncarnation(state, event.generation)) return heardFencedPeer(state);
+  // Updates the peer's liveness and group states. It returns false if nothing else in the message may be used.
   if (!peerMessage(state, event)) return;
   if (isHeartbeat3Peer(state)) readHeartbeat3Message(state, event);
 
@@ -90,6 +101,10 @@ function receiveStatus(state: NodeState, status: Message): void {
   readFencingReport(state, status);
 }
 
+/**
+ * Handles the peer's last message of a graceful stop. As the only node left, this one then retries the groups that it
+ * had failed to start.
+ */
 function receiveShutdone(state: NodeState, shutdone: Message): void {
   if (peerLeft(state, shutdone)) handlePeerGone(state);
 }

@@ -15,6 +15,7 @@ import type { GuardianHold } from '../transport/liveness/guardian-state.ts';
 import type { Heartbeat3Peer } from './heartbeat3-state.ts';
 import { createHeartbeat3Peer } from './heartbeat3-state.ts';
 import type { Report } from './ownership/report-state.ts';
+/** A report of the peer's guardian. `incarnation` is the random name of the daemon's run that has ended. */
 export interface GuardianStatement {
   readonly generation: number;
   readonly incarnation: string;
@@ -26,6 +27,7 @@ export interface GuardianStatement {
   readonly untilUs: Microseconds;
 }
 
+/** What the guardian's report says about one group. */
 export type GuardianVerdict = 'stopped' | 'stopping' | 'stopFailed' | 'unknown';
 
 export interface PeerState {
@@ -45,11 +47,12 @@ export interface PeerState {
   deadtimeMs: number;
   /** The peer's status as Heartbeat names it, such as `up` or `active`. */
   status: string;
+  /** The last accepted report, and when it was last received. */
   report: Report | undefined;
   reportUs: Microseconds;
   /**
-   * Its newest report, even if it was not written for our incarnation. That is enough to yield a group, but never to
-   * start one.
+   * The peer's newest report, even if it was not written for our incarnation. That is enough to make this node give up
+   * a group that both run, but never to start one.
    */
   latestReport: Report | undefined;
   /** Whether `report` is current: written for our incarnation, and received since the last silence. */

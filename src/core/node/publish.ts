@@ -39,6 +39,7 @@ import { traitsOf } from './traits.ts';
 
 export function publish(state: NodeState, manager: Manager): void {
   const crmReport = manager.crmReport(state);
+  // Our report acknowledges the version of the peer's report that we have read.
   const ack = state.peer.report?.version ?? 0;
   const status = wireStatus(state);
   const before = state.published.report;
@@ -53,9 +54,11 @@ export function publish(state: NodeState, manager: Manager): void {
   const hasOtherChange =
     hasAddressChange || attributesChanged(state) || fencingReportKey(state) !== state.fencing.publishedReportKey;
   const isDue = hasReportChange || hasOtherChange;
+  // The `resource` message for a Heartbeat 3 peer can change although the report does not.
   if (!isDue && !isHeartbeat3Peer(state)) return;
   const fields = encodeReport(state.published.report!, { version: state.reportVersion, ack });
   const isTransient = changed && ack === state.published.ack && isReleasingAddresses(state, before);
+  // Without `immediately`, the new report waits for the next scheduled keepalive.
   const immediately = hasOtherChange || status !== state.published.status || !(isTransient || isProbingMany(state));
   if (isDue) advertise(state, status, ack, fields, immediately);
   if ((changed && !isTransient) || isHeartbeat3Peer(state)) publishHeldClasses(state, fields);
@@ -196,6 +199,11 @@ export function resourceClass(state: NodeState): 'local' | 'foreign' | 'all' | '
   return heldClass(state);
 }
 
+/**
+ * Builds the report, whose `version` and `ack` are filled in when it is encoded. `pings` counts the live ping nodes,
+ * `fenced` is the peer generation that this node has fenced, and `lists` is the digest of which resources each group
+ * has.
+ */
 function buildReport(state: NodeState, crmReport: CrmReport | undefined): Report {
   const pings = reachReport(state);
   const { digest, lists } = reportedLists(state);
@@ -213,6 +221,12 @@ function buildReport(state: NodeState, crmReport: CrmReport | undefined): Report
   };
 }
 
+/**
+ * Returns the report's entry for one group. `ownership` is its state here, `owner` the node that may start it without
+ * an offer, and `takenUnfenced` marks a takeover without fencing. `unmanaged` is set by `pairbeat unmanage`, and
+ * `staysRunning` by the configuration's maintenance settings. `served` says whether clients could reach its address
+ * here.
+ */
 function statementFor(state: NodeState, group: GroupState, resources: GroupStatement['resources']): GroupStatement {
   const { configuration, ownership, takenUnfenced } = group;
   const statement: Unfinished<GroupStatement> = {

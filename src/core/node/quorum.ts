@@ -9,7 +9,10 @@ import { type NodeState, needsProof } from './state.ts';
 
 export interface QuorumView {
   readonly isQuorate: boolean;
-  /** The problem code of the reason. */
+  /**
+   * The reason: both nodes are present, one is enough (`alone`), this node still `waits` to see its peer, or one vote
+   * of two is a `minority`.
+   */
   readonly code: 'quorum-both' | 'quorum-alone' | 'quorum-waits' | 'quorum-minority';
   readonly isPeerHere: boolean;
   readonly isTwoNode: boolean;
@@ -22,6 +25,7 @@ export function quorumOf(state: NodeState): QuorumView {
   const { peer, options } = state;
   const isPeerHere = peer.presence === 'up';
   const isTwoNode = options.isTwoNode !== false;
+  // `needsProof` means that the pair uses fencing.
   const waitsForAll = isTwoNode && needsProof(state) && options.fencing?.waitForAll !== false;
   const view = { isPeerHere, isTwoNode, waitsForAll };
   if (isPeerHere) return { ...view, isQuorate: true, code: 'quorum-both' };
@@ -30,7 +34,10 @@ export function quorumOf(state: NodeState): QuorumView {
   return { ...view, isQuorate: true, code: 'quorum-alone' };
 }
 
-/** A node that already holds resources keeps its quorum, even after a restart of the daemon. */
+/**
+ * Returns whether the peer has been neither heard in this boot nor confirmed to be off (`proof`). A node that already
+ * holds resources keeps its quorum, even after a restart of the daemon.
+ */
 function isStillWaiting({ peer, fencing, groups }: NodeState): boolean {
   if (peer.presence !== 'never' || fencing.peerSeen || fencing.proof !== undefined) return false;
   // The previous daemon of this boot had seen the peer.

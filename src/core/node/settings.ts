@@ -23,12 +23,16 @@ export interface NodeOptions extends NodeSettings {
 
 /** The settings that a reload may change. */
 export interface NodeSettings extends Partial<TuningFor<'node'>> {
+  /** The lines of haresources, or one entry for each resource in crm mode. */
   readonly groups: readonly GroupConfiguration[];
   readonly deadtimeMs: number;
   readonly keepaliveMs: number;
   readonly initdeadMs: number;
   readonly autoFailback: boolean;
-  /** `auto_failback legacy`. It matters only with a Heartbeat 3 peer, which then claims no classes. */
+  /**
+   * `auto_failback legacy`. It matters only with a Heartbeat 3 peer, which then requests each group by itself instead
+   * of announcing what it holds.
+   */
   readonly legacyFailback?: boolean;
   readonly configurationDigest: string;
   /** The normalized configuration lines from which the digest is computed (`Configuration.meaning`). */
@@ -38,8 +42,10 @@ export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly startTimeoutMs: number;
   readonly stopTimeoutMs: number;
   readonly statusTimeoutMs: number;
+  /** The pause before a failed stop is repeated. `stopRetryMax` limits the repetitions. */
   readonly stopRetryDelayMs: number;
   readonly stopRetryMax: number;
+  /** How often running addresses are announced to the network again, or 0 for never. */
   readonly announceIntervalMs: number;
   readonly monitoring: MonitoringOptions;
   /** The ping nodes, ipfail and pingd. */

@@ -71,6 +71,7 @@ export interface NodeState {
   /** The start of the wait for the peer (`initdead`): the boot, or the rejoin after a stall. */
   waitingSinceUs: Microseconds;
   waitMs: number;
+  /** This node's stage: joining, member, paused (after a stall), leaving or left. Read it with `stageOf`. */
   membership: StoredSnapshot<undefined>;
   /** Whether an agent host is connected, so that agents can run. */
   hostReady: boolean;
@@ -78,8 +79,10 @@ export interface NodeState {
   firstStart: boolean;
   readonly peer: PeerState;
   groups: GroupState[];
+  /** The phase of a planned move of groups between the nodes. `handover` says which groups move, and why. */
   handoverPhase: StoredSnapshot<undefined>;
   handover: Handover | undefined;
+  /** An `hb_takeover` command that waits for the peer to hand the groups over. */
   pendingTakeover: PendingTakeover | undefined;
   /** A handover request that waits for a Heartbeat 3 peer (haresources/heartbeat3/deferred-standby.ts). */
   deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
@@ -87,6 +90,7 @@ export interface NodeState {
   readonly questions: ClientQueries;
   /** The version of this node's report, which grows with every change. */
   reportVersion: number;
+  /** What was last sent to the peer, and (`persisted`) written to disk, so that only changes are repeated. */
   readonly published: LastPublished;
   readonly persisted: LastPersisted;
   /**
@@ -124,6 +128,7 @@ export interface NodeState {
   /** The link signal of the network devices. */
   readonly carrier: CarrierState;
   readonly attributes: AttributeStore;
+  /** The open requests to mark a DRBD resource as outdated. */
   readonly dopd: DopdState;
   readonly fencing: FencingState;
   /** Present only in crm mode. */
@@ -188,6 +193,10 @@ export const stageOf = (state: NodeState): ReportStage => state.membership.value
 export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microseconds =>
   waitingSinceUs + Math.round(waitMs * usPerMs);
 
+/**
+ * Returns whether this node is the group's owner, which may start it without the peer's permission. In haresources mode
+ * that is the node named on its line.
+ */
 export function isOwnerOf(state: NodeState, holding: Pick<OwnershipRecord, 'owner'>): boolean {
   return holding.owner === state.options.self;
 }

@@ -82,7 +82,9 @@ export function stepNode(state: NodeState, event: NodeEvent): NodeEffect[] {
   assert(event.nowUs >= state.nowUs, `time must not run backwards: ${event.nowUs} after ${state.nowUs}`);
   state.nowUs = event.nowUs;
   state.effects = [];
+  // A repeated keepalive of an idle pair updates only timestamps.
   if (handleWhileIdle(state, event)) return state.effects;
+  // A successful agent result may be applied now and settled a little later, together with others.
   const waitUs = settleDelayUs(state, event);
   if (waitUs === undefined) return stepInFull(state, event);
   applyEvent(state, event, managerOf(state));
@@ -108,6 +110,8 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   recordUnmanaged(state);
   recordUnmanagedAtPeer(state);
   manager.persist(state);
+  // Three files for the next daemon: that the peer is off, whether fencing is required, and the last contact with the
+  // peer.
   recordProof(state);
   recordRule(state);
   recordContact(state);
@@ -137,6 +141,8 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
       peerHeard(state, event);
       if (!event.returning) return;
+      // The peer is back after a silence, in which it may have taken over. So this node reports again which groups it
+      // holds, and announces their addresses.
       republishHolds(state);
       return announceAfterReconnect(state);
     case 'peerSilent':
@@ -145,6 +151,8 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'message': {
       const { report } = state.peer;
       handlePeerMessage(state, event, manager);
+      // New group states have arrived. A stop that failed on the peer under a former name must block the renamed group
+      // too.
       if (state.peer.report !== report) resolveFailedStops(state);
       return;
     }
@@ -159,8 +167,10 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'linkState':
       return linkState(state, event);
     case 'detour':
+      // All heartbeat links are down but the peer is heard at its other addresses, or that has ended.
       return heardByDetour(state, event);
     case 'refusedPeer':
+      // In this case and the next, one node rejects the other as outdated, as after a restore from backup.
       return refusedPeer(state, event);
     case 'refusedHere':
       return refusedHere(state, event);
@@ -200,6 +210,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return runCommand(state, event, manager);
     case 'reconfigure': {
       const before = state.options.crm;
+      // A reload must not lift the requirement to fence a peer that is silent.
       keepRule(state);
       reconfigure(state, event.settings);
       manager.reconfigured(state);
@@ -225,6 +236,8 @@ function settle(state: NodeState, manager: Manager): void {
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);
+    // A dispute is a group that both nodes hold after a split brain. With Heartbeat 3, the whole node may have to yield
+    // instead.
     if (!settleHeartbeat3Split(state)) settleDisputes(state);
     manager.settle(state);
     settleLeaving(state, manager);
@@ -237,6 +250,7 @@ function settle(state: NodeState, manager: Manager): void {
 /** Summarizes the decisions on which other rules depend. If the summary changes, another round follows. */
 function outlineOf(state: NodeState, manager: Manager): string {
   let states = '';
+  // `ownership` is a group's state on this node, and `?` marks an undecided probe.
   for (const { ownership, probe: found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
   return `${states} ${stageOf(state)} ${manager.decisionSummary(state)}`;
 }

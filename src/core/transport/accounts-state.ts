@@ -38,13 +38,15 @@ export interface Accounts {
   readonly counters: Partial<Record<CounterName, number>>;
   /** The rate limit of each log key. `seenUs` is the last occurrence, logged or not. */
   readonly logged: Map<string, { lastUs: Microseconds; seenUs: Microseconds; suppressed: number; problem: Problem }>;
+  /** The flood limiter, which decides whether a packet is worth a MAC computation. */
   readonly admission: Admission;
   /** A cache of the last status packet, which saves decoding. */
   readonly lastStatus: PacketMemo;
   /** Authenticated parts of incomplete messages, which have had no effect yet. */
   readonly parts: Reassembly;
-  /** A peer that this node rejects as outdated, and (`refusal`) the peer's rejection of this node. */
+  /** An incarnation of the peer that this node rejects as outdated, as after a restore from backup. */
   staleIncarnation: StaleIncarnation | undefined;
+  /** The opposite case: the peer rejects this node. */
   refusal: Refusal | undefined;
   /**
    * The last verified status that was not addressed to our current incarnation. Its sender is alive but does not

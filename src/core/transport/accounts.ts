@@ -30,6 +30,8 @@ export function logLimited(
   const { logged } = context.state.accounts;
   const previous = logged.get(key);
   if (previous !== undefined && context.nowUs - previous.lastUs < logIntervalUs) {
+    // `lastUs` is the last logged occurrence. `seenUs` includes suppressed ones, so that the status can show a problem
+    // that continues.
     previous.seenUs = context.nowUs;
     previous.suppressed++;
     return;
@@ -46,6 +48,7 @@ export function logLimited(
 const expectedAtFirstContact: ReadonlySet<CounterName> = new Set(['stale-incarnation', 'unconfirmed', 'replay']);
 const firstContactUs = 2 * usPerSecond;
 
+/** Returns whether this transport started, or the peer was first heard again, within the last two seconds. */
 function isFirstContact({ state, nowUs }: StepContext): boolean {
   return nowUs - Math.max(state.startedUs, state.peer?.contactSinceUs ?? 0) < firstContactUs;
 }

@@ -15,7 +15,10 @@ export interface Detour {
   active: boolean;
   /** The rest of the daemon was last told that the peer is heard only on the detour. */
   isReported: boolean;
-  /** The last request that was answered, so that none is answered twice. */
+  /**
+   * A keepalive on the detour requests one in reply. This identifies the last request that was answered, so that none
+   * is answered twice.
+   */
   answered: { readonly uuid: string; readonly generation: number; readonly sequence: number };
 }
 

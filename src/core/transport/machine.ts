@@ -76,6 +76,7 @@ export function step(state: TransportState, event: TransportEvent): TransportEff
     default:
       unreachable(event, 'transport event');
   }
+  // The guardian is the process that reports to the peer if this daemon dies. It needs the current identity for that.
   updateGuardianIdentity(context);
   return context.effects;
 }
@@ -132,11 +133,15 @@ function enterStall(context: StepContext): void {
   context.effects.push({ type: 'toNode', event: { type: 'stall', nowUs, gapUs } });
 }
 
-/** A stall is judged by the deadtime that the peer already knows, not by the new one. */
+/**
+ * Sets the content of future keepalives, and sends one now if `immediately` is set. The check for a stall comes first,
+ * because it must use the deadtime that the peer already knows.
+ */
 function advertise(context: StepContext, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
   const active = isActive(context);
   advertiseDeadtime(context, event.deadtimeMs);
-  // A new status refills the send budget: that is rare, and the peer must learn at once that this node has left.
+  // A change of this node's status, such as to `dead`, refills the rate limit (0 means full): that is rare, and the
+  // peer must learn at once that this node has left.
   if (event.status !== context.state.advertised.status) context.state.sendBudget.updates = 0;
   context.state.advertised = { status: event.status, deadtimeMs: event.deadtimeMs, fields: event.fields };
   if (active && event.immediately) postStatus(context);
@@ -172,7 +177,8 @@ function rejoin(context: StepContext, generation: number): void {
     markAllLinksDown(context, peer);
     peer.heard = 'never';
     // Our packets must no longer name an accepted generation. A peer that also became a new incarnation rejects packets
-    // that name its former one, so the two would never connect.
+    // that name its former one, so the two would never connect. `confirmationRequired` then rejects keepalives that do
+    // not name our new generation, since they could be replays.
     peer.confirmationRequired = peer.confirmationRequired || peer.accepted;
     peer.accepted = false;
     peer.pending = undefined;
@@ -191,6 +197,10 @@ function beginKeepalives(context: StepContext): void {
   sendKeepalive(context);
 }
 
+/**
+ * Does whatever is due: storing the peer's new generation, starting the detour, the keepalive with the check of each
+ * link's datagram size, rate-limited messages, link-test probes, the check for silence, and requests for lost messages.
+ */
 function runTimers(context: StepContext): void {
   if (context.state.peer !== undefined) persistWhenDue(context, context.state.peer);
   beginDetour(context);
@@ -201,6 +211,7 @@ function runTimers(context: StepContext): void {
   if (context.state.peer !== undefined) requestMissing(context, context.state.peer);
 }
 
+/** The peer's new generation is now on disk, so its keepalive, which was held back until then, is processed. */
 function receiveHeldStatus(context: StepContext, requestId: number): void {
   const { peer } = context.state;
   if (peer === undefined) return;

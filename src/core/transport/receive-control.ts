@@ -20,6 +20,8 @@ export function receiveControl(context: StepContext, peer: TransportPeer, packet
   if (type === 'NS_pbecho') noteEcho(context, packet);
   if (type === 'NS_ackmsg') {
     const sequence = parseHexNumber(textOf(message, 'ackseq')) ?? 0;
+    // `acknowledged` is the highest of our sequence numbers that the peer has confirmed. A number that we have not sent
+    // yet is ignored.
     if (sequence <= context.state.sequence) peer.acknowledged = Math.max(peer.acknowledged, sequence);
     // A longer deadtime applies only once the peer has acknowledged a keepalive that announced it.
     applyAcknowledgedDeadtime(context, peer);

@@ -99,11 +99,13 @@ function receiveOpened(
   // The peer's guardian, which stops its resources after its daemon has died, reports under its own rules.
   if (packet.type === guardianReportType) return receiveGuardianReport(context, peer, packet);
   const isForUs = isForThisIncarnation(context, peer, packet);
+  // A sender with an outdated generation, as after a restore from backup, must learn that it is rejected.
   if (!isForUs) noteIfStale(context, peer, packet);
   const isAccepted =
     isForUs && isCurrentIncarnation(context, peer, packet) && !isEndedByGuardian(context, peer, packet);
   const isNew = isAccepted && receivePacket(context, peer, packet);
-  // The first rejection is answered at once, because the peer may be about to take over.
+  // The peer may say that it rejects this node as outdated. The first such message is answered at once, because the
+  // peer may be about to take over.
   if (readRefusal(context, peer, packet)) sendKeepalive(context);
   answerDetourRequest(context, packet, source, bytes);
   return isNew;
@@ -135,6 +137,7 @@ export function receivePacket(context: StepContext, peer: TransportPeer, packet:
   if (!isFresh(context, peer, packet)) return false;
   if (isTransportType(packet.type)) {
     if (!isAddressedToUs(context, packet)) return false;
+    // Messages about the datagram size count even from a silent peer, since the size may be the cause of the silence.
     if (packet.type === sizeType) receiveSizeMessage(context, peer, packet);
     else if (peer.heard === 'up') receiveControl(context, peer, packet);
     return false;
@@ -145,7 +148,8 @@ export function receivePacket(context: StepContext, peer: TransportPeer, packet:
   if (isNewOnLink && packet.type === 'status' && !isShortStatus(packet.message))
     noteCompleteStatus(context, packet.link);
   reportDetour(context, peer);
-  // S16 (no replay): each sequence number takes effect once.
+  // S16 (no replay): each sequence number takes effect once. `lost-track` means that too many numbers were skipped to
+  // request them all.
   const verdict = takeSequence(peer.window, packet.sequence, () => firstRequestUs(context, peer));
   if (verdict === 'duplicate') {
     // A retransmission arrives once on each link, and once for each address on the detour.
@@ -204,6 +208,8 @@ function establishContact(context: StepContext, peer: TransportPeer, packet: Ver
   peer.refused = undefined;
   peer.heard = 'up';
   peer.contactSinceUs = context.nowUs;
+  // From now on our packets name this generation of the peer, and its statuses are no longer suspected of being
+  // replays.
   peer.accepted = true;
   peer.confirmationRequired = false;
   peer.pairbeat = packet.forPairbeat !== undefined;
@@ -262,8 +268,8 @@ function applyStatus(context: StepContext, peer: TransportPeer, packet: Verified
     const { method } = keyOf(context.state.authentication, context.state.authentication.sendIndex)!;
     logLimited(context, 'peer-cannot-read-us', 'error', 'peer-cannot-read-us', { node: peer.name, method });
   }
-  // `pbsees` is how the peer sees this node.
   peer.capabilities = textOf(packet.message, 'pbcaps') ?? '';
+  // `pbsees` is how the peer sees this node.
   peer.hearsUs = textOf(packet.message, 'pbsees') === 'up';
   noteIncarnation(peer, packet);
   // A short status goes to the node machine only to signal that the last report is older than a deadtime.

@@ -23,10 +23,12 @@ export function reconfigure(context: StepContext, settings: TransportSettings): 
   for (const link of state.paths.keys()) if (!settings.links.includes(link)) state.paths.delete(link);
   const { peer } = state;
   if (peer === undefined) return;
+  // Once it has been heard, the peer is judged by the deadtime that it advertises itself.
   if (peer.heard === 'never') peer.deadtimeMs = deadtimeMs;
   changeLinks(context, peer, settings.links);
 }
 
+/** Reports removed links as down and forgets them. A new link counts as down until a packet arrives on it. */
 function changeLinks(context: StepContext, peer: TransportPeer, links: readonly LinkId[]): void {
   for (const link of [...peer.links.values()]) if (!links.includes(link.link)) markLinkGone(context, peer, link);
   for (const link of links)

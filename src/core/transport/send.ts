@@ -59,6 +59,7 @@ export function sendChangedStatus(context: StepContext): void {
 
 function sendStatus(context: StepContext, isKeepalive: boolean): void {
   const { state } = context;
+  // The head is the cached, rarely changing part of a keepalive: everything but the fields of `stamp`.
   const head = keepaliveHead(state);
   const bytes = head.bytes + stampBytes(context) + envelopeBytes(state.authentication, formatFor(state));
   // Until the peer is heard, it is unknown whether it reads parts. A large status then waits, and only the short one is
@@ -91,6 +92,7 @@ function sendRenumbered(context: StepContext, head: KeepaliveHead): boolean {
   return true;
 }
 
+/** Encodes and sends a keepalive in full, and keeps it for `sendRenumbered`. */
 function sendHead(context: StepContext, head: KeepaliveHead): boolean {
   const { state } = context;
   if (!sendNumbered(context, head.fields, head.encoded)) return false;
@@ -237,6 +239,7 @@ function emitPacket(
       context.effects.push({ type: 'transmit', link, bytes });
   }
   if (serial.length > 0) transmitSerially(context, message, packet, serial);
+  // A packet for selected links, such as a probe, does not take the detour.
   if (links === state.options.links) transmitByDetour(context, plain, packet.length);
   count(context, 'transmitted');
 }
@@ -249,6 +252,10 @@ interface Outgoing {
   cut?: { readonly limitBytes: number; readonly parts: readonly Uint8Array[] };
 }
 
+/**
+ * Returns the datagrams for a packet. One above the limit is split (`parts`), left to IP fragmentation (`whole`), not
+ * sent until the peer has been heard (`withheld`), or sent both ways. `given` overrides that choice.
+ */
 function datagramsOf(
   context: StepContext,
   outgoing: Outgoing,
@@ -350,9 +357,8 @@ function transmitSerially(context: StepContext, message: Message, packet: Uint8A
 /**
  * Chooses the packet format. Heartbeat 3 verifies a netstring packet with its own sending key, whatever index the
  * packet has, but a classic packet with the right key. So it gets the classic format while its key differs from ours,
- * which allows rotating keys one node at a time.
- *
- * A Pairbeat peer checks only the outer MAC, whatever `msgfmt` is, so the inner one is saved.
+ * which allows rotating keys one node at a time.  A Pairbeat peer checks only the outer MAC, whatever `msgfmt` is, so
+ * the inner one is saved. The inner MAC is the `auth` field of `netstring-with-auth`.
  */
 function formatFor({ peer, authentication, options }: TransportState): PacketFormat {
   if (peer?.accepted === true && peer.pairbeat) return 'netstring';

@@ -48,9 +48,11 @@ export interface TransportSettings {
   readonly serialLinks?: readonly LinkId[];
   readonly timing: Timing;
   readonly messageFormat: 'classic' | 'netstring';
+  /** As in ha.cf: added to the number of nodes to give a packet's hop limit. */
   readonly hopfudge: number;
   /** The number of ping nodes. Heartbeat counts them as nodes when it sets a packet's hop limit. */
   readonly pingNodes?: number;
+  /** The longest random delay before a lost message is requested from a Heartbeat 3 peer. */
   readonly maxRexmitDelayMs: number;
   /** Enables the detour: while no configured link works, packets also go by unicast to the peer's own addresses. */
   readonly detour?: boolean;

@@ -48,7 +48,7 @@ export interface TransportState {
    * directory.
    */
   incarnation: string;
-  /** The first eight digits of `incarnation`, for `pblife`. */
+  /** The first eight digits of `incarnation`, which every message carries in `pblife`. */
   incarnationId: string;
   started: boolean;
   /** True from a stall until `rejoin`. Nothing is sent or received. */
@@ -154,7 +154,10 @@ export interface TransportPeer {
   keys: PeerKeyStatement | undefined;
   /** Its capabilities (`pbcaps`), as sent. */
   capabilities: string;
-  /** Whether `pbcaps` had `parts` when contact was established. It is `undefined` before that. */
+  /**
+   * Whether the peer can reassemble a message that is split into several datagrams. It is `undefined` until contact has
+   * been established.
+   */
   readsParts: boolean | undefined;
   /** Its last status said that it receives our packets. */
   hearsUs: boolean;
@@ -162,8 +165,9 @@ export interface TransportPeer {
   deadtimeMs: number;
   lastStatusUs: Microseconds;
   lastStatusSequence: number;
-  /** When the last status arrived that was not a short one. */
+  /** When its last full status arrived. A short status lacks the resource states, and shows only that it is alive. */
   completeStatusUs: Microseconds;
+  /** Its highest sequence number, and the skipped ones that are still awaited. */
   window: SequenceWindow;
   /** The lowest message that was rejected because no status had arrived yet. It is requested again after one has. */
   refused: RefusedMessage | undefined;

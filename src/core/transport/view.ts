@@ -29,6 +29,10 @@ const obstacleCodes: ReadonlySet<string> = new Set([
   ...['peer-cannot-read-us', 'peer-generation-not-durable'],
 ]);
 
+/**
+ * Returns those problems that have occurred since `sinceUs`. `suppressed` counts the occurrences that the log's rate
+ * limit left out.
+ */
 export function obstaclesSince({ accounts }: TransportState, sinceUs: Microseconds): Problem[] {
   return [...accounts.logged.values()]
     .filter(({ seenUs, problem }) => seenUs >= sinceUs && obstacleCodes.has(problem.code))
@@ -49,7 +53,10 @@ export interface PeerView {
   /** The time of the last status that did not acknowledge our current incarnation (a one-way link). Journals store this name. */
   readonly lastDeafStatusUs: Microseconds | undefined;
   readonly missingMessages: number;
-  /** Absent until a status of the peer has been accepted. */
+  /**
+   * Absent until a status of the peer has been accepted. It says which key the peer signs with, and which of its keys
+   * match ours.
+   */
   readonly keys?: PeerKeysView;
 }
 

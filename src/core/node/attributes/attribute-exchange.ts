@@ -8,6 +8,11 @@
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A step is the
  * handling of one event by the daemon.
+ *
+ * In the attribute store, `own` and `peer` hold each node's effective values. `pending` and `peerPending` hold dampened
+ * values whose delay has not passed, and `hidden` and `peerHidden` private attributes, which the cluster status omits.
+ * `outgoing.confirmed` is the highest of our change numbers that the peer has acknowledged, and `incoming.upTo` the
+ * highest of the peer's that we have applied.
  */
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
@@ -57,6 +62,7 @@ export function publishAttributes(state: NodeState): void {
   const isMember = peer.presence === 'up';
   if (outgoing.isPeerMember !== isMember)
     emitAttribute(state, state.options.peer, memberAttribute, isMember ? '1' : undefined);
+  // `returnedUs` is set if the peer came back after a silence, without a restart.
   const hasReturned = isMember && !outgoing.isPeerMember && peer.returnedUs !== undefined;
   outgoing.isPeerMember = isMember;
   const isQuorate = isMember || quorumOf(state).isQuorate;
@@ -75,6 +81,7 @@ export function publishAttributes(state: NodeState): void {
   if (isPairbeatPeerUp && hasReturned) acknowledge(state);
   if (!isPairbeatPeerUp || outgoing.confirmed >= outgoing.lastChange) return disarm(timers, timerName);
   const isWaiting = timers.armed.has(timerName) || outgoing.attempts >= attemptsMax;
+  // New changes go out at once if nothing is unacknowledged. Otherwise they wait for the resend timer.
   if (outgoing.sent <= outgoing.confirmed || !isWaiting) sendUpdates(state);
 }
 
@@ -96,6 +103,7 @@ export function askPeerToChange(state: NodeState, change: AttributeChange): void
 export function receiveChangeRequest(state: NodeState, message: Message): void {
   const change = parseChangeRequest(textOf(message, 'wish') ?? '');
   if (!change.ok) return;
+  // `delayMs` is the dampening delay, and `keepsDelay` makes it the attribute's default.
   const { name, value, delayMs, keepsDelay, isHidden } = change.value;
   changeAttribute(state, {
     name,
@@ -120,8 +128,9 @@ function sendUpdates(state: NodeState): void {
     updates.push(one);
     upTo = number;
   }
-  // Confirmed deletions are no longer listed. If the last change was one, the peer must still confirm its number: otherwise
-  // every acknowledgement would cause another update.
+  // If everything fitted, the range ends at the newest change number, even if no entry has that number any more (the
+  // entry of an acknowledged deletion is dropped). Otherwise the peer could never acknowledge it, and updates would
+  // repeat forever.
   if (updates.length === unacknowledged.length) upTo = outgoing.lastChange;
   const numbers = { after: String(outgoing.confirmed), upto: String(upTo) };
   const message = messageOf('pbattrs', { ...numbers, told: JSON.stringify(updates) });
@@ -195,6 +204,8 @@ function applyUpdates(state: NodeState, updates: readonly AttributeUpdate[]): vo
     emitAttribute(state, options.peer, name, waits === undefined ? value : (waits ?? undefined), hidden === true);
   }
   Object.assign(attributes, { peer, peerPending, peerHidden });
+  // A change that has taken effect on the peer ends the dampening of the same attribute here, so that both nodes change
+  // together.
   for (const name of nowEffective) applyOwnPending(state, name);
 }
 
@@ -210,6 +221,7 @@ function forgetPeer(state: NodeState, generation: number): void {
     attributes.incoming = { generation, upTo: 0 };
 }
 
+/** Publishes a value on this machine, for local commands to read. Nothing is sent to the peer. */
 function emitAttribute(
   state: NodeState,
   node: NodeName,

@@ -51,7 +51,7 @@ export interface PendingValue {
  * that it has.
  */
 export interface OutgoingChanges {
-  /** Whether the peer is a member, as last published in `#member`. */
+  /** Whether the peer is a member, as last published to local commands in the pseudo-attribute `#member`. */
   isPeerMember: boolean;
   /** Whether this node has quorum, as last published in the pseudo-attribute `#quorum`. */
   isQuorate: boolean;

@@ -5,6 +5,10 @@
  * A change may be dampened: it takes effect only after a delay, and is dropped if the former value returns in time.
  * When a change takes effect on one node, a pending change of the same attribute takes effect on the peer too.
  * Otherwise resources would move back and forth when both nodes lose the same router a moment apart.
+ *
+ * In the attribute store, `own` holds the effective values, `pending` the dampened changes, and `hidden` the private
+ * attributes, which are never dampened and are not in the cluster status. `delaysUs` holds each attribute's default
+ * delay, which a change with `keepsDelay` sets.
  */
 
 import { applyIncrement } from '../../base/increment.ts';
@@ -46,7 +50,6 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
       arm(state.timers, timerOf(name), dueUs);
     } else if (waiting.value === value) return success(undefined);
     else waiting.value = value;
-    /** Numbers the change for replication, and publishes the latest value for local commands to read. */
     noteChange(state, name);
   }
   return success(undefined);
@@ -83,8 +86,9 @@ const keepaliveMax = 64;
 const keepaliveValueMax = 256;
 
 /**
- * Returns the `pbattr` field for keepalives, which lists the attributes as `NAME=VALUE`. It is omitted if there are no
- * attributes, or once the peer has acknowledged a `pbattrs` message.
+ * Returns the `pbattr` field for keepalives, which lists the attributes as `NAME=VALUE` for older releases. It is
+ * omitted if there are no attributes, or once the peer has acknowledged a `pbattrs` message (`confirmed`), the newer
+ * way to replicate them.
  */
 export function attributeFields({ attributes: { own, outgoing } }: NodeState): Field[] {
   if (own.size === 0 || outgoing.confirmed > 0) return [];
@@ -160,6 +164,7 @@ function cancelPending(state: NodeState, name: string): void {
   noteChange(state, name);
 }
 
+/** Numbers the change for replication, and publishes the latest value for local commands to read. */
 function noteChange(state: NodeState, name: string): void {
   const { outgoing } = state.attributes;
   outgoing.lastChange += 1;

@@ -12,6 +12,10 @@ import { type NodeState, stageOf } from '../state.ts';
 const expiryUs = 60 * usPerSecond;
 const waitingMax = 16;
 
+/**
+ * Returns whether the client counts as online here: it is configured, and this node is a member or is still shutting
+ * down.
+ */
 export function hasClient(state: NodeState, client: string): boolean {
   const { clients = [] } = state.options;
   return ['member', 'leaving'].includes(stageOf(state)) && clients.includes(client);
@@ -19,7 +23,8 @@ export function hasClient(state: NodeState, client: string): boolean {
 
 /**
  * Queries the peer; `cn` is the client's name, and `cs` in the reply its status. The request succeeds if the client is
- * online, fails with `client-offline` if not, and gets no reply if the peer sends none.
+ * online, fails with `client-offline` if not, and gets no reply if the peer sends none. A peer that is not up counts as
+ * offline at once. `requestId` identifies the local command, which waits in `questions` for the reply.
  */
 export function queryPeerClient(state: NodeState, client: string, requestId: number): void {
   const { questions, peer, options } = state;
@@ -37,6 +42,7 @@ export function queryPeerClient(state: NodeState, client: string, requestId: num
   state.effects.push({ type: 'send', message, dest: options.peer });
 }
 
+/** Answers the peer's query. `to_id` repeats the query's `from_id`, by which the peer finds the waiting command. */
 export function answerClientQuery(state: NodeState, message: Message): void {
   const client = textOf(message, 'cn') ?? '';
   const cs = hasClient(state, client) ? 'online' : 'offline';

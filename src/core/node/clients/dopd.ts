@@ -66,8 +66,8 @@ export function outdateDone(state: NodeState, { id, exitCode }: Extract<NodeEven
 }
 
 /**
- * Ends requests that will get no reply. A peer that is down counts as unreachable, but one that keeps sending
- * keepalives does not.
+ * Ends the requests that will get no reply, after each event. If the peer is down or has fallen silent, the answer is
+ * "unreachable". If it keeps sending keepalives but the request times out, the answer is "failed".
  */
 export function settleDopd(state: NodeState): void {
   const { peer, nowUs } = state;
@@ -92,6 +92,7 @@ export function dopdHostLost(state: NodeState): void {
 
 function receiveOutdateRequest(state: NodeState, resource: string): void {
   const { dopd } = state;
+  // `hostReady` means that an agent host is connected, which is needed to run drbdadm.
   const willing = isOn(state) && resourceName.test(resource) && dopd.running.size < runningMax && state.hostReady;
   if (!willing) {
     const fields = { resource: resource.slice(0, 128), peer: state.options.peer };
@@ -117,6 +118,9 @@ function takeQuestions(state: NodeState, which: (question: OutdateQuestion) => b
   return taken;
 }
 
+/**
+ * Replies to the local command. Only "outdated" is a success; any other code for DRBD travels in the problem's fields.
+ */
 function answer(state: NodeState, requestId: number, resource: string, code: number): void {
   if (code === fencePeerCode.outdated) {
     state.effects.push({ type: 'reply', requestId, ok: true, final: true });

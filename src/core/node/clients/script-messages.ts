@@ -12,6 +12,10 @@ import type { NodeCommand } from '../events.ts';
 import type { StandbyScope } from '../groups/command-types.ts';
 import { askedGroups } from '../haresources/handover-scope.ts';
 
+/**
+ * What a message asks for: a command of the daemon, a change of the node list (`nodes`), a node's weight or site
+ * (`node`), or a permanent attribute.
+ */
 export type ScriptRequest =
   | { readonly kind: 'command'; readonly command: NodeCommand }
   | { readonly kind: 'nodes'; readonly verb: 'addNode' | 'deleteNode'; readonly nodes: readonly string[] }
@@ -40,7 +44,8 @@ export function readScriptMessage(message: Message): Result<ScriptRequest> {
   const type = textOf(message, 't') ?? '';
   switch (type) {
     case 'ask_resources':
-      // Only the node itself may send the phases of the handover handshake that follow the request (`me`).
+      // `info=me` is what `hb_standby` writes: "take my resources". The other values are later phases of the handover,
+      // which only the daemon may send.
       return textOf(message, 'info') === 'me' ? handover(message, 'standby') : refused(type, 'protocol');
     case 'hb_takeover':
       return handover(message, 'takeover');
@@ -93,6 +98,10 @@ const reservedPrefixes = ['NS_', 'hbapi-', 'pb', 'ccm', 'CCM'] as const;
 
 const scopes: Readonly<Record<string, StandbyScope>> = { all: 'all', local: 'local', foreign: 'foreign' };
 
+/**
+ * Builds a standby or takeover command. `rsc_hold` selects this node's own groups (`local`), the peer's (`foreign`) or
+ * all, and an optional list of group names narrows that.
+ */
 function handover(message: Message, verb: 'standby' | 'takeover'): Result<ScriptRequest> {
   const scope = scopes[textOf(message, 'rsc_hold') ?? ''];
   if (scope === undefined) return refused(textOf(message, 't') ?? '', 'scope');
@@ -100,7 +109,10 @@ function handover(message: Message, verb: 'standby' | 'takeover'): Result<Script
   return success({ kind: 'command', command: { verb, scope, ...(groups === undefined ? {} : { groups }) } });
 }
 
-/** Reads the message that attrd_updater and crm_attribute write when an agent calls them. */
+/**
+ * Reads the message that attrd_updater and crm_attribute write when an agent calls them. `delay` is the dampening
+ * delay, `keep` makes it the attribute's default, and `hidden` makes the attribute private.
+ */
 function attributeIn(message: Message): AttributeChange & { readonly node?: string } {
   const node = textOf(message, 'node');
   const value = textOf(message, 'value');

@@ -22,8 +22,9 @@ export function cancelAttempt(state: NodeState): void {
 }
 
 /**
- * Raises the alarm once the peer is heard, and ends it later. Logs `fencing-struck-late` if the peer falls silent
- * first.
+ * Raises the alarm `fencing-called-back` (the attempt was cancelled) once the peer is heard; `isReported` records that.
+ * The alarm ends when its time is over or the peer is no longer up. If the peer has fallen silent,
+ * `fencing-struck-late` is logged.
  */
 export function settleCancelledAttempt(state: NodeState): void {
   const { cancelled } = state.fencing;

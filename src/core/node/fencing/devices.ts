@@ -3,7 +3,7 @@
  * at boot and then periodically (hourly by default), and a failing one more often. The results appear in the status and
  * as alarms. A device that has falsely confirmed a fencing is not used again until a cleanup.
  *
- * The health of such a device is `lied`.
+ * A device's health is `unknown` (not probed yet), `ok`, `failing`, or `lied` (it has confirmed falsely).
  */
 
 import { arm } from '../../base/timers.ts';
@@ -24,7 +24,6 @@ type Probed = Extract<NodeEvent, { type: 'fenceDeviceProbed' }>;
 /** Probes all devices. Called at boot and by the timer. */
 export function probeFenceDevices(state: NodeState): void {
   const settings = state.options.fencing;
-  /** Drops the health and the alarms of all devices but the named ones. */
   forgetOthers(state, new Set(settings?.devices.map(({ name }) => name)));
   if (settings === undefined || stageOf(state) === 'left') return;
   requestProbes(state, settings, settings.devices);
@@ -32,7 +31,10 @@ export function probeFenceDevices(state: NodeState): void {
     arm(state.timers, timer, state.nowUs + settings.probeIntervalMs * usPerMs);
 }
 
-/** Probes the devices whose health is unknown, such as those that a reload has added or changed. */
+/**
+ * Probes the devices whose health is unknown, such as those that a reload has added or changed. `isNew` marks those,
+ * and their earlier results are dropped first.
+ */
 export function fenceDevicesChanged(state: NodeState): void {
   const settings = state.options.fencing;
   forgetOthers(state, new Set(settings?.devices.filter(({ isNew }) => isNew !== true).map(({ name }) => name)));
@@ -55,12 +57,16 @@ function requestProbes(state: NodeState, settings: FencingSettings, devices: Fen
   }
 }
 
+/** Handles a probe's result. `power` is the peer's power state, and is present only if the probe asked for it. */
 export function fenceDeviceProbed(state: NodeState, { device, ok, detail, power }: Probed): void {
   noteHealth(state, device, ok, detail);
   if (power !== undefined) powerAnswered(state, device, power);
 }
 
-/** Records a device's health after a probe or a fence attempt. */
+/**
+ * Records a device's health after a probe or a fence attempt. A good result does not clear `lied`, because a device
+ * that controls the wrong outlet passes its probes.
+ */
 export function noteHealth(state: NodeState, device: string, ok: boolean, detail: string): void {
   const settings = state.options.fencing;
   if (settings?.devices.some(({ name }) => name === device) !== true) return;
@@ -103,6 +109,7 @@ export function trustDevicesAgain(state: NodeState): void {
   if (distrusted.length > 0) fenceDevicesChanged(state);
 }
 
+/** Drops the health and the alarms of all devices but the named ones. */
 function forgetOthers(state: NodeState, named: ReadonlySet<string>): void {
   for (const device of [...state.fencing.devices.keys()]) {
     if (named.has(device)) continue;

@@ -27,7 +27,10 @@ export interface FencingReport {
 /** The peer's report. `untold`: the peer runs Heartbeat 3 or a release that sends none. */
 export type PeerFencingReport = FencingReport | { readonly ability: 'untold' };
 
-/** The content of fencing-rule.json, which survives a reboot. */
+/**
+ * The content of fencing-rule.json. It keeps the requirement to fence (`needsProof`) across a reboot, so that removing
+ * the devices while the peer is silent does not permit a takeover.
+ */
 export interface FencingRule {
   readonly needsProof: boolean;
   /** The devices that are disabled after a false confirmation, until a cleanup. */

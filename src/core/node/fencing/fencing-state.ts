@@ -24,6 +24,7 @@ export interface FenceAttempt {
   readonly limitUs: Microseconds;
 }
 
+/** An explicit order to fence the peer, as from `stonith_admin`. `who` names the user. */
 export interface FenceOrder {
   readonly who: string;
   readonly action: FenceAction;
@@ -52,7 +53,10 @@ export interface FencingState {
   firstAttemptUs: Microseconds | undefined;
   /** When the current phase must be checked again. */
   dueUs: Microseconds;
-  /** While an earlier attempt delays this request, the time at which it would otherwise have made its attempt. */
+  /**
+   * Set while an attempt of an earlier request still occupies the device: the time at which this request's attempt was
+   * due.
+   */
   heldUpUs: Microseconds | undefined;
   /** The number of attempts of this request so far. */
   attempts: number;
@@ -90,8 +94,8 @@ export interface FencingState {
   /** One of the nodes had fence devices when the peer was last heard, so its silence alone permits no start. */
   pairNeedsProof: boolean;
   /**
-   * This node was waiting for the peer before a reload, and keeps waiting until it is heard: S7 (a booting node waits
-   * for its peer).
+   * A reload came while this node was waiting for a peer that it has never heard. It keeps waiting until the peer is
+   * heard, even if the reload turned `wait_for_all` off: S7 (a booting node waits for its peer).
    */
   waitsOn: boolean;
   /** The last content written to fencing-rule.json. */
@@ -125,6 +129,10 @@ export interface DeviceHealth {
   readonly detail: string;
 }
 
+/**
+ * `waiting`: an attempt is due later. `recording`: the confirmation is being written to disk. `confirmed`: it may be
+ * used for starts.
+ */
 export type FencePhase = 'idle' | 'waiting' | 'attempting' | 'recording' | 'confirmed';
 
 export function createFencing(): FencingState {

@@ -22,8 +22,9 @@ export function hasLeftResourcesRunning(state: NodeState): boolean {
 }
 
 /**
- * Nothing is fenced while the cluster manages nothing. A peer that left cleanly is not fenced either. A peer whose daemon failed is
- * fenced as soon as the cluster is to manage one of the resources that it left running.
+ * Returns whether automatic fencing is held back. It is while the whole cluster is in maintenance mode, and for a peer
+ * that left unmanaged resources running. There is one exception: if that peer's daemon failed instead of shutting down
+ * (`left`), the peer is fenced as soon as one of those resources is to be managed again.
  */
 export function isFencingSuspended(state: NodeState): boolean {
   const { fencing, options, peer } = state;

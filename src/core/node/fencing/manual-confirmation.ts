@@ -40,6 +40,10 @@ export interface ConfirmationActions {
   readonly fenceNow: (state: NodeState) => void;
 }
 
+/**
+ * Handles the command. `force` is the reason given with `--force`. With it, or without a usable device, the
+ * confirmation is accepted at once; otherwise `settleConfirmation` queries the devices and replies later.
+ */
 export function confirmOff(
   state: NodeState,
   { node, force }: ConfirmOff,
@@ -104,6 +108,8 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
     effects.accept(state, confirmation.who, off, undefined);
     return answer(state, undefined);
   }
+  // A device reports ON. `contradictedUs` is when that last refused a confirmation, which shows whether this one is a
+  // repetition.
   const { contradictedUs } = fencing;
   fencing.contradictedUs = nowUs;
   if (contradictedUs === undefined || nowUs - contradictedUs > insistsWithinUs) {
@@ -117,7 +123,10 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   effects.fenceNow(state);
 }
 
-/** After the administrator has insisted, reports failure once every device has been tried. */
+/**
+ * After the administrator has insisted, reports failure once every device has been tried. `before` is the number of
+ * attempts that had been made until then, and the phase `waiting` means that none is running.
+ */
 function settleInsistedFencing(state: NodeState, before: number): void {
   const { fencing, options } = state;
   const isOver = fencePhaseOf(fencing) === 'waiting' && fencing.attempts - before >= trustedDevices(state).length;

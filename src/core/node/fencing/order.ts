@@ -3,7 +3,9 @@
  * becomes an ordinary request of workflow.ts, and is its reason in the sense of S6 (no fencing without a reason). A
  * node cannot fence itself, so it forwards such an order to the peer in a `pbfence` message.
  *
- * An incarnation is one run of a daemon, and its generation is the increasing number of that run.
+ * A request makes attempts with one device after another. Its phase is `idle` (no request), `waiting` (between
+ * attempts), `attempting`, `recording` (the success is being written to disk) or `confirmed`. The trusted devices are
+ * those that have never confirmed falsely. An incarnation is one run of a daemon.
  */
 import type { Problem } from '../../base/result.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -17,6 +19,10 @@ const messageType = 'pbfence';
 /** The limit of the field `why`, which tells the peer why its request to be fenced has failed. */
 const whyLength = 300;
 
+/**
+ * Accepts or refuses an order of the user `who`. `requestId` identifies the local command, and is `undefined` if the
+ * peer forwarded the order.
+ */
 export function orderFencing(
   state: NodeState,
   { node, action }: { readonly node: string; readonly action: FenceAction },
@@ -32,7 +38,8 @@ export function orderFencing(
   if (options.fencing === undefined || trustedDevices(state).length === 0)
     return refuse({ code: 'fence-order-no-device', fields: { node } });
   if (fencing.ordered !== undefined) return refuse({ code: 'fence-order-under-way', fields: { node } });
-  // The order has failed once every device has had an attempt after these.
+  // The running request may have made attempts already. Only later ones count toward the order, which fails once each
+  // device has had one.
   const before = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
   fencing.ordered = { who, action, requestId, before };
   log(state, 'fence-ordered', { node, action, who });
@@ -90,6 +97,10 @@ export function receiveFenceRequest(state: NodeState, message: Message): void {
   orderFencing(state, { node: state.options.peer, action }, undefined, textOf(message, 'who') ?? state.options.peer);
 }
 
+/**
+ * Asks the peer to fence this node. The peer must be up, and must report a device that `works` or has not been probed
+ * yet (`unasked`).
+ */
 function askPeer(state: NodeState, action: FenceAction, requestId: number | undefined, who: string): void {
   const { options, peer, fencing } = state;
   const fields = { node: options.self, peer: options.peer };

@@ -40,6 +40,10 @@ export function ownFencingReport(state: NodeState): FencingReport {
   return { ...report, ability: 'none' };
 }
 
+/**
+ * Returns the keepalive fields. `pbalive` is added if the peer's device has falsely confirmed this node as off, and
+ * names the generation that survived.
+ */
 export function fencingFields(state: NodeState): Field[] {
   const { survivedGeneration } = state.fencing;
   const survived = survivedGeneration === 0 ? [] : [{ name: 'pbalive', value: survivedGeneration.toString(16) }];
@@ -66,6 +70,7 @@ export function fencingReportKey(state: NodeState): string {
 /** Reads the fencing report from a status of the peer's current incarnation. */
 export function readFencingReport(state: NodeState, status: Message): void {
   const { fencing, peer } = state;
+  // The peer is heard, which ends a wait for it that was carried across a reload.
   fencing.waitsOn = false;
   readSurvivedGeneration(state, status);
   const text = textOf(status, 'pbprot');
@@ -75,7 +80,8 @@ export function readFencingReport(state: NodeState, status: Message): void {
   }
   // A peer that sends no `pbprot` (`untold`) may still have fence devices in the ha.cf lines that were fetched from it.
   const theirs = isConfigured(fencing.peerReport) || (text === undefined && state.exchange.theirs?.some(isFenceLine));
-  // The requirement applies at once, but is dropped only when the peer knows our current incarnation.
+  // `pairNeedsProof` is the rule. It is set at once, but is cleared only by a keepalive that is known to be current
+  // (`fresh`: written for our incarnation). Heartbeat 3 cannot mark its keepalives so.
   if (theirs === true || state.options.fencing !== undefined) fencing.pairNeedsProof = true;
   else if (peer.fresh || peer.product === 'heartbeat') fencing.pairNeedsProof = false;
 }
@@ -126,7 +132,10 @@ export function recordRule(state: NodeState): void {
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'fencing-rule.json', content });
 }
 
-/** Restores the rule that a previous daemon wrote. */
+/**
+ * Restores the rule that a previous daemon wrote. `liars` are the devices that were disabled after a false
+ * confirmation.
+ */
 export function adoptRule(state: NodeState, rule: FencingRule | undefined): void {
   if (rule === undefined) return;
   state.fencing.pairNeedsProof = rule.needsProof;

@@ -25,6 +25,7 @@ export function trustedDevices(state: NodeState): string[] {
   return devices.map(({ name }) => name).filter((name) => healthOf(state.fencing, name).state !== 'lied');
 }
 
+/** Asks every usable device for the peer's power state. Each reply reaches `powerAnswered`. */
 export function askPower(state: NodeState): void {
   const { fencing, peer } = state.options;
   if (fencing === undefined) return;
@@ -38,7 +39,10 @@ export function askPower(state: NodeState): void {
     });
 }
 
-/** Queries the power state if a poll is due, and schedules the next one. */
+/**
+ * Queries the power state if a poll is due, and schedules the next one. Polling pauses during an administrator's
+ * `confirm-off` (`confirmation`), which queries the devices itself.
+ */
 export function pollPower(state: NodeState): void {
   const { fencing, nowUs } = state;
   if (nowUs < fencing.nextPowerPollUs || fencing.confirmation !== undefined) return;
@@ -55,6 +59,7 @@ export function hasPowerAgain({ fencing }: NodeState): boolean {
   return proof !== undefined && power?.is === 'on' && power.repliedUs > proof.confirmedUs;
 }
 
+/** Stores a device's reply as the last known power state, and as its answer to a `confirm-off` in progress. */
 export function powerAnswered(state: NodeState, device: string, is: FencePower): void {
   const { fencing } = state;
   if (!trustedDevices(state).includes(device)) return;

@@ -12,11 +12,15 @@ import { compareText } from '../../base/types.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
 
-/** Returns 0 if this node goes first. */
+/**
+ * Returns 0 if this node goes first, and otherwise `delayMs`. A delay that is configured for this node (`fixedDelayMs`)
+ * replaces the comparison.
+ */
 export function delayBeforeFirstAttemptMs(state: NodeState): number {
   const fixedMs = state.options.fencing?.fixedDelayMs;
   const delayMs = state.options.fencing?.delayMs ?? 0;
-  // A restarted daemon does not know who held more. A peer that is alive gets a full head start, even if it delays its own attempt.
+  // `inherited`: this daemon has restarted and knows the peer only from the previous daemon, so it cannot tell who held
+  // more. It waits one `delayMs` longer than the peer would, so that a live peer wins.
   if (state.fencing.inherited !== undefined) return Math.max(fixedMs ?? 0, delayMs) + delayMs;
   if (fixedMs !== undefined) return fixedMs;
   const ours = state.groups.filter((group) => isHeld(group.ownership)).length;
@@ -26,11 +30,13 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
 }
 
 /**
- * Counts the groups in the peer's own report, as the peer does. Only one of the nodes may have loaded a configuration
- * change.
+ * Counts the groups that run or may run on the peer. It uses the peer's own list, because a configuration change may
+ * have reached only one node, and both must get the same number.
  */
 function countHeldThere(state: NodeState): number {
   const { heartbeat3: heartbeat3Peer, report } = state.peer;
+  // Heartbeat 3 says only whether it holds all groups that haresources assigns to this node (`ours`), and all of its
+  // own (`theirs`).
   if (isHeartbeat3Peer(state))
     return state.groups.filter((group) => heartbeat3Peer.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
   return (report?.groups ?? []).filter(({ ownership }) => isHeld(ownership)).length;

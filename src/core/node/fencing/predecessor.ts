@@ -25,11 +25,15 @@ const pendingForUs = 300 * usPerSecond;
 /** A stop and a start this close together are one restart, however short the deadtime is. */
 const restartWithinUs = 5 * usPerSecond;
 
-/** Called at boot, once the fencing rule of the pair is known. Returns how long to listen for the peer before it is fenced. */
+/**
+ * Called at boot, once the fencing rule of the pair is known. Returns how long to listen for the peer before it is
+ * fenced. Returns `undefined` if the right to fence is not inherited, or the pair uses no fencing (`needsProof`).
+ */
 export function inheritPeer(state: NodeState, event: Extract<NodeEvent, { type: 'boot' }>): number | undefined {
   const { peerContact: contact, predecessor, hello } = event;
   if (contact === undefined || predecessor === undefined || !needsProof(state)) return undefined;
-  // The previous daemon could not replace this record, so nothing is known about what it saw.
+  // The previous daemon could not replace this record, so nothing is known about what it saw. (`writerUs` is the start
+  // time of the daemon that wrote the record, and `beganUs` that of the previous daemon.)
   if (contact.writerUs < predecessor.beganUs) return undefined;
   if (!followsClosely(state, contact, predecessor, hello)) return undefined;
   state.fencing.inherited = contact;
@@ -54,6 +58,7 @@ function followsClosely(
 ): boolean {
   const isWithin = (sinceUs: Microseconds, limitUs: Microseconds): boolean => followedUs - sinceUs <= limitUs;
   const deadtimeUs = Math.max(options.deadtimeMs, promisedDeadtimeMs) * usPerMs;
+  // `lost`: the previous daemon was trying to fence the peer, last at `atUs`.
   const isPending = contact.kind === 'lost' && isWithin(contact.atUs, pendingForUs);
   switch (end.kind) {
     case 'stop':
@@ -89,10 +94,14 @@ function contactOf(state: NodeState): PeerContact | undefined {
   const deadtimeMs = inherited?.deadtimeMs ?? peer.deadtimeMs;
   const incarnation = { writerUs: state.bootUs, generation: lastPeerGeneration(state), deadtimeMs };
   if (peer.presence === 'up') return isLeaving(state) ? undefined : { kind: 'known', ...incarnation };
+  // Such a peer must not be fenced: its guardian is stopping its resources, or it is alive but rejected for an outdated
+  // generation.
   if (isGuardianStoppingAll(state) || isStalePeerAlive(state)) return undefined;
   const wasHeard = peer.presence === 'silent' || fencing.peerSeen || inherited !== undefined;
   if (!wasHeard) return undefined;
+  // `unrecorded` is a proof that is not on disk yet.
   if ((fencing.proof ?? fencing.unrecorded) !== undefined) return { kind: 'known', ...incarnation };
+  // While this daemon still listens for the peer, it passes on the record that it has `inherited`.
   if (peer.presence === 'never' && state.nowUs < waitsUntilUs(state))
     return inherited === undefined ? undefined : { ...inherited, ...incarnation };
   const atUs = Math.max(peer.silentSinceUs, fencing.requestedUs, fencing.history.at(-1)?.atUs ?? 0);

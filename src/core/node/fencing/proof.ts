@@ -23,6 +23,8 @@ import { fenceRequestMachine } from './request-machine.ts';
 
 /**
  * Logs a device's confirmation and remembers whom it fenced. The proof is not usable until it has been written to disk.
+ * Until then it is kept in `unrecorded`. An administrator's confirmation is skipped here, since the caller logs it and
+ * no device is to blame if it is wrong.
  */
 export function takeProof(state: NodeState, proof: FenceProof): void {
   const { peer } = state.options;
@@ -33,7 +35,10 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-fenced', fields } });
 }
 
-/** Makes the proof usable for starts, and discards the fenced peer's reports. */
+/**
+ * Makes the proof usable for starts. Discards the fenced peer's reports, and the list of unmanaged resources that it
+ * had left running.
+ */
 export function useProof(state: NodeState, proof: FenceProof): void {
   state.fencing.proof = proof;
   state.fencing.unrecorded = undefined;
@@ -46,7 +51,8 @@ export function useProof(state: NodeState, proof: FenceProof): void {
 /**
  * Restores the proof of a previous daemon of this boot, but only if the gap was shorter than the deadtime. After a
  * longer gap, a reset peer may have returned and been told by an administrator that this node is off. Then S7 (a
- * booting node waits for its peer) applies.
+ * booting node waits for its peer) applies. `withoutGap` says that the gap was that short, and `recorded` is the
+ * content of the file on disk.
  */
 export function adoptProof(state: NodeState, proof: FenceProof | undefined, withoutGap: boolean): void {
   const { fencing } = state;
@@ -79,6 +85,7 @@ export function isOfFencedIncarnation(state: NodeState, generation: number, uuid
   return generation <= fencedGeneration(state) && state.peer.product !== 'heartbeat';
 }
 
+/** Raises an alarm, once, when a packet of the fenced incarnation arrives. */
 export function heardFencedPeer(state: NodeState): void {
   if (hasAlarm(state, 'fenced-peer-heard')) return;
   const { proof, unrecorded } = state.fencing;

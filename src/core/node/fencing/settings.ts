@@ -14,7 +14,10 @@ export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   readonly action: FenceAction;
   /** A device that has not replied within this time has failed. */
   readonly timeoutMs: number;
-  /** The delay before the first attempt of the node that holds fewer groups (precedence.ts). */
+  /**
+   * If both nodes lose contact, the one that runs fewer resource groups waits this long before its first attempt, so
+   * that they do not power each other off.
+   */
   readonly delayMs: number;
   /** A configured delay for this node, which replaces the comparison of held groups. */
   readonly fixedDelayMs?: number;

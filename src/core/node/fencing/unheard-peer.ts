@@ -12,9 +12,11 @@ import type { SeenPower } from './fencing-state.ts';
 
 /** Whether the peer is fenced when the wait for it is over. Otherwise this node waits without a limit. */
 export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
-  // `inherited`: the previous daemon of this boot knew the peer. `waitsOn`: the wait began before a reload turned it
-  // off.
+  // The peer was heard earlier in this boot, by this daemon (`peerSeen`) or the previous one (`inherited`), so S7 does
+  // not apply.
   if (fencing.peerSeen || fencing.inherited !== undefined) return true;
+  // Otherwise only `wait_for_all` set to off permits fencing. `waitsOn` means that a reload turned it off during the
+  // wait, which does not count.
   return options.fencing?.waitForAll === false && !fencing.waitsOn;
 }
 
@@ -25,6 +27,7 @@ export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
  */
 export function offWhileJoining(state: NodeState): SeenPower | undefined {
   const { fencing, options, nowUs } = state;
+  // With this alarm, keepalives of the peer are arriving, so it cannot be off.
   if (fencing.power?.is !== 'off' || hasAlarm(state, 'peer-does-not-hear-us')) return undefined;
   const listensUntilUs = state.waitingSinceUs + Math.min(3 * options.keepaliveMs, options.deadtimeMs) * usPerMs;
   if (nowUs >= listensUntilUs) return fencing.power;

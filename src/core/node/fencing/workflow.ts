@@ -56,6 +56,7 @@ export function settleFencing(state: NodeState): void {
   settleConfirmation(state, confirmationActions);
   settleOrder(state);
   const phase = fencePhaseOf(state.fencing);
+  // The peer is spared if it would be fenced, but maintenance mode or unmanaged resources forbid that.
   const isSpared = phase !== 'recording' && phase !== 'confirmed' && isTarget(state) && isFencingSuspended(state);
   noteSparedPeer(state, isSpared && needsProof(state));
   if (!isTarget(state)) return resetFencing(state);
@@ -163,6 +164,8 @@ function giveUpRequest(state: NodeState, phase: FencePhase): void {
 
 function settleIdle(state: NodeState): void {
   const { options, fencing } = state;
+  // Without an order, nothing is fenced if the pair uses no fencing (`needsProof`), or there is no CIB yet or no
+  // resource to protect.
   const isIdle = !needsProof(state) || options.awaitsCib === true || state.groups.length === 0;
   if (isIdle && fencing.ordered === undefined) return;
   if (stageOf(state) === 'joining') return settleJoining(state);
@@ -180,11 +183,13 @@ function settleIdle(state: NodeState): void {
 /** Applies S7 (a booting node waits for its peer), unless the configuration turns that off. */
 function mayFence(state: NodeState): boolean {
   if (state.peer.presence === 'silent' || isFencingDemanded(state)) return true;
-  // Keepalives that are still addressed to the previous daemon prolong the wait: their sender is alive.
+  // Keepalives that are still addressed to the previous daemon prolong the wait: their sender is alive. `inherited`
+  // means that only the previous daemon of this boot has heard the peer.
   if (state.fencing.inherited !== undefined && state.nowUs < waitsUntilUs(state)) return false;
   return fencesUnheardPeer(state);
 }
 
+/** While this node is joining, it fences nothing. It only polls whether the peer is powered off already. */
 function settleJoining(state: NodeState): void {
   const off = offWhileJoining(state);
   if (off === undefined) pollPower(state);
@@ -226,7 +231,8 @@ function begin(state: NodeState, delayMs: number): void {
 
 function settleWaiting(state: NodeState): void {
   const { fencing, options } = state;
-  // After an attempt on which an administrator insisted, this node returns to waiting for its peer.
+  // A request that may not fence ends here, unless an administrator is insisting: repeating a `confirm-off` although a
+  // device reports the peer as ON.
   if (!mayFence(state) && fencing.confirmation?.attemptsBeforeInsisting === undefined) return resetFencing(state);
   if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
@@ -349,12 +355,17 @@ function tryAgain(state: NodeState, { device }: FenceAttempt, outcome: FenceOutc
   settleWaiting(state);
 }
 
+/**
+ * Holds the proof as `unrecorded` until it is on disk, or `recordWaitUs` has passed. The write is requested after the
+ * rules have settled.
+ */
 function record(state: NodeState, proof: NonNullable<NodeState['fencing']['proof']>): void {
   state.fencing.unrecorded = proof;
   takeProof(state, proof);
   wakeAt(state, state.nowUs + recordWaitUs);
 }
 
+/** Ends the phase `recording`, and makes the proof usable for starts. */
 function confirmed(state: NodeState): void {
   const { fencing } = state;
   assert(fencing.unrecorded !== undefined, 'the recording phase needs a confirmation');

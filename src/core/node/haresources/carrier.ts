@@ -30,8 +30,10 @@ const askAgainUs = 10 * usPerSecond;
 /** Hands over unreachable groups, or raises an alarm for them. Called in every settle round. */
 export function settleCarrier(state: NodeState): void {
   const { carrier } = state;
+  // Nothing is known about the devices until the first `network` event.
   if (carrier.reachability === undefined) return;
   noteTimes(state);
+  // Maintains the separate alarm for a node whose devices have all lost their carrier.
   settleCutOff(state);
   const lost = state.groups.filter((group) => group.ownership === 'running' && carrier.lostSinceUs.has(keyOf(group)));
   const due = lost.filter((group) => state.nowUs >= dueUsOf(state, group));
@@ -42,6 +44,10 @@ export function settleCarrier(state: NodeState): void {
 
 const keyOf = (group: GroupState): string => group.configuration.key;
 
+/**
+ * Tracks for each group since when it has been unreachable here, and since when the peer has reported it as reachable
+ * there.
+ */
 function noteTimes(state: NodeState): void {
   const { lostSinceUs, servedThereSinceUs } = state.carrier;
   const isHeard = isReady(state);
@@ -94,12 +100,17 @@ function armNext(state: NodeState, lost: readonly GroupState[]): void {
   else arm(state.timers, 'carrier', nextUs);
 }
 
-/** Returns false if ipfail would send the group straight back. */
+/**
+ * Returns false if ipfail would send the group straight back, because the peer reaches fewer ping nodes than this node.
+ */
 function mayStayThere(state: NodeState): boolean {
   const theirs = peerReach(state);
   return !state.options.reach.ipfail || theirs === undefined || theirs >= livePingNodes(state.reach.nodes);
 }
 
+/**
+ * Asks the peer to take these groups. If that handover fails, the next is not requested before `askAgainUs` has passed.
+ */
 function give(state: NodeState, groups: readonly GroupState[]): void {
   const keys = groups.map(keyOf);
   askStandby(state, 'all', 'carrier', undefined, keys);

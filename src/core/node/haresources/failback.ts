@@ -27,6 +27,7 @@ export function mayFailBack(state: NodeState): boolean {
   if (theirs === undefined) return true;
   if (theirs < livePingNodes(reach.nodes)) return false;
   if (!reach.fetched) return true;
+  // `peerEvenSinceUs` is the time since which the peer has reached at least as many ping nodes as this node.
   if (theirs === 0 || reach.peerEvenSinceUs === undefined) return false;
   const dueUs = reach.peerEvenSinceUs + failbackDelayUs(state);
   if (state.nowUs >= dueUs) return true;
@@ -48,6 +49,7 @@ export function noteFetched(state: NodeState, keys: readonly string[]): void {
 /** Returns false while the groups would be unreachable on the peer, or until its restored carrier has been stable. */
 function carrierAllowsFailback(state: NodeState): boolean {
   const { carrier } = state;
+  // The groups that would go back: those that run here, although haresources assigns them to the peer.
   const theirs = state.groups.filter((group) => group.ownership === 'running' && !isOwnerOf(state, group));
   if (theirs.some((group) => peerStatementOf(state, group)?.served === false)) return false;
   if (!carrier.fetched) return true;
@@ -60,8 +62,8 @@ function carrierAllowsFailback(state: NodeState): boolean {
 }
 
 /**
- * Returns whether the peer is still stopping a copy that its init system started. A group handed over now would be down
- * for that long.
+ * Returns whether the peer is still probing (`unknown`) or stopping a copy of a group that runs here, as after its init
+ * system started one at boot. A group handed over now would be down until that has finished.
  */
 function isStillStoppedThere(state: NodeState): boolean {
   if (isHeartbeat3Peer(state)) return false;

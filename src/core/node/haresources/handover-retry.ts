@@ -17,6 +17,7 @@ const askAgainUs = 200 * usPerMs;
 const askHeartbeatAgainUs = 2 * usPerSecond;
 const askHeartbeatForUs = 60 * usPerSecond;
 
+/** Schedules the next repetition. For a Pairbeat peer, the pause grows with the time already waited. */
 export function armAskAgain(state: NodeState): void {
   const waitedUs = state.nowUs - (state.handover?.startedUs ?? state.nowUs);
   const pauseUs = isHeartbeat3Peer(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
@@ -30,7 +31,11 @@ export function warnOfIgnoredRequest({ handover, nowUs, options, effects }: Node
   effects.push({ type: 'log', level: 'warning', message: { code: 'handover-ignored', fields } });
 }
 
-/** Called when a request to a Heartbeat 3 peer times out. Returns true if it gets more time. */
+/**
+ * Called when a request to a Heartbeat 3 peer times out. While it is still unanswered (the phase `asking`) and less
+ * than a minute old, it gets more time, and the result is true. A harmless `done`, for groups that do not run here, is
+ * sent too, in case the peer is waiting for one.
+ */
 export function extendRequest(state: NodeState): boolean {
   const { handover, nowUs } = state;
   if (handover === undefined || state.handoverPhase.value !== 'asking') return false;

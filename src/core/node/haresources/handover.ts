@@ -133,11 +133,14 @@ export function settleHandover(state: NodeState): void {
  */
 export function settleFailback(state: NodeState): void {
   const { peer } = state;
+  // `failbackDue` is set when the peer returns. `notReceivingSinceUs` is set while it does not receive our packets.
   if (!peer.failbackDue || peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return;
   if (stageOf(state) !== 'member' || peer.report?.stage !== 'member' || isHandingOver(state)) return;
+  // `disputedSinceUs` is set while a split brain over the group is unresolved.
   if (state.groups.some((group) => isInTransition(group.ownership) || group.disputedSinceUs !== undefined)) return;
   if (!mayFailBack(state)) return;
   peer.failbackDue = false;
+  // These flags delayed the failback of groups that came here because the peer had lost its ping nodes or its carrier.
   state.reach.fetched = false;
   state.carrier.fetched = false;
   if (!state.options.autoFailback) return;
@@ -169,7 +172,8 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   const held = groupsInScope(state, scope, only).filter((group) => group.ownership === 'running');
   if (held.length === 0) return { code: 'nothing-to-give', fields };
   if (held.every(({ unmanaged }) => unmanaged !== undefined)) return { code: 'only-unmanaged', fields };
-  // Given now, it would run nowhere until the peer has its answer.
+  // The peer is still probing a group (`unknown`). If it were stopped here now, it would run nowhere until that probe
+  // ends.
   if (held.some((group) => peerStatementOf(state, group)?.ownership === 'unknown'))
     return { code: 'peer-not-ready', fields };
   if (givableGroups(state, scope, only).length > 0) return undefined;
@@ -180,7 +184,7 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
 
 /**
  * Handles the peer's request. If both nodes ask at once, the one with the lower name proceeds; a Heartbeat 3 peer
- * always does.
+ * always does. `named` are the groups that a Pairbeat peer lists in its request.
  */
 function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[]): void {
   const scope = scopeOf(event);
@@ -313,6 +317,7 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
   }
   if (isHeartbeat3Peer(state)) return settleHeartbeat3Taking(state, handover, groups);
   const states = groups.map((group) => peerStatementOf(state, group)?.ownership ?? 'stopped');
+  // `moving` records that the giver has begun to stop the groups, which replaces the short timeout by the long one.
   if (!handover.moving && states.some((ownership) => ownership !== 'running')) {
     handover.moving = true;
     arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);

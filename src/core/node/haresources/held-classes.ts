@@ -33,12 +33,16 @@ export interface HeldClasses {
 export function heldClassesOf(state: NodeState): HeldClasses | undefined {
   const stage = stageOf(state);
   if (!isHeartbeat3Peer(state)) return { hold: heldClass(state), stable: isStable(state), info: undefined };
+  // `introduced` is set once either node has sent Heartbeat's greeting, `starting`.
   if (!state.peer.heartbeat3.introduced || state.options.legacyFailback === true) return undefined;
   if (stage === 'leaving' || stage === 'left') return { hold: 'none', stable: false, info: 'shutdown' };
   const giving = isGivingClass(state, 'ours') || isGivingClass(state, 'theirs');
+  // While this node has only asked for a handover, nothing moves yet.
   const busy = isHandingOver(state) && state.handoverPhase.value !== 'asking';
   return {
     hold: heldClass(state),
+    // Heartbeat starts a failback when this node becomes stable. So stability is withheld while the peer still starts
+    // what it took over, and is dropped briefly afterwards to prompt the failback (`isBecomingStable`).
     stable: isStable(state) && !busy && !isTakingOver(state) && !isBecomingStable(state),
     info: giving ? 'standby' : undefined,
   };
@@ -62,12 +66,14 @@ export function holdsEmptyClass(state: NodeState, resourceClass: ResourceClass):
 function holdsClass(state: NodeState, resourceClass: ResourceClass): boolean {
   const groups = groupsOf(state, resourceClass);
   if (groups.length > 0) return groups.some((group) => countsAsHeld(state, group));
+  // The rest is for a class without groups.
   if (stageOf(state) !== 'member') return false;
   if (!isHeartbeat3Peer(state)) return resourceClass === 'ours';
   const { presence, heartbeat3 } = state.peer;
   if (presence !== 'up') return true;
   if (isGivingClass(state, resourceClass) || heartbeat3.held[resourceClass] || heartbeat3.handed[resourceClass])
     return false;
+  // The peer's empty class falls to this node only after the peer has made a stable claim without it.
   return resourceClass === 'ours' || (heartbeat3.stable && heartbeat3.claimSequence > 0);
 }
 
@@ -77,6 +83,7 @@ const groupsOf = (state: NodeState, resourceClass: ResourceClass): GroupState[] 
 function isGivingClass(state: NodeState, resourceClass: ResourceClass): boolean {
   const { handover } = state;
   const phase = state.handoverPhase.value;
+  // In these phases this node is stopping the groups, or has stopped them and waits for the peer to start them.
   const giving = phase === 'releasing' || phase === 'handing';
   return giving && handover !== undefined && classesInScope(handover.scope, 'us')[resourceClass];
 }

@@ -37,14 +37,17 @@ export function settleIpfail(state: NodeState): void {
   reach.askAgainUs = state.nowUs + askAgainUs;
   const fields = { ours: livePingNodes(reach.nodes), theirs: peerReach(state) ?? 0, peer: options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'ipfail-gives', fields } });
+  // Hands over all groups. The last argument is the command to reply to, and there is none.
   askStandby(state, 'all', 'ipfail', undefined);
 }
 
+/** Compares the two nodes' counts of live ping nodes, and records since when each result has held. */
 function compare(state: NodeState): void {
   const { reach } = state;
   const theirs = stageOf(state) === 'member' ? peerReach(state) : undefined;
   const ours = livePingNodes(reach.nodes);
-  // A node that has just begun to ping does not know its count yet.
+  // A node that has just begun to ping does not know its count yet. `init` is a ping node without a result so far, and
+  // `listed` are those of ha.cf, the only ones that count.
   const known = reach.nodes.every((node) => !node.options.listed || node.status !== 'init');
   // `less`: this node reaches fewer than the peer. `even`: the peer reaches at least as many, which failback.ts waits
   // for.

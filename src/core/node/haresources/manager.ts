@@ -36,10 +36,13 @@ export const haresources: Manager = {
   settle(state) {
     settleHandover(state);
     settleFailback(state);
+    // For a Heartbeat 3 peer: hands over the groups of one owner after a failed start.
     settleFailedClass(state);
     settleLegacyFailback(state);
     settleIpfail(state);
+    // Hands over a group whose network device has lost its link signal.
     settleCarrier(state);
+    // For a Heartbeat 3 peer: asks for its groups if they run nowhere.
     settleOrphanedClass(state);
     settleTakeoverRequest(state);
   },
@@ -47,7 +50,9 @@ export const haresources: Manager = {
     if (group.ownership === 'offered') settleOffer(state, group);
     if (group.ownership !== 'stopped' || !isReadyToStart(state, group)) return;
     const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
+    // A node whose own devices have all lost their link signal concludes nothing from the peer's silence.
     if (!evidence.ok || isTooCutOffFor(state, evidence.value)) return;
+    // A step, the handling of one event, does a bounded amount of work. Further starts follow in the next.
     if (mustStartNow(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
   },
   decisionSummary: (state) => String(isHandingOver(state)),
@@ -78,8 +83,10 @@ export const haresources: Manager = {
 };
 
 /**
- * Returns whether the start cannot wait for the next step. An offer ends once it is acknowledged, a manual confirmation
- * ends with the next report, and Heartbeat 3 needs whole classes.
+ * Returns whether the start cannot wait for the next step, because its permission may be gone by then. The peer
+ * withdraws an offer once this node has acknowledged it. An administrator's confirmation that the group has stopped
+ * there (`confirmedStoppedBy`) ends with the peer's next report. For Heartbeat 3, all groups of one owner must start
+ * together.
  */
 function mustStartNow(state: NodeState, group: GroupState): boolean {
   if (isHeartbeat3Peer(state) || group.confirmedStoppedBy !== undefined) return true;
@@ -98,6 +105,8 @@ const isPromised = (state: NodeState, group: GroupState): boolean =>
 function settleOffer(state: NodeState, group: GroupState): void {
   if (stageOf(state) === 'leaving' || isPromised(state, group)) return;
   const { peer } = state;
+  // `ack` is the newest version of our report that the peer has read, and `offeredAtVersion` the first that had the
+  // offer. `fresh` means that the peer's report is current.
   const read = peer.presence !== 'up' || (peer.fresh && (peer.report?.ack ?? 0) >= group.offeredAtVersion);
   if (read) sendToGroup(state, group, { type: 'withdraw' });
 }

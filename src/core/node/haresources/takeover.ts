@@ -18,6 +18,7 @@ import { replyToCommand } from '../manager.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { cannotNarrow, groupsInScope } from './handover-scope.ts';
+/** The limit for the whole takeover. `askedForUs` below is the shorter limit for the peer to begin it. */
 export const takeoverLimitUs = 3600 * usPerSecond;
 /** A busy peer does not reply, so the request is repeated. Heartbeat 3 takes longer for each. */
 const askAgainUs = usPerSecond;
@@ -40,6 +41,10 @@ export function settleTakeoverRequest(state: NodeState): void {
   else askAgain(state, pending);
 }
 
+/**
+ * Sends the request (`again.question`) when it is due, unless a handover is in progress. It gives up at
+ * `again.untilUs`.
+ */
 function askAgain(state: NodeState, pending: PendingTakeover): void {
   const { again } = pending;
   if (again === undefined || state.nowUs < again.atUs || isHandingOver(state)) return;
@@ -52,6 +57,10 @@ function askAgain(state: NodeState, pending: PendingTakeover): void {
   arm(state.timers, 'takeover again', pending.again.atUs);
 }
 
+/**
+ * Accepts or refuses the command. The scope is `local` (the groups that haresources assigns to this node), `foreign` or
+ * `all`, and `only` narrows it to named groups. The first request is sent by `settleTakeoverRequest`.
+ */
 export function askTakeover(
   state: NodeState,
   scope: StandbyScope,
@@ -59,6 +68,7 @@ export function askTakeover(
   only: readonly string[] | undefined,
 ): void {
   const fields = { peer: state.options.peer, scope: only?.join(' ') ?? scope };
+  // A name may be unknown, and a Heartbeat 3 peer cannot hand over single groups.
   const narrow = cannotNarrow(state, scope, only);
   if (narrow !== undefined) {
     replyToCommand(state, requestId, narrow);
@@ -79,6 +89,7 @@ export function askTakeover(
   const again = { question: messageOf('hb_takeover', named), atUs: state.nowUs, untilUs: state.nowUs + askedForUs };
   state.pendingTakeover = { requestId, keys, limitUs: state.nowUs + takeoverLimitUs, again };
   arm(state.timers, 'takeover limit', state.nowUs + takeoverLimitUs);
+  // An earlier failed start here would block the new one, so it is cleared.
   for (const group of wanted) if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   state.effects.push({ type: 'reply', requestId, ok: true, final: false });
 }
@@ -88,6 +99,7 @@ function refusalOfTakeover(state: NodeState, runningCount: number, managedCount:
   if (stageOf(state) !== 'member') return 'not-a-member';
   if (isHandingOver(state) || state.pendingTakeover !== undefined) return 'handover-in-progress';
   if (state.peer.presence !== 'up') return 'peer-not-there';
+  // The peer has not sent its current group states yet.
   if (!state.peer.fresh) return 'peer-not-ready';
   if (managedCount > 0) return undefined;
   return runningCount > 0 ? 'unmanaged-at-peer' : 'nothing-to-take';

@@ -1,29 +1,44 @@
 /**
- * The traits of haresources mode, which the rules shared with crm mode read through `traitsOf`. manager-traits.ts explains each one. In
- * this mode each node reads its own haresources file, groups are independent of each other, and no resource outlives its daemon.
+ * The traits of haresources mode, which the rules shared with crm mode read through `traitsOf`. A trait is a
+ * named difference between the two modes. In this mode each node reads its own haresources file, groups (its lines) are
+ * independent of each other, and no resource outlives its daemon.
  */
 import type { ManagerTraits } from '../manager-traits.ts';
 
 export const haresourcesTraits: ManagerTraits = {
+  /** Unlike in crm mode, a running resource does not simply continue under a new name. */
   renamesRunningResources: false,
+  /** A reload can move a resource from one line of haresources to another. */
   regroupsResources: true,
+  /** A resource with changed arguments is a different resource, which the shared rules put in place of the old one. */
   restartsOnChangedParameters: false,
+  /** A group that a reload adds starts without a probe. */
   probesAddedGroups: false,
+  /** A running resource that is no longer configured is not stopped merely because a probe found it. */
   stopsProbedOrphans: false,
   replicatesConfiguration: false,
+  /** The peer starts its groups by itself. An offer, the permission to start a group, follows only a stop here. */
   ordersStartsByOffer: false,
+  /** After a split brain, the groups that this node gives up stop all at once. */
   yieldsInStopOrder: false,
+  /** Each probe result is sent to the peer at once. */
   batchesProbeReports: false,
+  /** Releasing an address takes under a millisecond, so only its end is reported to the peer. */
   skipsReportOfAddressRelease: true,
+  /** There is no scheduler that could say why a resource runs nowhere. */
   explainsIdleResources: false,
   hasStopOrder: () => false,
+  /** A cleanup repeats a failed stop without a probe, and applies to this node only. */
   probesOnCleanup: () => false,
   forwardsCleanup: () => false,
+  /** haresources cannot mark a resource as unmanaged, so none is left running on either node. */
   isUnmanaged: () => false,
   wasLeftUnmanaged: () => false,
   unmanagedAtPeerStore: () => undefined,
+  /** A monitor that succeeds again needs no action. */
   needsEveryMonitorResult: () => false,
   idleReason: () => undefined,
+  /** Reloaded settings are used as they are. The callbacks below maintain records that only crm mode has. */
   completeSettings: (_state, settings) => settings,
   stopOrderAdopted: () => {},
   groupRenamed: () => {},

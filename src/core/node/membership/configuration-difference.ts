@@ -6,6 +6,10 @@
  *
  * The receiver drives the transfer, and both sides are bounded. So a faulty peer can neither make this node store more
  * than one configuration nor exceed a fixed rate of replies.
+ *
+ * `configurationMeaning` holds this node's normalized lines. In `state.exchange`, `digest` and `own` are the peer's
+ * digest and ours when the transfer began, `theirs` holds the peer's lines once all parts have arrived, and `answers`
+ * counts our replies for the rate limit.
  */
 
 import { usPerSecond } from '../../base/types.ts';
@@ -58,6 +62,7 @@ export function ownConfigurationChanged({ exchange, options }: NodeState): void 
   exchange.difference = differenceOf(options.configurationMeaning, exchange.theirs);
 }
 
+/** Resets the transfer. The count of replies is kept, so that a changing digest cannot evade the rate limit. */
 function forget(exchange: ConfigurationExchange): void {
   const { answers } = exchange;
   Object.assign(exchange, createConfigurationExchange(), { answers });

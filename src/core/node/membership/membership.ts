@@ -41,17 +41,20 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   if (event.generation !== peer.generation || event.uuid !== peer.uuid) forgetPeerReports(state);
   // Its report from before the silence may be outdated.
   peer.fresh = false;
+  // A Heartbeat 3 peer must prove again, by answering a request for its node list, that it receives our packets.
   peer.heartbeat3 = { ...peer.heartbeat3, knowsUsSince: undefined, nodesAskedUs: undefined, firstAskedUs: undefined };
   endOrderOnPeerReturn(state);
   resetFencing(state);
   // An earlier reason to fence it has lapsed too, until its next report gives one: S6 (no fencing without a reason).
   state.fencing.mustFencePeer = false;
   state.fencing.peerSeen = true;
+  // What the previous daemon knew about the peer is superseded.
   state.fencing.inherited = undefined;
   peer.generation = event.generation;
   peer.uuid = event.uuid;
   peer.presence = 'up';
   endAlarm(state, 'peer-does-not-hear-us');
+  // auto_failback may now return the peer's groups.
   peer.failbackDue = true;
   peer.returnedUs = event.returning ? event.nowUs : undefined;
   const code = event.returning ? 'peer-returned' : 'peer-heard';
@@ -81,6 +84,7 @@ export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>): bool
   });
   const silentMs = (event.nowUs - event.lastHeardUs) / usPerMs;
   const fields = { peer: event.node, silentMs, deadtimeMs: event.deadtimeMs };
+  // `certain`: the peer's guardian has reported the end of its daemon, and that report cannot be a replay.
   const code = peer.guardian?.certain === true ? 'peer-daemon-gone' : 'peer-silent';
   state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });
   peer.notReceivingSinceUs = undefined;
@@ -103,7 +107,7 @@ export function peerDoesNotHearUs(state: NodeState): void {
 
 /**
  * Raises or ends the alarm that all heartbeat links are down while the peer is still reachable by the detour. Nothing
- * is taken over.
+ * is taken over. `alone` means that only the detour works.
  */
 export function heardByDetour(state: NodeState, { node, links, alone }: EventOf<'detour'>): void {
   const fields = { peer: node, links: links.join(', ') };
@@ -160,7 +164,10 @@ export function peerLeft(state: NodeState, shutdone: Message): boolean {
   return true;
 }
 
-/** Makes this node a member once the peer's state is known, or the wait for the peer is over. */
+/**
+ * Makes this node a member once the peer's state is known, or the wait for the peer is over. An agent host, the process
+ * that runs agents, must be connected (`hostReady`).
+ */
 export function settleMembership(state: NodeState): void {
   if (stageOf(state) !== 'joining' || !state.hostReady) return;
   const { peer } = state;
@@ -252,11 +259,14 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const { peer } = state;
   const report = decodeReport(event.message);
   if (report === undefined) return;
+  // `latestReport` is kept even if it is not current. It can make this node give up a group, but never start one.
   if (peer.latestReport === undefined || report.version >= peer.latestReport.version) peer.latestReport = report;
   // `pbto` is the generation of this node that the peer addresses.
   const knowsUs = Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
   const last = peer.report;
   if (last !== undefined && report.version < last.version) return;
+  // `ack` is the version of our report that the peer has read, and `ackGeneration` the incarnation of ours that wrote
+  // it.
   if (!knowsUs || report.ackGeneration !== state.generation || report.ack < (last?.ack ?? 0)) {
     // The peer no longer reads our packets, for example after a manual confirmation that we are off. Its last report to
     // us is outdated.

@@ -14,7 +14,8 @@ import type { NodeState } from '../state.ts';
 
 /**
  * Called with the `pbsees` field of every status of the peer, which says how the peer sees this node. `dead` and `init`
- * (never heard) mean that it receives nothing.
+ * (never heard) mean that it receives nothing. `notReceivingSinceUs` and `notReceivingReportedUs` are the first and the
+ * latest such status. `notReceivingForUs` adds up the intervals between them, leaving out the gaps.
  */
 export function readPeerVisibility(state: NodeState, sees: string | undefined): void {
   const { peer, nowUs } = state;
@@ -31,8 +32,9 @@ export function readPeerVisibility(state: NodeState, sees: string | undefined): 
 }
 
 /**
- * Whether the link works in one direction only. A peer whose keepalives all come with gaps (heavy loss, a longer keepalive
- * interval) is accepted once it has received nothing for longer than a stall can last.
+ * Returns whether the link works in one direction only: the peer has said so for a grace period, not counting gaps.
+ * With heavy loss or a longer keepalive interval, every interval is a gap. So it is also enough that the peer has said
+ * so for longer than a deadtime plus the grace period.
  */
 export function isLinkOneWay(state: NodeState): boolean {
   const { notReceivingSinceUs, notReceivingReportedUs, notReceivingForUs } = state.peer;

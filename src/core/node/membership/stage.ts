@@ -2,7 +2,8 @@
  * Advances this node's membership state (membership-machine.ts), and starts the wait for the peer that follows a boot
  * or a rejoin. The handlers of boot, stall and membership events call these functions.
  *
- * A stall means that the daemon did not run for longer than the deadtime.
+ * A node rejoins after a stall, in which its daemon did not run for longer than the deadtime. The stages are joining,
+ * member, paused (after a stall), leaving and left.
  */
 
 import { advance } from '../../base/machine.ts';
@@ -10,6 +11,10 @@ import { arm } from '../../base/timers.ts';
 import { type NodeState, waitsUntilUs } from '../state.ts';
 import type { MembershipEvent } from './membership-machine.ts';
 import { membershipMachine } from './membership-machine.ts';
+/**
+ * Applies an event, such as `joined`, to the membership state. An event that the current stage does not expect changes
+ * nothing.
+ */
 export function sendToMembership(state: NodeState, event: MembershipEvent): void {
   state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, event).snapshot;
 }

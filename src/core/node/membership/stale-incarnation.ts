@@ -28,8 +28,8 @@ const ownCodes = ['own-state-is-old', 'own-identity-twice'] as const;
 const peerCodes = ['peer-state-is-old', 'peer-identity-twice'] as const;
 
 /**
- * Called each time the rejected peer proves that it is alive. `isDuplicate` means that the accepted incarnation is sending
- * too.
+ * Called each time the rejected peer proves that it is alive. `isDuplicate` means that the accepted incarnation is
+ * sending too. Then two machines share one identity. Until `refusedUntilUs`, the peer is neither fenced nor taken over.
  */
 export function refusedPeer(state: NodeState, { node, generation, isDuplicate }: EventOf<'refusedPeer'>): void {
   const { peer, nowUs, options } = state;
@@ -78,10 +78,12 @@ export function endRefusal(state: NodeState): void {
  */
 function acceptInvitation(state: NodeState, generation: number): void {
   const stage = stageOf(state);
+  // `rejoinAsked`: a new generation is already being written. `rejoinDue`: a stall requires one anyway.
   if (state.rejoinAsked || state.rejoinDue || (stage !== 'joining' && stage !== 'member')) return;
   // A group that was found running may be waiting for the peer's report, which can only arrive after the renewal.
   if (state.groups.some(({ ownership, probe: found }) => isInTransition(ownership) && found === undefined)) return;
   state.rejoinAsked = true;
+  // This makes the reply to the `rejoin` effect go to `renewed`, instead of the handler for a stall.
   state.renewing = true;
   state.effects.push({ type: 'rejoin', atLeast: generation });
 }
@@ -104,6 +106,7 @@ export function renewed(state: NodeState, generation: number): void {
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
 }
 
+/** Raises and logs the alarm once. `instead` is the code of the alternative diagnosis, whose alarm ends. */
 function raiseRefusalAlarm(state: NodeState, problem: Problem, instead: string): void {
   if (hasAlarm(state, problem.code)) return;
   endAlarm(state, instead);

@@ -13,7 +13,7 @@ import type { NetworkReachability } from '../../network/reachability.ts';
 export const lostForUs = 2 * usPerSecond;
 
 export interface CarrierState {
-  /** Undefined until the first `network` event. */
+  /** Each group's device and whether it has a carrier. It is undefined until the first `network` event. */
   reachability: NetworkReachability | undefined;
   /** For each group, since when its device on this node has had no carrier. */
   readonly lostSinceUs: Map<string, Microseconds>;
@@ -23,7 +23,10 @@ export interface CarrierState {
   cutOffUs: Microseconds | undefined;
   /** The earliest time for the next handover request, in case the last one failed. */
   askAgainUs: Microseconds;
-  /** Groups moved here because they were unreachable on the peer. */
+  /**
+   * Set while groups are here because they were unreachable on the peer. Their failback then waits until the peer's
+   * carrier has been stable.
+   */
   fetched: boolean;
 }
 

@@ -13,6 +13,7 @@ import type { StartEvidence } from '../evidence.ts';
 import type { OwnershipRecord } from '../ownership/ownership-record.ts';
 import type { NodeState } from '../state.ts';
 
+/** Stores the new view. `cutOffUs` becomes the last moment at which the node was cut off. */
 export function networkChanged(state: NodeState, reachability: NetworkReachability): void {
   const wasCutOff = isCutOff(state);
   state.carrier.reachability = reachability;
@@ -24,6 +25,7 @@ export function networkChanged(state: NodeState, reachability: NetworkReachabili
  * or that is unknown.
  */
 export function servedHere(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>): boolean | undefined {
+  // `cable` is the state of the carrier on the device of the group's address.
   const cable = reachabilityFor(state, key)?.cable;
   return cable === undefined || cable === 'unknown' ? undefined : cable !== 'lost';
 }
@@ -43,8 +45,8 @@ export function reachabilityFor({ carrier: { reachability } }: NodeState, key: s
 const reachabilityByKey = derived(byKey<GroupReachability>);
 
 /**
- * Returns whether the reason for a start (its evidence) must not be used; `unprotected` is the peer's silence alone. A
- * node without a carrier cannot conclude anything from the peer's silence, even if it reaches a fence device. After the
+ * Returns whether a start must wait because this node is, or just was, cut off. That applies if its evidence rests on
+ * the peer's silence, without fencing (`unprotected`) or with it (`peerFenced`): the fault is probably here. After the
  * carrier returns, the peer gets `initdead` to be heard, as after a boot.
  */
 export function isTooCutOffFor(state: NodeState, { kind }: StartEvidence): boolean {

@@ -15,6 +15,7 @@ export function settleCutOff(state: NodeState): void {
   const { carrier, options } = state;
   if (isCutOff(state)) {
     if (hasAlarm(state, 'no-carrier')) return;
+    // `cutOff` lists the devices of the heartbeat links and the service addresses.
     const devices = carrier.reachability?.cutOff.join(' ') ?? '';
     const problem = { code: 'no-carrier', fields: { devices, peer: options.peer } };
     raiseAlarm(state, problem);
@@ -22,6 +23,7 @@ export function settleCutOff(state: NodeState): void {
     return;
   }
   endAlarm(state, 'no-carrier');
+  // `cutOffUs` is when the carrier returned. Clearing it permits takeovers again.
   if (carrier.cutOffUs === undefined) return;
   const overUs = carrier.cutOffUs + options.initdeadMs * usPerMs;
   if (state.nowUs < overUs) arm(state.timers, 'carrier back', overUs);

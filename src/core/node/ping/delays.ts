@@ -16,7 +16,10 @@ export function delayUs({ options }: NodeState): Microseconds {
   return Math.max(2 * options.keepaliveMs, leastDelayMs) * usPerMs;
 }
 
-/** Returns how long restored connectivity must last before a failback: deadping, plus the delay above. */
+/**
+ * Returns how long restored connectivity must last before a failback: deadping, plus the delay above. `deadUs` is a
+ * ping node's deadping. Only the ping nodes of ha.cf (`listed`) count, and not hosts that only pingd watches.
+ */
 export function failbackDelayUs(state: NodeState): Microseconds {
   const deadUs = Math.max(0, ...state.reach.nodes.map((node) => (node.options.listed ? node.options.deadUs : 0)));
   return deadUs + delayUs(state);

@@ -5,12 +5,16 @@
  * As observed between two Heartbeat nodes (test/data/heartbeat-3.0.6), a node sends its count of live ping nodes when
  * it changes. The peer replies `abort_giveup` if the counts are equal, or `you_are_dead` if its own is higher. The
  * receiver of `you_are_dead` hands its resources over after two keepalives.
+ *
+ * `heartbeat3Count` is the peer's count as far as it is known, which haresources/ipfail.ts compares with ours to decide
+ * on a handover. `heartbeat3CountSent` is the count that we last sent; clearing it has the count sent again.
  */
 
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import { livePingNodes } from './ping-nodes.ts';
 
+/** The fields that address a message to Heartbeat's ipfail client. */
 const client = { from_id: 'ipfail', to_id: 'ipfail', client_gen: '0' } as const;
 
 /** Handles an ipfail message of the peer. */

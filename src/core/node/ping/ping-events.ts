@@ -9,6 +9,10 @@ import { emitClusterEvent, ownStatus } from '../cluster-events.ts';
 import type { NodeState } from '../state.ts';
 import { livePingNodes, type PingChange } from './ping-nodes.ts';
 
+/**
+ * A ping node's status is `ping` (alive), `dead`, or `init` before its first result. `deadUs` is the silence after
+ * which it counts as dead.
+ */
 export function reportPingChange(state: NodeState, { node, former }: PingChange): void {
   const { name, listed, deadUs } = node.options;
   const up = node.status === 'ping';

@@ -75,6 +75,7 @@ export function stepPingNodes(nodes: readonly PingNode[], nowUs: Microseconds): 
     if (node.nextAskUs === undefined) continue;
     const lateUs = nowUs - node.nextAskUs;
     const { intervalUs, deadUs, targets } = node.options;
+    // A ping that is overdue by more than an interval shows that this daemon was stalled.
     if (lateUs > intervalUs) node.heardUs = heardAfterPause(node, nowUs, lateUs);
     if (lateUs >= 0) {
       for (const target of targets) ask.set(target.address, target);

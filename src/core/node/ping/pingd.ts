@@ -9,7 +9,10 @@ import { setDampenedAttribute } from '../attributes/attributes.ts';
 import type { NodeState } from '../state.ts';
 import type { PingNode } from './ping-nodes.ts';
 
-/** Updates the attributes. Called in every full step. */
+/**
+ * Updates the attributes. Called in every full step. That is after each event. A ping node's status is `ping` (alive),
+ * `dead`, or `init` before its first result.
+ */
 export function settlePingd(state: NodeState): void {
   for (const pingd of state.options.reach.pingd) {
     const watched = watchedBy(state.reach.nodes, pingd);

@@ -10,6 +10,10 @@ import type { Configuration, PingdConfiguration } from '../../config/configurati
 import type { PingNodeOptions } from './ping-nodes.ts';
 import type { ReachOptions } from './reach-state.ts';
 
+/**
+ * With a very short keepalive, one ping in this time is enough, provided that `pingsPerDeadping` still fit into
+ * deadping.
+ */
 const oftenEnoughMs = 100;
 const pingsPerDeadping = 4;
 
@@ -19,7 +23,9 @@ export function reachOptions({
   timing,
   autoFailback,
 }: Configuration): ReachOptions {
+  // `programs` are the `respawn` lines of ha.cf that Pairbeat replaces with built-in code.
   const pingd = programs.filter((helper) => helper.kind === 'pingd');
+  // `listed` marks the ping nodes of ha.cf. Only they count for ipfail and appear in the node list.
   const listed = pingNodes.map(
     (node): PingNodeOptions => ({
       ...node,
@@ -43,7 +49,7 @@ function pingIntervalMs({ keepaliveMs, deadpingMs }: Configuration['timing']): n
   return Math.max(keepaliveMs, Math.min(oftenEnoughMs, Math.floor(deadpingMs / pingsPerDeadping)));
 }
 
-/** A host that only pingd watches is dead after `-n` unanswered pings. */
+/** Returns the hosts of pingd's own host list. Each is dead after `attempts` (the option `-n`) unanswered pings. */
 function hostsOf({ hosts, intervalMs, attempts }: PingdConfiguration): PingNodeOptions[] {
   return hosts.map((address) => ({
     name: address,

@@ -28,7 +28,9 @@ export interface ReachState {
   /** Groups moved here because the peer reached fewer ping nodes. They fail back once that ends. */
   fetched: boolean;
   /**
-   * This node's count when the current split brain was detected, and the version of the first report that carried it.
+   * This node's count, frozen when the current split brain was detected so that both nodes compare the same numbers.
+   * `disputedAtVersion` is the version of the first keepalive report that carried it; the count is used once the peer
+   * has acknowledged that version.
    */
   disputed: number | undefined;
   disputedAtVersion: number;

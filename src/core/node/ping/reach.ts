@@ -32,6 +32,7 @@ export function changePingNodes(state: NodeState, { pingNodes }: ReachOptions): 
   const { nodes } = state.reach;
   const known = new Map(nodes.map((node) => [JSON.stringify(node.options), node]));
   const wanted = createPingNodes(pingNodes).map((node) => known.get(JSON.stringify(node.options)) ?? node);
+  // `begun`: pinging has already started, so new ping nodes must be started here.
   const begun = nodes.length === 0 ? stageOf(state) !== 'joining' : nodes.some((node) => node.nextAskUs !== undefined);
   if (begun)
     beginAsking(
@@ -54,14 +55,20 @@ export function pingNodeAnswered(state: NodeState, event: Extract<NodeEvent, { t
   reportChanges(state, pingAnswered(state.reach.nodes, event.address, state.nowUs));
 }
 
-/** Returns the counts for the report, or `undefined` if ha.cf has no ping node. */
+/**
+ * Returns the counts for the report, or `undefined` if ha.cf has no ping node. `listed` marks those of ha.cf, and
+ * `disputed` is the count that `freezeReach` has frozen.
+ */
 export function reachReport({ reach }: NodeState): PingReport | undefined {
   if (!reach.nodes.some((node) => node.options.listed)) return undefined;
   const live = livePingNodes(reach.nodes);
   return reach.disputed === undefined ? { live } : { live, disputed: reach.disputed };
 }
 
-/** Returns the number of ping nodes that the peer reaches, or `undefined` without current information. */
+/**
+ * Returns the number of ping nodes that the peer reaches, or `undefined` without current information. That includes a
+ * peer that does not receive our packets (`notReceivingSinceUs`).
+ */
 export function peerReach({ peer, reach }: NodeState): number | undefined {
   if (peer.presence !== 'up' || peer.notReceivingSinceUs !== undefined) return undefined;
   if (peer.product === 'heartbeat') return reach.heartbeat3Count;
@@ -75,6 +82,7 @@ export function peerReach({ peer, reach }: NodeState): number | undefined {
 export function freezeReach({ reach }: NodeState): void {
   if (reach.disputed !== undefined) return;
   reach.disputed = livePingNodes(reach.nodes);
+  // This placeholder becomes the version of the next report. The peer's `ack` must reach that version.
   reach.disputedAtVersion = unpublished;
 }
 

@@ -38,6 +38,7 @@ export interface ConditionProblem {
 export function conditionProblems(state: NodeState): ConditionProblem[] {
   // In crm mode without a CIB, there are no resources to judge.
   if (state.options.awaitsCib === true) return [];
+  // `wanted` is unset for a group that has been removed from the configuration.
   const wanted = state.groups.filter((group) => group.wanted !== undefined);
   const found = new Map<string, ConditionProblem | undefined>(
     wanted.map((group) => [group.key, groupProblem(state, group)]),
@@ -61,8 +62,10 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
     state: severity,
     problem: { code, fields: { group: key, ...fields } },
   });
+  // `ownership` is the group's state on a node. A group is held if it runs or may run there.
   const ownership = group.ownership;
   const statement = state.peer.presence === 'up' && state.peer.fresh ? peerStatementOf(state, group) : undefined;
+  // An unmanaged resource that a probe found running counts too, although the peer has not confirmed that it may stay.
   if (ownership === 'running' || runsUnconfirmed(state, group)) return localGroupProblem(state, group, problemOf);
   // A Heartbeat 3 peer reports only which classes it holds, never a start or a stop in progress.
   if (statement?.ownership === 'running')
@@ -71,7 +74,8 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
   if (ownership === 'stopFailed') return problemOf('down', 'condition-stop-failed', { node: self, reason });
   if (statement?.ownership === 'stopFailed')
     return problemOf('down', 'condition-stop-failed', { node: peer, reason: '' });
-  // The group is restarting in part or arriving by migration, and not starting from scratch.
+  // The group is restarting in part or arriving by migration, and not starting from scratch. `snapshot` is the group's
+  // own state machine, which tells these apart.
   if (ownership === 'starting' && group.snapshot.value !== 'starting')
     return problemOf('degraded', 'condition-changing', { node: self });
   if (ownership === 'stopping' && group.snapshot.context.attempts > 0)
@@ -81,6 +85,7 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
       attempts: group.snapshot.context.attempts,
       attemptsMax: group.snapshot.context.stopRetryMax,
     });
+  // A resource that was unmanaged has been found running, and the decision on it waits for the peer.
   if (group.probe?.wasUnmanaged === true && group.probe.running.length > 0 && state.peer.presence !== 'up')
     return problemOf('degraded', 'condition-found-waiting', { node: self, peer });
   if (isHeld(ownership))
@@ -92,10 +97,12 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
   if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
   // A resource that is configured to be stopped is not a problem.
   if (crmResource(state.options.crm, key)?.isDisabled === true) return undefined;
+  // After a reload, the group's resources may still run in a group with another name.
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
   const why =
     whyIdle(state, key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
+  // These fields select the advice in the message: `crm explain`, a cleanup, or a look at both nodes.
   const nextStep = why === '' ? { node: self, other: peer } : { toCleanUp: key };
   const next = traitsOf(state).explainsIdleResources ? { toExplain: instanceOf(key) } : nextStep;
   return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
@@ -121,12 +128,15 @@ function localGroupProblem(
   const node = state.options.self;
   if (state.alarms.has(`address-unreachable ${group.configuration.key}`))
     return problemOf('down', 'condition-unreachable', { node });
+  // A watch is the monitor of one resource. Its "stopped" counts only if the agent's status is known to work (`proven`,
+  // and not `unreliable`).
   const dead = group.monitor.watches.find(
     ({ lastResult, proven, unreliable }) =>
       proven && !unreliable && (lastResult === 'stopped' || lastResult === 'failed'),
   );
   if (dead !== undefined && group.unmanaged === undefined)
     return problemOf('down', 'condition-resource-dead', { node, resource: dead.written });
+  // `leftOut` are resources that a reload added, but that did not start.
   if (group.leftOut.length > 0)
     return problemOf('degraded', 'condition-incomplete', { node, missing: group.leftOut.join(' ') });
   const degradedResource = group.monitor.watches.find(({ degraded }) => degraded !== undefined);

@@ -35,6 +35,7 @@ export function protectionOf(state: NodeState): ProtectionView {
   if (options.crm?.maintenance?.isClusterWide === true) return cannot('protection-maintenance');
   if (peer.presence === 'never' || peer.presence === 'silent') return protectionWithoutPeer(state, cannot);
   if (peer.presence === 'left') return cannot('protection-peer-left');
+  // The peer is heard, but does not receive our packets.
   if (peer.notReceivingSinceUs !== undefined) return cannot('protection-peer-deaf');
   const stopFailed = findGroupIn(state, 'stopFailed');
   if (stopFailed !== undefined) return cannot('protection-stop-failed', stopFailed);
@@ -63,6 +64,10 @@ function findGroupIn(
   return undefined;
 }
 
+/**
+ * Returns the first node that is not a full member, and why. `paused` means that its daemon hung for longer than the
+ * deadtime, and must rejoin.
+ */
 function notMember(state: NodeState): { readonly code: string; readonly node: string } | undefined {
   const { self, peer } = state.options;
   const stages = [
@@ -106,9 +111,14 @@ function fencingWeakness(
   return { code: `protection-fence-${ability}`, fields: { node, other, device } };
 }
 
+/**
+ * Explains the state while the peer is silent or has never been heard. The first reason that applies is the most
+ * specific.
+ */
 function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView {
   const { peer, options, fencing } = state;
   const { proof } = fencing;
+  // The peer was confirmed off, but a device has since reported power.
   if (hasPowerAgain(state)) return cannot('protection-peer-has-power', { device: fencing.power?.device ?? '' });
   if (proof?.action === 'reset') return cannot('protection-peer-was-reset', { device: proof.name });
   if (proof !== undefined) return cannot('protection-peer-fenced');
@@ -118,6 +128,7 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   if (stopFailed !== undefined && !needsProof(state))
     return cannot('protection-stuck-at-peer', { group: stopFailed.configuration.key });
   if (hasAlarm(state, 'waiting-for-peer')) return cannot('protection-waiting-for-peer');
+  // This node is trying to fence the peer.
   if (fencePhaseOf(fencing) !== 'idle') {
     const ours = ownFencingReport(state);
     if (ours.ability === 'unconfigured') return cannot('protection-silent-unconfigured');
@@ -127,6 +138,7 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
       ? cannot('protection-fencing')
       : cannot(weak.code, weak.fields);
   }
+  // Only the previous daemon of this boot has heard the peer.
   if (fencing.inherited !== undefined) return cannot('protection-peer-lost');
   if (peer.presence === 'never' || options.awaitsCib === true) return cannot('protection-peer-never-seen');
   return cannot('protection-peer-silent');

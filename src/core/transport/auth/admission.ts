@@ -59,6 +59,10 @@ export function createAdmission(): Admission {
   };
 }
 
+/**
+ * Returns whether the packet should be verified. `readClaimedAge` scans its unverified header, and is called only if
+ * the source is over its budget.
+ */
 export function isAdmitted(
   admission: Admission,
   source: string,

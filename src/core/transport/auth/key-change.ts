@@ -10,7 +10,11 @@ import type { TransportPeer, TransportState } from '../state.ts';
 import { keyOf } from './mac.ts';
 import { heartbeatMethods, isSameKey } from './peer-keys.ts';
 
-/** Problem codes: keys-drop-peers-key, keys-peer-lacks, keys-peer-differs, keys-peer-does-not-say, keys-heartbeat-cannot. */
+/**
+ * Succeeds if `next` may replace the current keys. `peer.signsWith` is the index of the key on the peer's last
+ * keepalive, and `sendIndex` that of the key with which this node signs. Problem codes: keys-drop-peers-key,
+ * keys-peer-lacks, keys-peer-differs, keys-peer-does-not-say, keys-heartbeat-cannot.
+ */
 export function checkKeyChange(state: TransportState, next: Authentication): Result<void> {
   const { peer, authentication } = state;
   if (peer?.signsWith === undefined) return success(undefined);
@@ -21,14 +25,17 @@ export function checkKeyChange(state: TransportState, next: Authentication): Res
   }
   const sending = keyOf(next, next.sendIndex)!;
   const signsAlready = isEqualKey(sending, keyOf(authentication, authentication.sendIndex));
+  // The peer certainly accepts the key that we use now, and the one that it uses itself.
   if (signsAlready || isEqualKey(sending, used)) return success(undefined);
   return checkSendingKey(state, peer, sending);
 }
 
+/** Checks a new signing key against the list of keys and fingerprints in the peer's keepalives (`peer.keys`). */
 function checkSendingKey(state: TransportState, peer: TransportPeer, sending: AuthenticationKey): Result<void> {
   const fields = { peer: peer.name, index: sending.index };
   // The peer does not list its keys in its keepalives, so it is unknown whether it would accept this one.
   if (peer.keys === undefined) {
+    // `accepted` means that a keepalive of the peer has been accepted, so its product is known.
     const isHeartbeat = peer.accepted && !peer.pairbeat;
     if (isHeartbeat && !heartbeatMethods.includes(sending.method)) {
       return failure('keys-heartbeat-cannot', { ...fields, method: sending.method });

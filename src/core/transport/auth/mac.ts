@@ -22,7 +22,10 @@ export interface Hashes extends CipherFunctions {
 export interface CipherFunctions {
   /** HKDF-SHA256 (RFC 5869) of `secret` (its UTF-8 bytes), without a salt, bound to `info`. */
   derive(secret: string, info: Uint8Array, bytes: number): Uint8Array;
-  /** Encrypts, and returns the ciphertext followed by a 16-byte tag. `key` has 32 bytes, and `nonce` 12. */
+  /**
+   * Encrypts, and returns the ciphertext followed by a 16-byte tag. `key` has 32 bytes, and `nonce` 12. `clear` is data
+   * that is authenticated but not encrypted.
+   */
   seal(method: EncryptionMethod, key: Uint8Array, nonce: Uint8Array, plain: Uint8Array, clear: Uint8Array): Uint8Array;
   /** Decrypts. Returns `undefined`, and no plaintext, if the tag is wrong. */
   open(

@@ -114,7 +114,9 @@ function openNetstring(
   const ends = memo?.ends;
   const decoded = decodeNetstring(bytes, coveredEnd, memo, sameBytes);
   if (!decoded.ok) return decoded;
-  // `ends` is unchanged only if the decoder took its fast path for a renumbered status.
+  // `ends` is unchanged only if the decoder took its fast path for a renumbered status. That is one that differs from
+  // the cached status only in its sequence number. `memo.bytes === bytes` means that the decoder has cached this
+  // packet, which it does only for a status.
   const again = memo?.bytes === bytes && memo.ends === ends ? memo.header : undefined;
   const opened: OpenedPacket = { message: decoded.value, keyIndex, format: 'netstring', again };
   if (memo?.bytes === bytes) {

@@ -4,6 +4,9 @@
  * (key-change.ts) use the comparison. It plays no part in verifying packets.
  *
  * A generation is the increasing number of one run of a daemon.
+ *
+ * A fingerprint is computed from the secret and a `binding`: the sender's UUID and both nodes' generations. A status is
+ * a keepalive, and `peer.accepted` means that one has been accepted from the peer's current generation.
  */
 
 import type { AuthenticationKey } from '../../config/configuration.ts';

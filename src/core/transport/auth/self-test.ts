@@ -36,6 +36,7 @@ export function testAuthentication(authentication: Authentication, hashes: Hashe
   return success(undefined);
 }
 
+/** Returns what is wrong with the method, or `undefined`. crc has no secret, so it cannot reject a wrong key. */
 function faultOf(method: AuthenticationMethod, hashes: Hashes): string | undefined {
   const right = authenticationWith(method, secret);
   const encoded = encodePacket(message, right, hashes, 'netstring', nonce);
@@ -55,6 +56,7 @@ function authenticationWith(method: AuthenticationMethod, keySecret: string): Au
   return { sendIndex: 1, keys: [{ index: 1, method, secret: method === 'crc' ? '' : keySecret }], weaknesses: [] };
 }
 
+/** Returns the part of the packet that `knownEnds` describes, just before its final comma. */
 function endOf(method: AuthenticationMethod, bytes: Uint8Array): string {
   const length = knownEnds[method].length;
   const isText = method !== 'aes256gcm' && method !== 'chacha20poly1305';

@@ -39,6 +39,10 @@ export function wrapStoreMessage(
   };
 }
 
+/**
+ * Returns the decrypted body, or `undefined` if the message is malformed, names an unknown or weak key, or fails
+ * authentication.
+ */
 export function unwrapStoreMessage(
   message: Message,
   authentication: Authentication,
@@ -51,8 +55,9 @@ export function unwrapStoreMessage(
 }
 
 /**
- * Returns an encryption key with the same secret. The key that is derived from it depends on the method and the
- * sender's salt, so it differs from the signing key.
+ * Returns an encryption key with the same secret, or `undefined` for a weak method. The cipher never uses the secret
+ * itself, but a key derived from it, the method and the sender's salt. So one secret can safely serve for both signing
+ * and encryption.
  */
 function strongKey(key: AuthenticationKey | undefined): EncryptionKey | undefined {
   if (key === undefined) return undefined;

@@ -37,6 +37,10 @@ interface Form {
 const netstrings: Form = { before: ':(0)', after: ',' };
 const classicLines: Form = { before: '\n', after: '\n' };
 
+/**
+ * Returns `new` if the packet claims to be one of the next on its link or a missing one, `old` if it could have no
+ * effect, and `unknown` if that cannot be judged.
+ */
 export function claimedAgeOf(state: TransportState, link: LinkId, bytes: Uint8Array): ClaimedAge {
   const { peer } = state;
   if (peer === undefined) return 'unknown';
@@ -54,6 +58,7 @@ export function rememberNonce(link: PeerLink, bytes: Uint8Array): void {
   if (clear !== undefined) link.lastNonce = { salt: clear.salt, counter: clear.counter };
 }
 
+/** An encrypted packet shows only its nonce: a salt that changes with each run of the sender, and a counter. */
 function ageOfEncrypted({ lastNonce }: PeerLink, bytes: Uint8Array): ClaimedAge {
   const clear = clearPartOf(bytes);
   if (clear === undefined) return 'old';
@@ -76,6 +81,7 @@ function ageFromFields(peer: TransportPeer, link: PeerLink, bytes: Uint8Array, f
   const sequence = parseHexNumber(fieldValue(text, 'seq', form));
   if (generation === undefined || generation < peer.generation) return 'old';
   if (generation > peer.generation || sequence === undefined) return 'unknown';
+  // `missing` holds the skipped sequence numbers, whose retransmission is awaited.
   return peer.window.missing.has(sequence) ? 'new' : ageOfNumber(link.highestSequence, sequence);
 }
 

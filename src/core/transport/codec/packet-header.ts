@@ -23,6 +23,7 @@ export interface VerifiedPacket {
   readonly generation: number;
   /** 0 for the transport's control messages (`NS_...`), which are not numbered. */
   readonly sequence: number;
+  /** `undefined` if the sender runs Heartbeat 3. */
   readonly forPairbeat: PairbeatFields | undefined;
   /** The `pbdetour` field. If it is present, the packet came by the detour, whichever socket received it. */
   readonly detour: string | undefined;

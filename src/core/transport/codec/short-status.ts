@@ -12,11 +12,18 @@ export const shortField: Field = { name: 'pbshort', value: '1' };
  * docs/internals/wire-protocol.md describes each; the names with `pb` are Pairbeat's additions to Heartbeat's.
  */
 // biome-ignore format: one name a line would say no more
+/**
+ * The fields that a short status keeps. Heartbeat's are the type, status, deadtime, protocol, sender, sequence number,
+ * generation, time, load and hop limit. Pairbeat's (`pb...`) identify its version, capabilities, keys and the runs of
+ * both daemons, and carry the configuration digest and the fencing state, which an earlier release expects in every
+ * status.
+ */
 const keptNames: ReadonlySet<string> = new Set([
   't', 'st', 'dt', 'protocol', 'pbdig', 'pbprot', 'pbalive', 'pbver', 'pbcaps', 'pbto', 'pblife', 'pbsees', 'pbkeys', 'pbinc',
   'pbold', 'pbread', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl',
 ]);
 
+/** Returns the short form of a status: only the kept fields, with the marker `pbshort` after the type. */
 export function shortened(fields: readonly Field[]): Field[] {
   return fields.flatMap((field) =>
     field.name === 't' ? [field, shortField] : keptNames.has(field.name) ? [field] : [],

@@ -11,6 +11,7 @@ const attemptsMax = 20;
 /** Fewer unanswered probes than this prove nothing. */
 const attemptsMin = 4;
 
+/** Appended to a link's name in the padded probes. */
 export const sizeSuffix = '#size';
 
 export const createSizeProbes = (): SizeProbes => ({ sent: [], largestAnswered: 0 });
@@ -22,6 +23,7 @@ export function nextSizeProbes(probes: SizeProbes): { readonly number: number; r
     .map((bytes) => ({ number: probes.sent.push(bytes) - 1, bytes }));
 }
 
+/** Notes the answer to a probe. `number` is its index in `sent`, which holds each probe's size. */
 export function noteSizeEcho(probes: SizeProbes, number: number): void {
   probes.largestAnswered = Math.max(probes.largestAnswered, probes.sent[number] ?? 0);
 }
@@ -33,7 +35,10 @@ export interface SizeLimit {
   readonly dropsBytes: number;
 }
 
-/** `undefined`: every size passes, or the link loses so many small probes that chance explains the missing answers. */
+/**
+ * Returns the link's size limit. Returns `undefined` if every size passes, or if chance could explain the missing
+ * answers. `smallLoss` is the fraction of ordinary small probes that the link loses.
+ */
 export function sizeLimitOf(probes: SizeProbes, smallLoss: number): SizeLimit | undefined {
   const dropsBytes = sizes.find((bytes) => bytes > probes.largestAnswered);
   if (dropsBytes === undefined) return undefined;

@@ -50,6 +50,8 @@ export function beginLinkTest(context: StepContext, durationMs: number): void {
     id: `${state.generation.toString(16)}.${nowUs}`,
     beganUs: nowUs,
     untilUs,
+    // `window.last` is the peer's highest sequence number so far. Its growth tells how many messages each link should
+    // deliver.
     sequenceAtStart: peer.window.last,
     peerGeneration: peer.generation,
     links: new Map(options.links.map((link) => [link, newProbedLink()])),
@@ -80,7 +82,8 @@ export function sendDueProbes(context: StepContext): void {
     probed.nextProbeUs = nowUs + (isSerial ? 2 * options.timing.keepaliveMs * usPerMs : probeEveryUs);
     const number = probed.sentUs.push(nowUs) - 1;
     sendControl(context, 'NS_pbprobe', peer.name, probeFields(linkTest.id, link, number), [link]);
-    // Size probes are pointless on a link without any reply.
+    // Size probes are pointless on a link without any reply. They are padded probes that find the largest packet that
+    // the link carries.
     if (isSerial || probed.answered.size === 0) continue;
     for (const { number, bytes } of nextSizeProbes(probed.sizes))
       sendPadded(context, 'NS_pbprobe', peer.name, probeFields(linkTest.id, link + sizeSuffix, number), link, bytes);

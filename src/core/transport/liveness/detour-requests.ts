@@ -16,7 +16,7 @@ import { detourDeadline } from './detour.ts';
 
 /**
  * Starts the detour when it is due. The first request is sent at once, because half a deadtime may contain only one
- * keepalive.
+ * keepalive. While the detour is `active`, every keepalive is also sent on it as a request.
  */
 export function beginDetour(context: StepContext): void {
   const deadline = detourDeadline(context.state);
@@ -45,5 +45,6 @@ export function answerDetourRequest(
   detour.answered = { uuid, generation, sequence };
   // The sender's capabilities (`pbcaps`) show whether the reply may be split into several datagrams.
   const readsParts = supportsParts(textOf(packet.message, 'pbcaps'));
+  // Replies are rate-limited. Their size limit keeps a forged source address from amplifying traffic.
   if (maySend(context, 'answers')) answerKeepalive(context, source, receivedBytes, readsParts);
 }

@@ -21,7 +21,10 @@ import { isShortStatus } from '../codec/short-status.ts';
 import { smallestLimit } from '../reliability/datagram-size.ts';
 import type { StepContext, TransportPeer, TransportState } from '../state.ts';
 
-/** Returns when the detour must begin. Only silence on the configured links counts. */
+/**
+ * Returns when the detour must begin. Only silence on the configured links counts. It begins after warntime, and at the
+ * latest after half of the shorter of the two nodes' deadtimes.
+ */
 export function detourDeadline(state: TransportState): Microseconds | undefined {
   const { peer, detour, options, ownDeadtime } = state;
   if (peer === undefined || detour.active || options.detour !== true || peer.addresses.length === 0) return undefined;
@@ -46,6 +49,8 @@ export function forDetour(state: TransportState, message: Message, linkBytes: nu
   const maxBytes = isShortStatus(message)
     ? smallestLimit(state) - detourFieldsBytes
     : wireLimits.sentBytes - detourFieldsBytes;
+  // The padding that makes the request as large as the expected reply. `statusBytes` is the size of the peer's last
+  // full status.
   const missing =
     isRequest && peer !== undefined ? Math.min(peer.statusBytes + answerMarginBytes, maxBytes) - linkBytes : 0;
   return {

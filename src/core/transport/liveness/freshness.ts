@@ -15,22 +15,25 @@ import type { StepContext, TransportPeer } from '../state.ts';
 /** Rejects a packet for another incarnation of this node. This runs before the sender's generation is checked. */
 export function isForThisIncarnation(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const acceptedGeneration = packet.forPairbeat?.acceptedGeneration;
+  // 0 means that the peer has not accepted any incarnation of ours yet. `isFresh` judges such a packet later.
   if (acceptedGeneration === undefined || acceptedGeneration === 0) return true;
   if (acceptedGeneration === context.state.generation && hasOurIncarnationId(context, packet)) return true;
   refuse(context, 'stale-incarnation', packet.link);
   noteIgnoredPacket(context, peer, packet);
-  // Each node may have accepted an earlier incarnation of the other, for example from a replay. While both name it,
-  // they would reject each other forever.
+  // Each node may have accepted an earlier incarnation of the other, for example from a replay. While both name those,
+  // they would reject each other forever. So if the accepted incarnation is silent and a newer one sends, this node
+  // stops naming it.
   const isNewer = packet.uuid === peer.uuid && packet.generation > peer.generation;
   // A peer that rejects us as outdated proposes a new generation itself (stale-incarnation.ts).
   const isRefusing = textOf(packet.message, 'pbold') !== undefined;
-  // Our packets then name no generation of the peer, so it can accept them.
+  // With `accepted` false, our packets name the generation 0, which the peer accepts.
   if (isNewer && !isRefusing && packet.type === 'status' && peer.heard === 'silent') peer.accepted = false;
   return false;
 }
 
 /**
- * Another incarnation may have had the same generation: before a backup was restored, or on a clone of this machine.
+ * Checks the random ID of our incarnation, if the packet names one. The generation alone is not enough, because it may
+ * have been used before a backup was restored, or on a clone of this machine.
  */
 function hasOurIncarnationId({ state }: StepContext, { forPairbeat }: VerifiedPacket): boolean {
   const accepted = forPairbeat?.acceptedIncarnationId;
@@ -40,8 +43,10 @@ function hasOurIncarnationId({ state }: StepContext, { forPairbeat }: VerifiedPa
 /**
  * Checks a packet of the accepted incarnation. A peer that has not accepted us may only send a status. Even that is
  * rejected if it could be a replay, because the peer's generation was known before our incarnation began.
+ * `confirmationRequired` marks that case.
  */
 export function isFresh(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
+  // A packet without Pairbeat's fields is fine from Heartbeat 3, but not from a peer that is known to run Pairbeat.
   if (packet.forPairbeat === undefined) {
     if (!peer.pairbeat) return true;
     refuse(context, 'stale-incarnation', packet.link);
@@ -54,7 +59,7 @@ export function isFresh(context: StepContext, peer: TransportPeer, packet: Verif
   return false;
 }
 
-/** A retransmission would be ignored too, so the message is no longer requested. */
+/** Notes a rejected packet, and stops requesting its retransmission (`window.missing`), which would be rejected too. */
 function noteIgnoredPacket(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   if (packet.type === 'status') noteOneWayStatus(context, peer, packet);
   if (packet.uuid === peer.uuid && packet.generation === peer.generation) peer.window.missing.delete(packet.sequence);

@@ -28,9 +28,9 @@ export function isCurrentIncarnation(context: StepContext, peer: TransportPeer, 
 }
 
 /**
- * Checks a packet that was addressed to an earlier incarnation of ours. A node restored from a backup may have accepted
- * a replay of that one. Unless it learns that it is rejected itself, each node keeps addressing the other's former
- * incarnation.
+ * Checks whether a packet that was addressed to an earlier incarnation of ours also has an outdated generation itself.
+ * That happens if the peer was restored from a backup and then accepted a replay of our old packets. The peer must
+ * still learn that it is rejected, or each node would keep addressing the other's former incarnation.
  */
 export function noteIfStale(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   if (!isAcceptedIncarnation(peer, packet) && isOldGeneration(context, packet))
@@ -52,7 +52,8 @@ function isAcceptedIncarnation(peer: TransportPeer, { uuid, generation, forPairb
 
 /**
  * Holds a new generation until it is on disk. Its latest status is kept, and its lowest sequence number is remembered,
- * so that the messages in between can be requested afterwards.
+ * so that the messages in between can be requested afterwards. In `pending`, those are `held` and `refused`, and
+ * `askedUs` is when the write was requested.
  */
 function holdNewGeneration(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   const { pending } = peer;
@@ -101,9 +102,6 @@ export function persistWhenDue(context: StepContext, peer: TransportPeer): void 
   const { pending } = peer;
   if (pending === undefined || pending.askedUs !== undefined || context.nowUs < incarnationEndUs(context.state, peer))
     return;
-  /**
-   * Asks for the write. With `unwritten`, the request is only answered.
-   */
   requestPersist(context, peer, pending);
 }
 
@@ -121,6 +119,7 @@ function retryPersist(context: StepContext, peer: TransportPeer, pending: Pendin
   if (context.nowUs - pending.askedUs >= usPerSecond) requestPersist(context, peer, pending);
 }
 
+/** Asks the daemon to write the generation to disk. With `unwritten`, the daemon replies without writing. */
 function requestPersist(context: StepContext, peer: TransportPeer, pending: PendingGeneration): void {
   pending.askedUs = context.nowUs;
   const { requestId, uuid, generation, held } = pending;
@@ -151,6 +150,7 @@ export function acceptPersistedGeneration(
       to: pending.uuid,
     });
   }
+  // Everything that was learned from the former incarnation is reset.
   peer.pending = undefined;
   peer.uuid = pending.uuid;
   peer.generation = pending.generation;

@@ -48,7 +48,9 @@ export function updateGuardianIdentity(context: StepContext): void {
   const peerReadsReports = peer?.accepted === true && readsGuardian.test(peer.capabilities);
   // The generation of the peer that the reports are addressed to, or 0.
   const listening = peerReadsReports ? peer.generation : 0;
+  // With the detour enabled, the guardian also sends its reports by unicast to the peer's own addresses.
   const addresses = options.detour === true && peerReadsReports ? peer.addresses : noAddresses;
+  // If the peer can reassemble split messages, the guardian splits a report at this size.
   const datagramBytes = peerReadsReports && largeMessages(state) === 'parts' ? smallestLimit(state) : undefined;
   const previous = state.guardianCredentials;
   const isSame =
@@ -135,6 +137,7 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
   const isForUs = packet.forPairbeat?.acceptedGeneration === context.state.generation;
   const { incarnation } = peer;
   const isIncarnation = incarnation?.uuid === packet.uuid && incarnation.generation === packet.generation;
+  // Only a report that is from the accepted incarnation, and addressed to our current one, cannot be a replay.
   if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, report);
   if (incarnation.name !== report.incarnation) {
     refuse(context, 'stale-incarnation', packet.link);
@@ -179,6 +182,10 @@ function receiveUnconfirmed(
   return true;
 }
 
+/**
+ * Passes the report to the rest of the daemon. `certain` means that it cannot be a replay, so the groups that it does
+ * not list may be started.
+ */
 function deliverReport(
   context: StepContext,
   peer: TransportPeer,

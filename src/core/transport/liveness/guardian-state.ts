@@ -21,7 +21,10 @@ export interface GuardianIdentity {
   readonly keepaliveMs: number;
   /** The peer that receives the reports. It is absent if no peer is known to read them. */
   readonly listener?: { readonly node: NodeName; readonly generation: number };
-  /** Set if the listener reads parts: a larger packet is cut. An agent host of an earlier release ignores it. */
+  /**
+   * Set if the listener can reassemble split messages: a report above this size is split. An agent host of an earlier
+   * release ignores it.
+   */
   readonly datagramBytes?: number;
   /** The peer's addresses, for unicast in addition to the links, which may have been down for a long time. */
   readonly addresses: readonly string[];
@@ -71,6 +74,10 @@ export interface PeerIncarnation {
 
 export const nameDigits = 32;
 
+/**
+ * Returns the incarnation's random name. `entropy` is new in each process, and the generation separates the
+ * incarnations of one process.
+ */
 export function incarnationOf({
   options,
   generation,

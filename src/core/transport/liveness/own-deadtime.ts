@@ -7,6 +7,9 @@
  *
  * A stall means that the daemon did not run for longer than the deadtime. A node's guardian is a separate process that
  * stops its resources if its daemon dies or hangs.
+ *
+ * `ownDeadtime.deadtimeMs` is the value in effect. `longer` is one that waits for the acknowledgement, and its
+ * `sinceSequence` is the first keepalive that carried it.
  */
 import type { StepContext, TransportPeer } from '../state.ts';
 

@@ -11,8 +11,9 @@ import { encodeNetstringBody, netstringStart } from '../codec/netstring.ts';
 import type { KeepaliveHead, TransportState } from '../state.ts';
 
 /**
- * Returns `undefined` if anything else has changed, or the packet must be encrypted or compressed. The caller must
- * check that the format is netstring.
+ * Returns the previous keepalive with the new sequence number, signed. Returns `undefined` if anything else has
+ * changed, or the packet must be encrypted or compressed. `head.encoded` exists only once the head has been used twice.
+ * The caller must check that the format is netstring.
  */
 export function renumberKeepalive(
   state: TransportState,

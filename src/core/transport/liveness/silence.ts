@@ -29,7 +29,10 @@ export function askForDrain(context: StepContext): void {
   context.effects.push({ type: 'drainSockets', token: state.drain.token });
 }
 
-/** Declares the links and the peer silent if their deadlines have passed, now that the sockets are empty. */
+/**
+ * Declares the links and the peer silent if their deadlines have passed, now that the sockets are empty. `token` must
+ * be that of the latest request, so that a late reply to an earlier one decides nothing.
+ */
 export function judgeAfterDrain(context: StepContext, token: number): void {
   const { state } = context;
   const { peer } = state;
@@ -38,6 +41,7 @@ export function judgeAfterDrain(context: StepContext, token: number): void {
   markQuietLinks(context, peer);
   const deadline = peerDeadline(peer);
   if (deadline !== undefined && context.nowUs >= deadline) declareSilent(context, peer);
+  // Reports if all links are down while the peer is still heard by unicast to its other addresses (the detour).
   reportDetour(context, peer);
 }
 
@@ -46,6 +50,7 @@ export function declareSilent(context: StepContext, peer: TransportPeer): void {
   // `peerSilent` event.
   markAllLinksDown(context, peer);
   peer.heard = 'silent';
+  // Retransmissions are no longer requested from a silent peer.
   peer.window.missing.clear();
   context.state.linkViewVersion++;
   context.effects.push({

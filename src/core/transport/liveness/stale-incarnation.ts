@@ -24,6 +24,8 @@ import type { StepContext, TransportPeer, TransportState } from '../state.ts';
 
 /**
  * Called for each status that is rejected as outdated, or that waits because the accepted incarnation is still sending.
+ * Records its sender, and emits `refusedPeer` if its `pbread` echoes a sequence number that we sent after
+ * `sequenceBeforeChallenge`. `firstUs` is when the sender first appeared.
  */
 export function noteStaleIncarnation(
   context: StepContext,
@@ -117,6 +119,10 @@ export function hasSentSince({ options }: TransportState, peer: TransportPeer, o
   return peer.heard === 'up' && peer.lastStatusUs > otherSinceUs + options.timing.keepaliveMs * usPerMs;
 }
 
+/**
+ * Returns the invited generation, one above any that is known, once the rejected peer has proved to be alive
+ * (`aliveUs`) and the accepted incarnation has been silent for a deadtime. Otherwise returns an empty text.
+ */
 function invitationSuffix(state: TransportState, peer: TransportPeer, refused: StaleIncarnation): string {
   const silentSinceUs = peer.heard === 'never' ? state.startedUs : peer.lastStatusUs;
   const isSilent = peer.heard !== 'up' && state.nowUs - silentSinceUs >= peer.deadtimeMs * usPerMs;

@@ -22,8 +22,10 @@ export type LargeMessages = 'parts' | 'whole' | 'withheld' | 'both';
 export function largeMessages({ options, peer, nowUs, startedUs }: TransportState): LargeMessages {
   if (peer === undefined || peer.readsParts === false || !options.capabilities.includes(partsCapability))
     return 'whole';
+  // Serial lines have no datagram limit.
   if (options.links.every((link) => options.serialLinks?.includes(link))) return 'whole';
   if (peer.readsParts === true) return 'parts';
+  // `readsParts` is undefined until the peer has been heard.
   return nowUs - startedUs < options.timing.initdeadMs * usPerMs ? 'withheld' : 'both';
 }
 
@@ -38,7 +40,10 @@ export function smallestLimit({ paths }: TransportState): number {
   return wireLimits.datagramBytes;
 }
 
-/** After this time without a complete status, a link is suspected of dropping large datagrams. */
+/**
+ * After this time without a complete status, a link is suspected of dropping large datagrams. It is warntime, but at
+ * most half of the shorter deadtime and at least one and a half keepalives.
+ */
 export function sizeSuspicionUs({ options, peer, ownDeadtime }: TransportState): number {
   const { warntimeMs, keepaliveMs } = options.timing;
   const halfMs = Math.min(peer?.deadtimeMs ?? ownDeadtime.deadtimeMs, ownDeadtime.deadtimeMs) / 2;
@@ -54,7 +59,10 @@ export function needsShortStatus(state: TransportState, statusBytes: number): bo
   return (statusBytes > smallestLimit(state) && largeMessages(state) !== 'whole') || mayNeedSmallDatagrams(state);
 }
 
-/** The nodes do not hear each other, so the peer may be unable to ask for small datagrams (path-probe.ts). */
+/**
+ * Returns whether contact is missing in either direction. The cause may be a small MTU, and the peer may then be unable
+ * to ask for small datagrams.
+ */
 export function mayNeedSmallDatagrams(state: TransportState): boolean {
   const { peer, nowUs, startedUs } = state;
   if (peer === undefined || largeMessages(state) === 'whole') return false;

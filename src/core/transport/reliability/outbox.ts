@@ -43,6 +43,7 @@ export function flushOutbox(context: StepContext): void {
   const { outbox } = context.state;
   while (outbox.isStatusDue || outbox.messages.length > 0) {
     if (!maySend(context, 'updates')) return noteDelay(context);
+    // `hasStatusOvertaken` means that the last thing sent was a status, ahead of waiting messages.
     const isStatus = outbox.isStatusDue && (outbox.messages.length === 0 || !outbox.hasStatusOvertaken);
     outbox.hasStatusOvertaken = isStatus && outbox.messages.length > 0;
     if (isStatus) {
@@ -62,6 +63,7 @@ function sendOldest(context: StepContext): void {
   else count(context, 'not-sent');
 }
 
+/** Counts a delay, and warns once delays have followed each other, less than a second apart, for `reportAfterUs`. */
 function noteDelay(context: StepContext): void {
   const { state, nowUs } = context;
   const { delayed, messages } = state.outbox;

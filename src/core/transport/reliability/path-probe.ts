@@ -32,7 +32,10 @@ const probesUntilWarning = 5;
 /** Every so many retransmissions of one message, its size is suspected. */
 const resendsUntilSuspicion = 4;
 
-/** Called with every scheduled keepalive. */
+/**
+ * Called with every scheduled keepalive. Asks for small datagrams on links where no complete status arrives, and probes
+ * the links on which this node sends small ones. All this needs a peer that can reassemble split messages (`parts`).
+ */
 export function checkPaths(context: StepContext): void {
   const { state, nowUs } = context;
   const { peer, options } = state;
@@ -46,6 +49,10 @@ export function checkPaths(context: StepContext): void {
   }
 }
 
+/**
+ * Called when a whole status, and not just its short form, has arrived on the link. That ends the requests for small
+ * datagrams.
+ */
 export function noteCompleteStatus(context: StepContext, link: LinkId): void {
   if (!context.state.options.links.includes(link)) return;
   const path = pathOf(context, link);
@@ -96,7 +103,8 @@ function askForSmall(context: StepContext, peer: TransportPeer, link: LinkId, pa
 }
 
 function probe(context: StepContext, peer: TransportPeer, link: LinkId, narrow: Attempts): void {
-  // If the peer is still asking, small datagrams do not arrive either, and the size is not the cause.
+  // `askedUs` is the peer's last request for small datagrams. If that lies in the second half of the time since we
+  // began to send them, they do not arrive either, and the size is not the cause.
   const doSmallArrive = pathOf(context, link).askedUs < (narrow.sinceUs + context.nowUs) / 2;
   if (narrow.count === probesUntilWarning && doSmallArrive && peer.links.get(link)?.up === true) {
     const fields = { link, node: peer.name, bytes: wireLimits.datagramBytes, small: wireLimits.smallDatagramBytes };

@@ -38,6 +38,8 @@ export function addPart(
   { link, keyIndex, message }: ReceivedPart,
   hashes: Hashes,
 ): PartOutcome {
+  // `pbpart` is `DIGEST INDEX COUNT BYTES`: the digest of the whole message, this part's index, the number of parts,
+  // and the whole packet's size.
   const position = /^([0-9a-f]{16}) (\d{1,4}) (\d{1,4}) (\d{1,5})$/.exec(textOf(message, 'pbpart') ?? '');
   const data = bytesOf(message, 'data');
   if (position === null || data === undefined) return { kind: 'malformed' };

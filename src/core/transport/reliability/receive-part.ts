@@ -31,7 +31,11 @@ export function isExpectedPart({ state }: StepContext, peer: TransportPeer, part
   return part.generation === peer.generation && part.forPairbeat?.acceptedGeneration === state.generation;
 }
 
-/** Replayed parts must not push current ones out of the table. */
+/**
+ * Returns whether the part is from an earlier generation, or its sequence number has already arrived on this link and
+ * is not awaited as a retransmission (`missing`). Such parts are not stored, so that replays cannot push current ones
+ * out of the bounded table.
+ */
 function isOld(peer: TransportPeer, { uuid, generation, link, message }: VerifiedPacket): boolean {
   if (uuid !== peer.uuid) return false;
   if (generation !== peer.generation) return generation < peer.generation;

@@ -25,6 +25,7 @@ import { noteRetransmission } from './path-probe.ts';
 import { maySend, nextTokenUs } from './send-rate.ts';
 import type { MissingMessage } from './sequence-window.ts';
 
+/** The growing pauses between requests for one message, by the peer's product. */
 const requestPauses: Readonly<Record<'pairbeat' | 'heartbeat', BackOff>> = {
   pairbeat: { firstUs: 50 * usPerMs, longestUs: 400 * usPerMs, doublesEvery: 10 },
   heartbeat: { firstUs: 250 * usPerMs, longestUs: 500 * usPerMs, doublesEvery: 10 },
@@ -35,8 +36,8 @@ const requestPauses: Readonly<Record<'pairbeat' | 'heartbeat', BackOff>> = {
  */
 const resendPauseUs = { pairbeat: 25 * usPerMs, heartbeat: 240 * usPerMs };
 /**
- * Both limits take 7.5 seconds. On a link with 30 % loss each way, twenty consecutive requests failed once in 10^6
- * messages.
+ * The requests for one message before it is given up, which takes 7.5 seconds with either product. On a link with 30 %
+ * loss each way, twenty consecutive requests failed once in 10^6 messages.
  */
 const maximumRequests = { pairbeat: 40, heartbeat: 20 };
 const maximumPerRequest = 50;
@@ -139,12 +140,16 @@ export function resend(context: StepContext, peer: TransportPeer, packet: Verifi
     sent.resentUs = context.nowUs;
     sent.resends = (sent.resends ?? 0) + 1;
     const message = peer.pairbeat ? shortenIfSuperseded(context, sent) : withNewestClaim(context, sent);
+    // Repeated requests for a large message suggest a small MTU, so this may switch the links to small datagrams.
     noteRetransmission(context, peer, message, sent.resends);
     if (transmit(context, message)) count(context, 'retransmitted');
   }
 }
 
-/** The peer ignores a keepalive (`status`) that a newer one has replaced, so a shortened one fills the gap as well. */
+/**
+ * The peer ignores a keepalive (`status`) that a newer one has replaced, so a shortened one fills the gap as well. That
+ * form lacks the resource states, and saves splitting a large keepalive into parts again.
+ */
 function shortenIfSuperseded({ state }: StepContext, { sequence, message }: SentMessage): Message {
   if (textOf(message, 't') !== 'status' || largeMessages(state) !== 'parts') return message;
   if (netstringBytes(message.fields) <= smallestLimit(state)) return message;

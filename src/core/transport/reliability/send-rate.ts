@@ -34,6 +34,7 @@ export function maySend({ state: { sendBudget }, nowUs }: Sender, traffic: Traff
   return true;
 }
 
+/** Returns the time from which the bucket holds at least one token. */
 export function nextTokenUs(budget: SendBudget, traffic: Traffic): Microseconds {
   return budget[traffic] - (sendRates[traffic].burst - 1) * intervalUs(traffic);
 }

@@ -6,6 +6,7 @@
 import type { Microseconds } from '../../base/types.ts';
 
 export interface SequenceWindow {
+  /** The highest sequence number received. */
   last: number;
   readonly missing: Map<number, MissingMessage>;
   /** The most recently filled gaps. A retransmission arrives on every link, so duplicates of these are expected. */
@@ -17,7 +18,10 @@ export interface MissingMessage {
   requests: number;
 }
 
-/** `lost-track`: the message is accepted, but it skips so many numbers that all missing ones are given up. */
+/**
+ * `next`: the expected number. `ahead`: it skips some, which become missing. `filled`: it was missing. `lost-track`:
+ * the message is accepted, but it skips so many numbers that all missing ones are given up.
+ */
 export type SequenceVerdict = 'next' | 'ahead' | 'filled' | 'lost-track' | 'duplicate';
 
 const maximumMissing = 250;
@@ -27,7 +31,10 @@ export function createSequenceWindow(last: number): SequenceWindow {
   return { last, missing: new Map(), filled: new Set() };
 }
 
-/** Classifies and records a sequence number. Only a `duplicate` must not be processed. */
+/**
+ * Classifies and records a sequence number. Only a `duplicate` must not be processed. `firstRequestUs` returns when a
+ * skipped number is first to be requested.
+ */
 export function takeSequence(
   window: SequenceWindow,
   sequence: number,

@@ -12,7 +12,10 @@ import { isHeartbeat3Peer, type NodeState } from '../../state.ts';
 /** After this time the request is tried whatever Heartbeat does, and is refused if Heartbeat is still busy. */
 const deferUs = 15 * usPerSecond;
 
-/** Returns true if the request has been put aside. */
+/**
+ * Puts the request aside if the peer is the giver (`reason` is `peer`) of a handover without groups. Only one request
+ * can wait. Returns true if it was put aside; the command then gets a provisional reply.
+ */
 export function deferStandby(state: NodeState, request: StandbyRequest): boolean {
   const { handover } = state;
   const movesNothing = isHeartbeat3Peer(state) && handover?.reason === 'peer' && handover.keys.length === 0;
@@ -35,7 +38,10 @@ export function resumeStandby(state: NodeState, ask: (request: StandbyRequest) =
   state.deferredStandby = undefined;
 }
 
-/** Takes an operator's request out of the handover that is under way, so that the end of that handover does not answer it. */
+/**
+ * Used when both nodes ask for a handover at once, and ours must yield. Detaches the administrator's request from our
+ * handover, so that its end does not fail the command, and returns the request for another try.
+ */
 export function takeRequest(state: NodeState): StandbyRequest | undefined {
   const { handover } = state;
   if (handover?.reason !== 'standby') return undefined;

@@ -23,9 +23,12 @@ export function settleFailedClass(state: NodeState): void {
   const { peer } = state;
   const failed = state.groups.filter((group) => group.ownership === 'startFailed');
   const keys = new Set(failed.map((group) => group.configuration.key as string));
+  // `triedToGive` lists the failed groups whose class was already offered. A group leaves it when its failure is
+  // cleared.
   peer.heartbeat3.triedToGive = new Set([...peer.heartbeat3.triedToGive].filter((key) => keys.has(key)));
   const group = failed.find((candidate) => mayGive(state, candidate));
   if (group === undefined) return;
+  // The scope `local` is the class that haresources assigns to this node, and `foreign` the peer's.
   const scope = classOf(state, group) === 'ours' ? 'local' : 'foreign';
   if (cannotGive(state, scope) !== undefined) return;
   peer.heartbeat3.triedToGive = new Set([...peer.heartbeat3.triedToGive, group.configuration.key]);
@@ -34,6 +37,10 @@ export function settleFailedClass(state: NodeState): void {
   askStandby(state, scope, 'standby', undefined);
 }
 
+/**
+ * Returns whether the handover may be tried now: both nodes are members, nothing is starting, stopping or being handed
+ * over, the group cannot be running on the peer, and this failure has not been tried before.
+ */
 function mayGive(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.report?.stage !== 'member') return false;

@@ -59,7 +59,9 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
 
 /**
  * Returns whether this node accepts the peer's request, which requires that all its groups can be started here. An
- * empty or already running scope is accepted too, because without a reply Heartbeat ignores all requests for 10 s.
+ * empty or already running scope is accepted too, because without a reply Heartbeat ignores all requests for 10 s. It
+ * refuses unless an agent can run here (`hostReady`) and the peer's claim is current (`fresh`), and while the peer is
+ * still starting groups that it took over.
  */
 export function canTake(state: NodeState, scope: StandbyScope): boolean {
   if (stageOf(state) !== 'member' || !state.hostReady || !state.peer.fresh || isTakingOver(state)) return false;

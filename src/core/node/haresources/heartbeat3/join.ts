@@ -37,6 +37,10 @@ export function settleHeartbeat3Peer(state: NodeState): void {
   refreshHeartbeat3Report(state);
 }
 
+/**
+ * Repeats `reqnodes` until the peer replies, and raises an alarm if that takes too long. A `paused` node is about to
+ * become a new incarnation, and does not ask.
+ */
 function askForNodes(state: NodeState): void {
   const { heartbeat3 } = state.peer;
   if (heartbeat3.knowsUsSince !== undefined || stageOf(state) === 'paused') return;
@@ -59,31 +63,37 @@ function askForNodes(state: NodeState): void {
 function introduce(state: NodeState): void {
   const { heartbeat3 } = state.peer;
   if (heartbeat3.knowsUsSince === undefined) heartbeat3.doubtSinceUs = undefined;
+  // With `auto_failback legacy` there are no claims. `hostReady` means that this node can run agents.
   if (state.options.legacyFailback === true || !state.hostReady || heartbeat3.knowsUsSince === undefined) return;
   const isJoining = stageOf(state) === 'joining';
   if (!isJoining && (stageOf(state) !== 'member' || isHandingOver(state))) return;
   const isKnown = heartbeat3.claimSequence > heartbeat3.knowsUsSince && (isJoining || heartbeat3.stable);
   if (isKnown || heartbeat3.leaving) return;
   const pauseUs = isJoining ? askAgainUs : doubtUs;
+  // `doubtSinceUs` is the time since which a usable claim has been missing.
   heartbeat3.doubtSinceUs ??= state.nowUs;
   const sentUs = heartbeat3.startingSentUs ?? Number.NEGATIVE_INFINITY;
-  // If sent right after a split brain, it would make a Heartbeat that is about to restart wait for a failback first.
+  // A member waits before its first `starting` too. Right after a split brain, that message would make a Heartbeat that
+  // is about to restart wait for a failback first.
   const dueUs = (isJoining ? sentUs : Math.max(sentUs, heartbeat3.doubtSinceUs)) + pauseUs;
   if (state.nowUs < dueUs) {
     arm(state.timers, 'classic starting', dueUs);
     return;
   }
   heartbeat3.startingSentUs = state.nowUs;
+  // From now on this node may send claims of its own.
   heartbeat3.introduced = true;
-  // The peer considers this node unstable until it has received our claim again.
+  // The peer considers this node unstable until it has received our claim again. Clearing the record of the last claim
+  // has it sent again.
   if (!isJoining) state.published.heldClasses = '';
   state.effects.push({ type: 'send', message: messageOf('starting', {}) });
   arm(state.timers, 'classic starting', state.nowUs + pauseUs);
 }
 
 /**
- * Arms a timer for the moment at which the peer's claims from before the silence count again, unless it has reported us
- * dead by then.
+ * When the peer returns after a silence (`returnedUs`), it may be about to say that it has declared us dead. Its
+ * earlier claims count again only after a grace period without that message. This arms a timer for the end of that
+ * period.
  */
 function waitForDeclaration(state: NodeState): void {
   const { returnedUs } = state.peer;

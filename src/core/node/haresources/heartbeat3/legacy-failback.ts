@@ -48,11 +48,15 @@ export function settleLegacyFailback(state: NodeState): void {
   askForOwn(state);
 }
 
-/** Replies only once the group has stopped: S9 (a failed stop blocks every start). */
+/**
+ * Replies only once the group has stopped: S9 (a failed stop blocks every start). It stops the group first if
+ * necessary. `wasHeld` says whether the group ran here when the request arrived, which the reply reports as `weown`.
+ */
 function releaseRequested(state: NodeState, group: GroupState, wasHeld: boolean): void {
   // An unmanaged group is not stopped. The request is answered once it is managed again.
   if (group.unmanaged !== undefined) return;
   const ownership = group.ownership;
+  // The `local_giveip` hook runs before the stop, as under Heartbeat.
   if (ownership === 'running' || ownership === 'starting') emitGiveIp(state, group.configuration.key);
   if (ownership === 'running' || ownership === 'starting') stopGroup(state, group, 'stopped');
   if (isHeld(group.ownership)) return;
@@ -66,6 +70,10 @@ function releaseRequested(state: NodeState, group: GroupState, wasHeld: boolean)
   state.effects.push({ type: 'send', message: messageOf('ip-request-resp', fields), dest: state.options.peer });
 }
 
+/**
+ * Requests, every two seconds, each stopped group that haresources assigns to this node and that the peer has not
+ * released yet. `hostReady` means that this node can run agents.
+ */
 function askForOwn(state: NodeState): void {
   const { heartbeat3 } = state.peer;
   if (stageOf(state) !== 'member' || !state.hostReady) return;

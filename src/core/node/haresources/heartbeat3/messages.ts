@@ -71,7 +71,10 @@ function answerNodes(state: NodeState): void {
   state.effects.push({ type: 'send', message, dest: peer });
 }
 
-/** Handles `repnodes`. The peer sent every later message knowing this incarnation. */
+/**
+ * Handles `repnodes`, the reply to our request for the node list. Its sequence number becomes `knowsUsSince`: the peer
+ * sent every later message knowing this incarnation.
+ */
 function nodesAnswered(state: NodeState, event: MessageEvent): void {
   const { heartbeat3 } = state.peer;
   if (heartbeat3.nodesAskedUs === undefined || heartbeat3.knowsUsSince !== undefined) return;
@@ -79,7 +82,10 @@ function nodesAnswered(state: NodeState, event: MessageEvent): void {
   endAlarm(state, 'peer-does-not-hear-us');
 }
 
-/** `starting` asks for our claim, so that is sent again. */
+/**
+ * Handles `starting`, by which the peer asks for our claim. `introduced` permits sending claims, and clearing the
+ * record of the last claim has it sent again.
+ */
 function peerStarts(state: NodeState, event: MessageEvent): void {
   state.peer.heartbeat3.introduced = true;
   state.peer.heartbeat3.startedSequence = sequenceOf(event);
@@ -88,7 +94,8 @@ function peerStarts(state: NodeState, event: MessageEvent): void {
 
 /**
  * Reads a `resource` message. `rtype=full` replaces the claim; without it (from a script on the peer) the classes are
- * added, and `none` clears all. A class that the peer drops while it is unstable is still being stopped there.
+ * added, and `none` clears all. A class that the peer drops while it is unstable is still being stopped there. Such
+ * classes are kept in `releasing`.
  */
 function readClaim(state: NodeState, event: MessageEvent): void {
   const { heartbeat3 } = state.peer;
@@ -97,6 +104,7 @@ function readClaim(state: NodeState, event: MessageEvent): void {
   if (sequence <= heartbeat3.claimSequence) return;
   const claimed = classesOf(textOf(message, 'rsc_hold'));
   if (claimed === undefined) return;
+  // Tracks whether the peer is still starting groups that it took over from this node.
   noteTakeover(state, textOf(message, 'info'), claimed.ours);
   heartbeat3.claimSequence = sequence;
   heartbeat3.introduced = true;
@@ -137,5 +145,6 @@ function readStonith(state: NodeState, event: MessageEvent): void {
   // A message from before our current incarnation does not refer to it.
   const { knowsUsSince } = peer.heartbeat3;
   const aboutUs = peer.returnedUs !== undefined || (knowsUsSince !== undefined && sequenceOf(event) > knowsUsSince);
+  // After a silence (`returnedUs`), it refers to us in any case. split.ts acts on the recorded time.
   if (aboutUs) peer.heartbeat3.declaredUsDeadUs = nowUs;
 }

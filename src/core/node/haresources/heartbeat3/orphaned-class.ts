@@ -37,9 +37,15 @@ export function settleOrphanedClass(state: NodeState): void {
   arm(state.timers, 'classic orphan', state.nowUs + orphanDelayUs);
   const message = { code: 'class-orphaned', fields: { peer: state.options.peer } };
   state.effects.push({ type: 'log', level: 'warning', message });
+  // `foreign` means the peer's groups, as seen from this node.
   state.effects.push({ type: 'send', message: messageOf('hb_takeover', { rsc_hold: 'foreign' }) });
 }
 
+/**
+ * Returns whether the peer's groups are all stopped here, while the peer neither claims them (`held`) nor has just been
+ * given them (`handed`). That is judged only while both nodes are members, the claim is current (`fresh`), agents can
+ * run here (`hostReady`) and no handover is in progress. With `auto_failback legacy` there are no claims to judge by.
+ */
 function isOrphaned(state: NodeState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.report?.stage !== 'member') return false;

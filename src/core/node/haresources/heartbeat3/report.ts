@@ -27,6 +27,7 @@ export function refreshHeartbeat3Report(state: NodeState): void {
   const { claimSequence } = peer.heartbeat3;
   const legacy = state.options.legacyFailback === true;
   peer.fresh = isFresh(state);
+  // `claimSequence` is the sequence number of the peer's last claim, or 0 if it has made none.
   if (claimSequence === 0 && !legacy) {
     peer.report = undefined;
     return;
@@ -40,6 +41,7 @@ export function refreshHeartbeat3Report(state: NodeState): void {
     groups: state.groups.map((group) => ({
       key: group.configuration.key,
       ownership: legacy ? legacyOwnership(state, group) : ownershipFromClaims(state, group),
+      // Heartbeat does not say whether it took a group over without fencing.
       takenUnfenced: false,
       owner: group.configuration.owner,
     })),
@@ -47,8 +49,9 @@ export function refreshHeartbeat3Report(state: NodeState): void {
 }
 
 /**
- * Returns whether the claim is newer than the peer's reply to our current incarnation. A claim from before a silence
- * that only this node noticed stays valid, because the peer cannot have taken more without us.
+ * Returns whether the claim may be relied on, which it may if it is newer than the peer's reply to our current
+ * incarnation. An older claim counts again shortly after the peer has returned from a silence (`returnedUs`), unless
+ * the peer has declared us dead: without that, it cannot have taken more.
  */
 function isFresh({ peer, nowUs, options }: NodeState): boolean {
   const { knowsUsSince, claimSequence, declaredUsDeadUs } = peer.heartbeat3;
@@ -59,6 +62,7 @@ function isFresh({ peer, nowUs, options }: NodeState): boolean {
   return nowUs - peer.returnedUs >= declarationGraceMs * usPerMs;
 }
 
+/** A peer that reports its resources as unstable counts as `joining`, so that no handover begins. */
 function stageOfPeer({ peer, options }: NodeState): ReportStage {
   if (peer.heartbeat3.leaving) return 'leaving';
   if (options.legacyFailback === true) return peer.status === 'active' ? 'member' : 'joining';
@@ -66,7 +70,9 @@ function stageOfPeer({ peer, options }: NodeState): ReportStage {
 }
 
 /**
- * Returns the group's state on the peer. `handed`: we gave it the class with `done`. `offered`: it gave us the class.
+ * Returns the group's state on the peer. `handed`: we gave it the class with the handover message `done`. `offered`: it
+ * gave us the class. `held`: it claims the class. `releasing`: it has dropped the claim, but may still be stopping the
+ * groups. The result `offered` permits a start here.
  */
 function ownershipFromClaims(state: NodeState, group: GroupState): OwnershipState {
   const { held, handed, offered, releasing, stable } = state.peer.heartbeat3;
@@ -104,6 +110,7 @@ function startsKnowingUs({ peer }: NodeState): boolean {
 function legacyOwnership(state: NodeState, group: GroupState): OwnershipState {
   const { heartbeat3, returnedUs } = state.peer;
   if (heartbeat3.released.has(group.configuration.key)) return 'stopped';
-  // A group that this node took over during a one-way silence never stopped on the peer.
+  // A group that this node took over during a one-way silence never stopped on the peer. `takenUnfenced` marks such a
+  // group.
   return returnedUs !== undefined && group.takenUnfenced ? 'running' : 'unknown';
 }

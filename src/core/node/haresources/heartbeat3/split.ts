@@ -26,8 +26,12 @@ export function settleHeartbeat3Split(state: NodeState): boolean {
   if (!isHeartbeat3Peer(state)) return false;
   const { peer, nowUs } = state;
   const { declaredUsDeadUs, leaving } = peer.heartbeat3;
+  // `declaredUsDeadUs` is when the peer's message that we are dead arrived. A peer that is `leaving` is already
+  // stopping everything.
   if (peer.presence !== 'up' || declaredUsDeadUs === undefined || leaving) return false;
   if (!['member', 'joining'].includes(stageOf(state))) return false;
+  // The first case: `returnedUs` is set because we had declared the peer dead too, and its declaration came soon after
+  // it was heard again.
   if (peer.returnedUs !== undefined && declaredUsDeadUs - peer.returnedUs <= declarationGraceMs * usPerMs) {
     const untilUs = peer.returnedUs + restartBeginsMs * usPerMs;
     if (nowUs < untilUs) {
@@ -36,6 +40,7 @@ export function settleHeartbeat3Split(state: NodeState): boolean {
     }
   }
   peer.heartbeat3.declaredUsDeadUs = undefined;
+  // Releases all groups and rejoins.
   declaredDead(state);
   return true;
 }

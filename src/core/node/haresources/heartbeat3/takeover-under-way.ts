@@ -23,7 +23,10 @@ const unheardUs = 40 * usPerSecond;
 const remindersUs = [10, 30, 90, 300].map((seconds) => seconds * usPerSecond);
 const unstableForUs = usPerSecond;
 
-/** Returns whether the peer may still be starting our groups. */
+/**
+ * Returns whether the peer may still be starting our groups. That is so if it claims them (`held.ours`) and has not
+ * finished (`takenOver`), for at most `unheardUs` after its first such claim (`metUs`).
+ */
 export function isTakingOver(state: NodeState): boolean {
   const { heartbeat3 } = state.peer;
   if (!isHeartbeat3Peer(state) || !heartbeat3.held.ours || heartbeat3.takenOver || heartbeat3.metUs === undefined)

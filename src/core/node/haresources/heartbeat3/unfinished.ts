@@ -32,8 +32,11 @@ export function settleUnfinished(state: NodeState): void {
  */
 export function sendUnblockingDone(state: NodeState): void {
   const { peer } = state;
+  // `fresh` means that the peer's list of held classes is current, and `hostReady` that this node can run agents.
   if (peer.presence !== 'up' || !peer.fresh || stageOf(state) !== 'member' || !state.hostReady) return;
   const { heartbeat3 } = peer;
+  // If the peer is known to wait (`waitsForDone`), any class that is stopped here will do. Otherwise only one that it
+  // already holds is named, so that nothing moves.
   const free = (['theirs', 'ours'] as const).find(
     (resourceClass) => isFree(state, resourceClass) && (heartbeat3.waitsForDone || heartbeat3.held[resourceClass]),
   );
