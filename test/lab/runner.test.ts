@@ -29,7 +29,7 @@ it('a failed test is not run again', async () => {
 
 it('a test that exceeded a limit during a stall is run again, and that is reported', async () => {
   expect(await run(1, 101)).toEqual({ runs: 2, passed: 1, failed: 0, skipped: 0 });
-  expect(printed.filter((line) => /stood still for 101 ms/.test(line))).toHaveLength(1);
+  expect(printed.filter((line) => /stalled for 101 ms/.test(line))).toHaveLength(1);
 });
 
 it('a failure other than an exceeded limit counts even during a stall', async () => {

@@ -63,7 +63,7 @@ async function runOnNodes(call: Call): Promise<number> {
     }),
   );
   const text = answers.map(({ node, code, output }) => {
-    const exitText = code === exitCodes.ok ? '' : `exited with ${code}`;
+    const exitText = code === exitCodes.ok ? '' : ` exited with ${code}`;
     return `${node}:${exitText}\n${output === '' || output.endsWith('\n') ? output : `${output}\n`}`;
   });
   const isDone = answers.every(({ code }) => code === exitCodes.ok);

@@ -57,7 +57,9 @@ async function runCrashTest(call: Call): Promise<number> {
   if (context.options.dryRun) return call.answer({ kind }, `Without --dry-run, ${description}.\n`);
   if (!isForced(call)) {
     if (context.prompt === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what: description } });
-    if (!/^y/i.test(await context.prompt(`In this test ${description}, which can interrupt services. Continue? [y/n]`)))
+    if (
+      !/^y/i.test(await context.prompt(`In this test ${description}, which can interrupt services. Continue? [y/n] `))
+    )
       return exitCodes.error;
   }
   const startedMs = Date.now();
@@ -164,8 +166,8 @@ function reportResult(call: Call, { kind, tookMs, code, before, after }: CrashTe
   const lines = resources
     .filter(({ from }) => from !== '')
     .map(({ resource, from, to }) => {
-      if (to === '') return ` ${resource} is NOT running any more: "crm explain ${resource}" shows why`;
-      return from === to ? `  ${resource} runs on ${to}, as before` : ` ${resource} has moved from ${from} to ${to}`;
+      if (to === '') return `  ${resource} is NOT running any more: "crm explain ${resource}" shows why`;
+      return from === to ? `  ${resource} runs on ${to}, as before` : `  ${resource} has moved from ${from} to ${to}`;
     });
   const isPassed = code === exitCodes.ok && lost.length === 0;
   const verdict = isPassed ? 'Passed' : 'NOT passed';

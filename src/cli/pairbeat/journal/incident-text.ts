@@ -144,7 +144,7 @@ function doubleOwnershipText(
   return both
     .map(({ resource, fromWallSeconds, ms, uncertaintyMs, endedOn, end }) => {
       const doubtful =
-        ms <= uncertaintyMs ? 'This is within the clock uncertainty, so there may have been no overlap.' : '';
+        ms <= uncertaintyMs ? ' This is within the clock uncertainty, so there may have been no overlap.' : '';
       const text = `BOTH OWNED ${resource} for ${span(ms)} (+/- ${uncertaintyMs.toFixed(1)} ms) from ${formatTime(fromWallSeconds)}, ${ends[end](endedOn)}.${doubtful}`;
       return paint(terminal, 'bad', wrap(text, terminal.columns, '  ', ''));
     })

@@ -144,7 +144,7 @@ function dead(link: LinkTestLink, report: LinkTestReport): Judgement {
   const [kind] = link.link.split('/');
   const common = `Is the cable connected, and is this link in the ha.cf of ${report.peer}? Does a firewall on either node block ${portText(link, report)}?`;
   const special: Readonly<Record<string, string>> = {
-    bcast: `Do both devices have the same network and broadcast address ("ip address show ${link.device}")?`,
+    bcast: ` Do both devices have the same network and broadcast address ("ip address show ${link.device}")?`,
     mcast:
       ' Does the switch pass multicast (IGMP snooping without a querier blocks it)? Are group, port and ttl the same on both nodes?',
     mcast6:

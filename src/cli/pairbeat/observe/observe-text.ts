@@ -49,9 +49,9 @@ function suggestionText(terminal: Terminal, { keepalive, suggestion, advertisedD
     suggestion.because === 'longest-silence'
       ? `twice the longest silence, ${span(keepalive.maxMs)}`
       : `it must be more than two keepalives of ${span(keepalive.p50Ms)}`;
-  const now = advertisedDeadtimeMs === undefined ? '' : `Its current deadtime is ${span(advertisedDeadtimeMs)}.`;
+  const now = advertisedDeadtimeMs === undefined ? '' : ` Its current deadtime is ${span(advertisedDeadtimeMs)}.`;
   const few = suggestion.fewSamples
-    ? `Only ${keepalive.count} intervals were seen. Before you rely on this, listen longer, and while backups and batch jobs run.`
+    ? ` Only ${keepalive.count} intervals were seen. Before you rely on this, listen longer, and while backups and batch jobs run.`
     : '';
   return wrap(
     `Smallest safe deadtime: ${span(suggestion.deadtimeMs)} (${why}).${now}${few}`,

@@ -145,7 +145,7 @@ function tableOf(addresses: readonly SharedAddress[]): string {
   return addresses
     .map(({ address, director, shares }) =>
       [
-        `${address}${director === undefined ? '' : ` director on ${director}`}`,
+        `${address}${director === undefined ? '' : `  director on ${director}`}`,
         ...Object.entries(shares).map(([node, own]) => `  ${node}  ${own.length === 0 ? 'nothing' : own.join(',')}`),
         '',
       ].join('\n'),

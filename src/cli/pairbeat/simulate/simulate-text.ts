@@ -114,8 +114,8 @@ function cycleText(terminal: Terminal, { actions, dropConstraint }: OrderCycle):
   const text = `These actions form an ordering cycle: ${actions.join(', ')}.`;
   const advice =
     dropConstraint === undefined
-      ? 'None of them will run.'
-      : `None of them will run until the constraint ${dropConstraint} is removed or made kind=Optional.`;
+      ? ' None of them will run.'
+      : ` None of them will run until the constraint ${dropConstraint} is removed or made kind=Optional.`;
   return wrap(paint(terminal, 'bad', text) + advice, terminal.columns, '     ', '  ');
 }
 

@@ -143,7 +143,7 @@ function linkCells(node: NodeReport): readonly Cell[] {
 }
 
 function silence(lastHeardMs: number | undefined): string {
-  return lastHeardMs === undefined ? '(no packet yet)' : ` (${age(lastHeardMs)})`;
+  return lastHeardMs === undefined ? ' (no packet yet)' : ` (${age(lastHeardMs)})`;
 }
 
 function groupsText(terminal: Terminal, status: StatusReport): string {
