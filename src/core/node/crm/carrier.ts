@@ -57,7 +57,10 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
   else arm(state.timers, timerName, nextUs);
 }
 
-/** Returns, for the planner, the addresses that have no carrier on that node or avoid it. */
+/**
+ * Returns, for the planner, the addresses with trouble on that node: `avoided` if the address is to run on the other
+ * node, and `lost` if the carrier is gone but the other node is no better.
+ */
 export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<CrmNode, 'noCarrier'> {
   const found = Object.entries(carriers).flatMap(([key, { avoids, lostOn }]) => {
     if (avoids === node) return [[key, 'avoided']];
@@ -103,8 +106,9 @@ function updateCarrier(
 }
 
 /**
- * An address that runs on `side` leaves only once both carrier states have lasted. One that does not run there is kept
- * away at once.
+ * Returns whether the address should avoid `side` because that has no carrier. If it runs there, it leaves only once
+ * the loss and the other node's carrier have both lasted `lostForUs` (two seconds), so that replugging a cable moves
+ * nothing. If it does not run there, it is kept away at once, provided that the other node runs it or has a carrier.
  */
 function shouldAvoid(side: Side, other: Side, hasLasted: HasLasted): boolean {
   if (side.carrier?.isUp !== false) return false;
@@ -122,7 +126,8 @@ function settleUnreachable(
   const code = 'address-unreachable';
   const here = carrier?.here;
   if (here?.isUp !== false || findGroup(state, key)?.ownership !== 'running') return endAlarm(state, code, key);
-  // A move gets the same time again to begin, and it begins with the stops of the dependent resources.
+  // The alarm waits twice as long as a move does, so that the move can begin. It also waits while resources are
+  // stopping here, because a move begins with the stops of the dependents.
   if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
   if (carrier?.avoids === state.options.self && state.groups.some(({ ownership }) => ownership === 'stopping')) return;
   const fields = { group: key, device: reachabilityFor(state, key)?.device ?? '', peer: state.options.peer };
@@ -131,8 +136,8 @@ function settleUnreachable(
 }
 
 /**
- * Raises an alarm for a node that has lost a carrier. It stays after the address has moved, because the address has no
- * standby node.
+ * Raises an alarm for a node that has lost a carrier. The alarm stays after the address has moved, because the address
+ * could not fail over to that node.
  */
 function settleLost(state: NodeState, carriers: Readonly<Record<string, AddressCarrier>>, node: NodeName): void {
   const code = 'carrier-lost';

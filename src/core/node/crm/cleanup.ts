@@ -19,7 +19,10 @@ const reprobeField = 'looks';
 
 type Cleanup = Extract<NodeCommand, { verb: 'cleanup' }>;
 
-/** Sends the cleanup to the peer if it concerns the peer. Returns true if it was meant for the peer alone. */
+/**
+ * Sends the cleanup to the peer if it concerns the peer. The command's `group` and `node` limit it to one resource and
+ * one node; without them it applies to all. Returns true if it was meant for the peer alone.
+ */
 export function forwardCleanup(state: NodeState, { group, node, reprobe }: Cleanup): boolean {
   const { self, peer, crm } = state.options;
   const isForUs = node === self;
@@ -38,8 +41,8 @@ export function forwardCleanup(state: NodeState, { group, node, reprobe }: Clean
 }
 
 /**
- * Decodes a forwarded cleanup, or returns `undefined` for any other message. If `node` is set, the failures counted
- * here are not to be cleared.
+ * Decodes a forwarded cleanup, or returns `undefined` for any other message. `node` is set only if the refresh was for
+ * the sender. The receiver then ends the shutdown locks, but keeps its own fail counts.
  */
 export function readCleanupRequest(
   { crm }: NodeState,
@@ -63,5 +66,6 @@ export function matchesResourceName(state: NodeState, key: string, requestedName
   const name = resolveName(state, key);
   if (key === requestedName || name === requestedName) return true;
   const resource = crmResource(state.options.crm, name);
+  // `roleOf` names the instance of a Promoted role, and `within` lists the enclosing group and clone.
   return resource?.roleOf === requestedName || resource?.within?.includes(requestedName) === true;
 }

@@ -17,6 +17,7 @@ const timerName = 'crm difference';
 const gracePeriodUs = 10 * usPerSecond;
 
 export function settleConfigurationDifference(state: NodeState, crm: CrmState): void {
+  // The peer's keepalives carry the first `digestDigits` digits of the digest of its CIB. An absent peer has no digest.
   const peerDigest = peerCrmReport(state)?.configuration;
   const ownDigest = state.options.crm?.digest.slice(0, digestDigits);
   if (peerDigest === undefined || peerDigest === ownDigest) {

@@ -4,13 +4,15 @@
  * coordinate wins over one that cannot, and a joining node accepts the peer's choice. If the two name different
  * coordinators, the lower node name wins.
  *
- * The coordinator is the owner of every group, so the other node starts a group only when it is offered.
+ * The coordinator is made the owner of every group. Only the owner may start a group unasked; the other node needs an
+ * offer.
  *
  * Terms:
  * - The planner is the process that stores the CIB and runs the scheduler.
  * - A report holds the group states that a node sends in every keepalive.
  * - An offer is a reported state that lets the peer start the group.
  * - In crm mode, a group is one resource or Promoted role.
+ * - A question is the cluster state that the daemon sends to its planner, which answers with a plan.
  */
 
 import { compareText, type NodeName } from '../../base/types.ts';
@@ -43,7 +45,8 @@ export function settleCoordinator(state: NodeState, crm: CrmState): void {
   // This is repeated in every round, because a new configuration resets the owners.
   for (const group of state.groups) changeOwner(group, coordinator);
   if (coordinator === crm.coordinator) return;
-  // The plans of the former coordinator are void. An empty `settledBasis` makes the new one ask for a plan.
+  // The plans of the former coordinator are void, and so are their fencing demands, suspended monitors and
+  // notifications. `settledBasis` is the last answered question, and emptying it makes the new coordinator ask again.
   crm.coordinator = coordinator;
   crm.plan = undefined;
   crm.pendingQuestion = undefined;
@@ -58,6 +61,7 @@ export function settleCoordinator(state: NodeState, crm: CrmState): void {
 function chooseCoordinator(state: NodeState, crm: CrmState): NodeName {
   const { self, peer } = state.options;
   const peerReport = peerCrmReport(state);
+  // A peer that is up but has no current report may be coordinating, so nothing changes yet. A node alone coordinates.
   if (peerReport === undefined) return state.peer.presence === 'up' ? (crm.coordinator ?? peer) : self;
   const canCoordinateHere = canCoordinate(state);
   if (canCoordinateHere !== peerReport.canCoordinate) return canCoordinateHere ? self : peer;

@@ -26,8 +26,8 @@ export interface OwnFailure extends Omit<CrmFailure, 'ageMs'> {
 
 export interface RunningPlan extends CrmPlan {
   /**
-   * The situation that the plan was made for, without resource states (`situationOf` in question.ts). A different value
-   * aborts the plan.
+   * The question that the plan answers, as text and without the resource states, which the plan changes itself. The
+   * plan is aborted if the current question gives a different text.
    */
   readonly situation: string;
   /** The resources that ran when the plan was made, as `RESOURCE NODE` (outdated-plan.ts). */
@@ -52,8 +52,10 @@ export interface Carrier {
 
 /** An address whose device has no carrier on a node, or had none until recently (carrier.ts). */
 export interface AddressCarrier {
+  /** The carrier (link signal) on this node and, as `there`, on the peer. It is `undefined` if unknown. */
   readonly here: Carrier | undefined;
   readonly there: Carrier | undefined;
+  /** The node that the scheduler is to keep the address away from. */
   readonly avoids: NodeName | undefined;
   /** The nodes on which the loss has lasted long enough to count. */
   readonly lostOn: readonly NodeName[];
@@ -72,8 +74,8 @@ export interface CrmState extends UnmanagedAtPeerStore {
   /** Aborted plans whose notifications the peer has not delivered yet. */
   plansToNotify?: readonly RunningPlan[] | undefined;
   /**
-   * The basis (`basisOf` in question.ts) of the last answered question. The planner is not asked again until the basis
-   * changes.
+   * The basis of the last answered question, which is its whole text without the ages of failures and locks. The
+   * planner is not asked again until the basis changes.
    */
   settledBasis: string;
   /**

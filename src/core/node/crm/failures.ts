@@ -1,8 +1,9 @@
 /**
  * Counts the failures of resources in crm mode (Pacemaker's fail counts). Each node counts its own, saves them for a
  * restarted daemon, and includes them in its report, so that the coordinator can pass those of both nodes to the
- * scheduler. A failure ends with a cleanup or its `failure-timeout`. A failure with a `call` applies only to that
- * definition of the resource. `isPresent` marks a failed monitor from which the resource has not recovered yet.
+ * scheduler. A failure ends with a cleanup or its `failure-timeout`. A `call` identifies one definition of a resource
+ * (agent and parameters), and a failure with a `call` ends when the definition changes. `isPresent` marks a failed
+ * monitor from which the resource has not recovered yet.
  *
  * A report holds the group states that a node sends in every keepalive. The coordinator is the node that runs the
  * scheduler's plan (Pacemaker's DC). The agent host is the separate process that runs resource agents and outlives the
@@ -56,7 +57,8 @@ export function countFailure(
 
 /**
  * Records whether a probe returned "not installed". That keeps the resource away from this node, but does not count as
- * a failure.
+ * a failure: it is stored as a monitor with interval 0 and count 0. A Promoted role (`roleOf`) is skipped, because its
+ * instance has the same agent.
  */
 export function noteProbe(state: NodeState, crm: CrmState, resource: string, result: OperationResult): void {
   const definition = crmResource(state.options.crm, resource);
@@ -132,6 +134,7 @@ export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: 
   if (crm.failures.some(isObsolete)) crm.failures = crm.failures.filter((failure) => !isObsolete(failure));
   const expiries = crm.failures.map(({ resource, isPresent, lastUs }) => {
     const timeoutMs = options.crm?.resources.find(({ id }) => id === resource)?.failureTimeoutMs;
+    // Its monitor has failed, but it still counts as running because the scheduler has not recovered it yet.
     const isDead =
       isPresent === true && groups.some(({ key, ownership }) => key === resource && ownership === 'running');
     return timeoutMs === undefined || isDead ? Number.POSITIVE_INFINITY : lastUs + timeoutMs * usPerMs;
@@ -154,7 +157,10 @@ export function clearCrmFailures(state: NodeState, resource?: string): void {
     crm.deferredCleanups = [...new Set([...(crm.deferredCleanups ?? []), resource])].slice(-failuresMax);
 }
 
-/** Completes the cleanups that arrived before the configuration. */
+/**
+ * Repeats the cleanups that arrived before the configuration, which is needed to find the members of a named group or
+ * clone.
+ */
 export function finishCleanups(state: NodeState): void {
   const { crm } = state;
   if (crm?.deferredCleanups === undefined || state.options.crm === undefined) return;

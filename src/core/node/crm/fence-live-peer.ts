@@ -1,7 +1,8 @@
 /**
  * Decides whether a peer that is still in contact has to be fenced in crm mode: because a stop failed there, an
  * operation has `on-fail=fence`, or root has set its node attribute `terminate`. The coordinator either fences the
- * peer, or asks the peer to fence it. The fencing workflow then acts on the flag in `state.fencing`.
+ * peer, or asks the peer to fence it. This file only sets `state.fencing.mustFencePeer`, on which the fencing workflow
+ * acts. `crm.fence` lists the nodes that the last plan wants fenced.
  *
  * By S6 (no needless fencing), the target itself must report the failure or the attribute. By S5 (one survivor), the
  * coordinator survives if a plan names both nodes.
@@ -31,16 +32,19 @@ export function settleLivePeerFencing(state: NodeState, crm: CrmState): void {
 function resetForNewIncarnation({ options, peer }: NodeState, crm: CrmState): void {
   crm.fenceListGeneration = peer.generation;
   crm.fence = crm.fence.filter((name) => name !== options.peer);
+  // Forgetting the last answered question makes the coordinator ask for a new plan.
   crm.settledBasis = '';
 }
 
 function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
   if (stageOf(state) !== 'member') return false;
   const { fencing, peer: peerState } = state;
-  // A fence device has confirmed this incarnation as off (`proof`), but it counts as up for another deadtime.
+  // This incarnation is confirmed to be off (`proof`, or `unrecorded` until that is on disk), but it counts as up for
+  // another deadtime. The demand stays in force meanwhile.
   const isFenced = (fencing.proof ?? fencing.unrecorded)?.peerGeneration === peerState.generation;
   if (fencing.mustFencePeer && isFenced && peerState.presence === 'up') return true;
   const peerReport = peerCrmReport(state);
+  // `requiresFencing` is false with `stonith-enabled=false`.
   if (peerReport === undefined || state.options.crm?.requiresFencing !== true) return false;
   const { self, peer } = state.options;
   const isRequested =
@@ -56,7 +60,10 @@ function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
 const hasTerminateAttribute = (attributes: ReadonlyMap<string, string>): boolean =>
   /^(?:true|yes|on|y|0*[1-9]\d*)$/i.test(attributes.get(fencingAttribute) ?? '');
 
-/** Returns whether a report shows a failed stop, or any other failure that `on-fail=fence` could apply to. */
+/**
+ * Returns whether a report shows a failed stop, or any other failure that `on-fail=fence` could apply to. A resource
+ * that is only degraded does not count.
+ */
 export function reportsFailure(report: Report | undefined): boolean {
   if (report === undefined) return false;
   return (

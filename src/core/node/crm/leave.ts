@@ -4,6 +4,10 @@
  *
  * A report holds the group states that a node sends in every keepalive. In crm mode, a group is one resource or
  * Promoted role. A node holds a group that runs or may run there.
+ *
+ * Terms:
+ * - A resource that `staysRunning` is unmanaged in the CIB, and is left running when its node leaves.
+ * - `heldStoppingBefore(key, set)` returns the resources in the set that must stop before `key`.
  */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
@@ -16,11 +20,16 @@ import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { basisOf, questionFor } from './question.ts';
 
+/**
+ * On the leaving node, stops the next resource in the stop order. It does nothing if the peer can coordinate and has
+ * the same CIB digest, because the peer then orders the stops (`stops` in its report). This is called repeatedly.
+ */
 export function stopInOrderOnLeave(state: NodeState): void {
   const peerReport = peerCrmReport(state);
   const isPlanned =
     peerReport?.canCoordinate === true && peerReport.configuration === state.options.crm?.digest.slice(0, digestDigits);
-  // An older release orders unmanaged resources stopped, and waits for that before it orders the rest.
+  // A peer of an older release also orders stops of unmanaged resources, which this node refuses, and would wait for
+  // them forever. This node then stops the rest itself.
   if (isPlanned && !peerReport.stops.some((key) => isUnmanaged(state, { key }))) return;
   const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
   const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.stopOrder);
@@ -36,7 +45,8 @@ export function stopInOrderOnLeave(state: NodeState): void {
 export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   const { report, presence } = state.peer;
   if (presence !== 'up' || report?.stage !== 'leaving' || crm.plan !== undefined) return [];
-  // The scheduler goes first: wait until it has answered for the current state of the cluster.
+  // The scheduler goes first: wait until it has answered for the current state of the cluster. `settledBasis` is the
+  // state that it last answered for, as text.
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
   const table = state.options.crm?.stopOrder;
   const held = new Set(

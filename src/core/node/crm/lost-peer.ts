@@ -16,13 +16,18 @@ import { guardianVerdict, isGuardianStoppingAll } from '../ownership/peer-guardi
 import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 
-/** Returns whether the task has to wait. A start that need not wait still needs the evidence of the ownership gate. */
+/**
+ * Returns whether the task has to wait. `afterFencing` marks a task that the plan puts after the fencing, and
+ * `afterLostStops` lists the peer's resources whose stop it depends on. A start that need not wait still needs the
+ * evidence of the ownership gate.
+ */
 export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStops }: CrmTask): boolean {
   if (afterFencing !== true) return false;
   if (afterLostStops === undefined || !isPlanAwareOfAllStops(state)) return true;
   return !afterLostStops.every((key) => {
     const group = findGroup(state, key);
-    // The guardian does not list an unmanaged resource that it leaves running.
+    // The guardian's verdict is `stopped` for anything that it no longer lists, but that includes the unmanaged
+    // resources that it leaves running.
     return group !== undefined && !unmanagedAtPeer(state).includes(key) && guardianVerdict(state, group) === 'stopped';
   });
 }
@@ -37,6 +42,8 @@ function isPlanAwareOfAllStops(state: NodeState): boolean {
   if (presence !== 'silent' || guardian?.certain !== true || !isGuardianStoppingAll(state)) return false;
   return guardian.holds.every(({ key }) => {
     const group = findGroup(state, key);
+    // The plan knows a resource that is still configured (`wanted`), and that ran or may have run by the peer's last
+    // report.
     return group?.wanted !== undefined && isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
   });
 }

@@ -13,6 +13,11 @@
  * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  * - A question describes the cluster to the planner. Its basis is its text form, by which two questions are compared;
  *   its situation is the basis without the resource states, which a running plan changes itself.
+ * - `settledBasis` is the basis of the last answered question. Emptying it forces a new question.
+ * - `group.unmanaged` is set by the command `pairbeat unmanage`, whereas `isUnmanaged` tests whether the CIB leaves the
+ *   resource unmanaged.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - A node's stage is `joining` while it first waits for its peer, then `member`, and `leaving` while it shuts down.
  */
 
 import { setOf } from '../../base/derived.ts';
@@ -77,6 +82,8 @@ const genericError = 1;
 export const crm: Manager = {
   ...crmTraits,
   settle,
+  // Handles the peer's requests to set a fail count or to clean up. `reprobe` marks a refresh. A request with `node`
+  // was for the peer itself, and only ends shutdown locks here.
   message(state, message) {
     handleFailCountRequest(state, message);
     const request = readCleanupRequest(state, message);
@@ -88,6 +95,7 @@ export const crm: Manager = {
   plannerEvent: (state, event) => (event.type === 'planned' ? handlePlan(state, event.plan) : handlePlannerLost(state)),
   reconfigured: finishCleanups,
   persist: recordFailures,
+  // Crm mode has no rule for single groups, because the plan decides.
   settleGroup: () => {},
   decisionSummary,
   operationFinished(state, operation, result) {
@@ -99,10 +107,12 @@ export const crm: Manager = {
     else if (outcome === 'done' && operation.action === 'start') markRecovered(state.crm, operation.group);
   },
   probed: (state, key, result) => state.crm !== undefined && noteProbe(state, state.crm, key, result),
+  // Returns true to tell the caller not to restart the resource, because the scheduler decides on the recovery.
   handleMonitorFailure(state, { configuration }, intervalMs, fields) {
     if (state.crm === undefined) return false;
     const before = state.crm.failures;
     const operation = { group: configuration.key, action: 'status', intervalMs } as const;
+    // A role keeps the real exit code, because 0 there means that the instance runs but is no longer promoted.
     const exitCode = configuration.roleOf === undefined ? exitCodeOf(fields) : Number(fields['exitCode']);
     countFailure(state, state.crm, operation, { exitCode, reason: String(fields['reason'] ?? '') });
     if (state.crm.failures !== before)
@@ -112,6 +122,7 @@ export const crm: Manager = {
   seenRunning: (state, { key }, intervalMs) => state.crm !== undefined && markRecovered(state.crm, key, intervalMs),
   isTimeoutFailure: true,
   leave: stopInOrderOnLeave,
+  // `hb_standby` and `hb_takeover` switch the standby of this node on and off.
   move: (state, command, requestId) =>
     replyToCommand(state, requestId, setStandby(state, command, command.verb === 'standby')),
   clearFailures: clearCrmFailures,
@@ -135,6 +146,7 @@ function settle(state: NodeState): void {
   dropExpired(state, crm);
   trackPeerFailures(state, crm, peerCrmReport(state)?.failures);
   settleShutdownLocks(state, crm);
+  // These two handle lost network carriers: of the whole node, and of single addresses.
   settleCutOff(state);
   settleCarriers(state, crm);
   const stage = stageOf(state);
@@ -153,6 +165,7 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   crm.pendingQuestion = undefined;
   crm.unanswered = 0;
   if (basisOf(questionFor(state, crm)) !== basis) return;
+  // `idle` lists the resources that cannot run, with the reasons, and `fence` the nodes to be fenced.
   crm.idle = plan.idle;
   crm.fence = plan.fence ?? [];
   if (plan.recheckInMs === undefined) disarm(state.timers, recheckTimer);
@@ -196,7 +209,10 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
 
 type OrderFields = Pick<CrmReport, 'stops' | 'starts' | 'moves' | 'calls' | 'notifications' | 'answered'>;
 
-/** Returns the coordinator's orders to the peer. */
+/**
+ * Returns the coordinator's orders to the peer. `moves` are live migrations, `calls` are clone notifications, and
+ * `answered` is the other node's list of finished calls.
+ */
 function coordinatorFields(state: NodeState, crm: CrmState): OrderFields {
   const resourcesOf = (task: 'stop' | 'migrate'): string[] =>
     tasksAtPeer(state, crm.plan, task).map(({ resource }) => resource);

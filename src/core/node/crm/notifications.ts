@@ -9,6 +9,12 @@
  * - A report holds the group states that a node sends in every keepalive.
  * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  * - In crm mode, a group is one resource or Promoted role.
+ * - A call is one `notify` action on one instance. Its `type` is `pre` or `post`, and its `operation` the action that
+ *   it announces.
+ * - A plan's `begun` and `done` hold indexes into its `tasks`, and a task's `after` holds the indexes of those that
+ *   must be done first.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
 
 import { compareText } from '../../base/types.ts';
@@ -36,6 +42,10 @@ export function callsAtPeer(state: NodeState, plan: RunningPlan | undefined): No
   });
 }
 
+/**
+ * Runs the task's notification if it is for this node. A call for the peer needs nothing here, because `callsAtPeer`
+ * lists it.
+ */
 export function beginCall(state: NodeState, crm: CrmState, plan: RunningPlan, at: number): void {
   if (plan.tasks[at]!.node === state.options.self) carryOutCall(state, crm, callOf(plan, at)!);
 }
@@ -58,8 +68,8 @@ export function isCallOver(state: NodeState, crm: CrmState, plan: RunningPlan, a
 }
 
 /**
- * Returns whether the peer is still delivering an earlier plan's notifications to this clone. The current plan does not
- * touch the clone until then.
+ * Returns whether the peer is still delivering an earlier plan's notifications to this clone. `plansToNotify` holds
+ * those aborted plans. The current plan does not touch the clone until then.
  */
 export function hasPendingNotifications(
   { groups }: NodeState,
@@ -72,8 +82,8 @@ export function hasPendingNotifications(
 }
 
 /**
- * Makes the calls that the coordinator lists, on the other node. A new incarnation of the coordinator numbers its calls
- * from the beginning.
+ * Runs on the node that does not coordinate, and makes the calls that the coordinator's report lists. A new incarnation
+ * of the coordinator numbers its calls from the beginning.
  */
 export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmReport): void {
   if (crm.callsGeneration !== state.peer.generation) forgetCalls(crm);
@@ -152,6 +162,8 @@ function variablesOf(state: NodeState, group: GroupState, notification: CrmNotif
   const nameOf = (instance = ''): string => instanceNameForAgent(state, group, instance);
   const variables: Record<string, string> = {};
   for (const kind of notificationKinds) {
+    // Each entry is `INSTANCE@NODE`. An instance that was renamed while running appears under the name that its agent
+    // knows.
     const entries = (notification[kind] ?? []).map((entry) => entry.split('@'));
     for (const name of [kind, oldNames[kind] ?? kind]) {
       variables[`notify_${name}_resource`] = entries.map(([instance]) => nameOf(instance)).join(' ');

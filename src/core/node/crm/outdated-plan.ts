@@ -14,6 +14,7 @@ const placeOf = (resource: string, node: string): string => `${resource} ${node}
 /** A failed stop is tracked too. The plan may fence a node for it, which is needless if the stop succeeds after all. */
 const failedStopAt = (resource: string, node: string): string => `${resource} ${node} stuck`;
 
+/** Returns the places where a resource runs or its stop has failed, by our own state and the peer's last report. */
 export function runningNow(state: NodeState): ReadonlySet<string> {
   const { self, peer } = state.options;
   const places = new Set<string>();
@@ -34,6 +35,8 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
 
 /**
  * Returns whether a resource has started or stopped, or a failed stop has appeared or ended, other than by the plan.
+ * `ran` is the result of `runningNow` when the plan was made, and `begun` and `done` hold indexes into `tasks`. The
+ * tasks `notify` and `forget` (clear failures) change no place, and `arrive` is the target's half of a migration.
  */
 export function isPlanOutdated(state: NodeState, { tasks, ran, begun, done }: RunningPlan): boolean {
   const { self, peer } = state.options;

@@ -4,6 +4,12 @@
  * that were completed: a database that is never notified of its new primary replicates from none.
  *
  * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ *
+ * Terms:
+ * - A plan's `begun` and `done` hold indexes into its `tasks`, and a task's `after` holds the indexes of those that
+ *   must be done first.
+ * - `plansToNotify` holds copies of aborted plans in which `begun` is only the notifications that the peer has to
+ *   deliver.
  */
 import type { CrmNotification } from '../crm-plan.ts';
 import type { NotifyCall } from '../ownership/report-state.ts';
@@ -23,6 +29,8 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   const plan = crm.abortedPlan;
   if (plan === undefined) return;
   crm.abortedPlan = undefined;
+  // A task may have finished after the abort, which `isDone` reads from the resource's current state. Its last argument
+  // says that the task was begun.
   const isFinished = (at: number): boolean =>
     plan.done.has(at) ||
     (plan.begun.has(at) && (plan.tasks[at]!.task === 'notify' || isDone(state, plan.tasks[at]!, true)));
@@ -38,6 +46,7 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   ].slice(-plansToNotifyMax);
 }
 
+/** Marks the notifications that the peer has delivered, and drops a plan once all are delivered or the peer is gone. */
 export function settlePendingNotifications(state: NodeState, crm: CrmState): void {
   if (crm.plansToNotify === undefined) return;
   for (const plan of crm.plansToNotify)

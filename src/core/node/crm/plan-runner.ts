@@ -13,6 +13,12 @@
  * - An offer is a reported state that lets the peer start the group.
  * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  * - A shared group is a clone instance, which may run on both nodes.
+ * - A plan's `begun` and `done` hold indexes into its `tasks`, and a task's `after` holds the indexes of those that
+ *   must be done first.
+ * - A node holds a group that runs or may run there.
+ * - `migrate` and `arrive` are the source's and the target's half of a live migration.
+ * - An ownership state is the state of a group on one node. `startFailed` counts as an offer until the event `cleanup`
+ *   resets it to `stopped`.
  */
 
 import type { CrmTask } from '../crm-plan.ts';
@@ -54,8 +60,10 @@ function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan,
 
 function advanceTask(state: NodeState, plan: RunningPlan, task: CrmTask, at: number): void {
   const wasBegun = plan.begun.has(at);
-  // A confirmed fencing changes the situation, and so leads to a new plan.
+  // A task that comes after the fencing of a lost peer waits here. Once the fencing is confirmed, a new plan replaces
+  // this one.
   if (!wasBegun && waitsForLostPeer(state, task)) return;
+  // `isStepFull` limits the work for one event. It schedules another step, in which the task begins.
   if (isDone(state, task, wasBegun)) plan.done.add(at);
   else if (!isStepFull(state) && beginTask(state, task)) plan.begun.add(at);
 }
@@ -128,11 +136,14 @@ function startHere(state: NodeState, group: GroupState): boolean {
 export function startIfPermitted(state: NodeState, group: GroupState): boolean {
   if (group.ownership !== 'stopped' || !isReadyToStart(state, group) || !hasItsInstance(state, group)) return false;
   const evidence = evidenceFor(factsFor(state, group));
+  // A node that has lost its own network carrier must not conclude from the peer's silence that it may take over. A
+  // Promoted role also waits while another instance of a globally unique clone may be promoted.
   if (!evidence.ok || isTooCutOffFor(state, evidence.value) || !isFreeOfExclusiveRoles(state, group)) return false;
   startGroup(state, group, evidence.value);
   return true;
 }
 
+/** Orders a start on the peer by offering the group. Returns whether the offer stands or has been taken up. */
 function offer(state: NodeState, group: GroupState): boolean {
   if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   // The peer is already taking it. Another offer would be withdrawn at once, again in every step.

@@ -8,6 +8,15 @@
  * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
  * - In crm mode, a group is one resource or Promoted role.
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - `ownership` is the state of a group on one node. `offered` is a stopped group that the other node may start, and
+ *   `unknown` a group that may run or is being probed.
+ * - A resource is `outdated` if it runs but needs a restart, usually because its parameters have changed.
+ * - `awaited` holds the shutdown locks of a node, and `noCarrier` the addresses whose device has no link there.
+ * - The peer's `presence` is `up`, `silent` (its deadtime has expired), `left` (it shut down cleanly) or `never` (not
+ *   heard yet).
+ * - A statement is what the peer's last keepalive reported about one group.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
  */
 
 import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
@@ -229,6 +238,10 @@ const resourcesAtPeer = (state: NodeState): CrmNode['resources'] =>
     }),
   );
 
+/**
+ * Returns the peer's state for the scheduler: `gone` if its resources may be taken over, and `lost` if it has to be
+ * fenced first. `fencing.proof` is a confirmation that it is off, and `needsProof` means that fencing is configured.
+ */
 function presenceOfPeer(state: NodeState): CrmNode['state'] {
   const { peer, fencing } = state;
   if (fencing.proof !== undefined) return 'gone';
@@ -260,9 +273,10 @@ function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): C
 }
 
 /**
- * Returns whether the scheduler is told that the absent peer runs the resource. It would have the peer fenced for a
- * managed resource there. So it learns of a clone instance only while that is unmanaged or promoted, and everything
- * else that the peer left running is passed to it as unmanaged.
+ * Returns whether the scheduler is told that the absent peer still runs a resource that it left running as unmanaged.
+ * The scheduler would have the peer fenced for a managed resource there. So a clone instance is included only while it
+ * is still unmanaged or is promoted. Any other resource is always included, and `unmanagedFieldOfPeer` marks it as
+ * unmanaged.
  */
 function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): boolean {
   const leftRunning = unmanagedAtPeer(state);

@@ -20,6 +20,10 @@ const infinity = 1_000_000;
  */
 const noError = 0;
 
+/**
+ * Sets the count on `node`, which defaults to this node. Returns a problem if the resource or node is unknown, or the
+ * count is for a peer that is absent.
+ */
 export function setFailures(
   state: NodeState,
   { resource, node, count }: Extract<NodeCommand, { verb: 'failures' }>,
@@ -46,8 +50,8 @@ export function handleFailCountRequest(state: NodeState, message: Message): void
 }
 
 /**
- * Returns the configured resources that the name refers to, without roles. A name that is no longer configured matches
- * nothing.
+ * Returns the configured resources that the name refers to: a primitive, or the members of a group or clone. The
+ * entries that stand for Promoted roles (`roleOf`) are left out. A name that is no longer configured matches nothing.
  */
 const keysOf = (state: NodeState, resource: string): string[] =>
   (state.options.crm?.resources ?? []).flatMap(({ id, roleOf }) =>

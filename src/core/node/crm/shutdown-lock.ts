@@ -1,9 +1,16 @@
 /**
  * Implements the cluster option `shutdown-lock`: a resource that ran on a node which was shut down cleanly waits for
- * that node instead of moving, until it has been started there again. Both nodes track the locks, and the coordinator
- * passes them to the scheduler (question.ts). A node that was lost has no locks.
+ * that node instead of moving, until the node is back and has tried to start it. Both nodes track the locks, and the
+ * coordinator passes them to the scheduler (question.ts). A node that was lost has no locks.
  *
  * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
+ *
+ * Terms:
+ * - A group is one resource or Promoted role, and its `ownership` is its state on one node.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - A node's stage is `joining` while it first waits for its peer, then `member`, and `leaving` while it shuts down.
+ * - The peer is `silent` if it is lost: its deadtime expired without a clean shutdown.
  */
 import type { NodeName } from '../../base/types.ts';
 import type { GroupState } from '../groups/group-state.ts';

@@ -17,6 +17,7 @@ export function setStandby(
   standby: boolean,
 ): Problem | undefined {
   if ((standby && scope !== 'all') || groups !== undefined) return { code: 'crm-whole-node', fields: {} };
+  // The last argument is the dampening delay, so the change takes effect at once.
   setDampenedAttribute(state, 'standby', standby ? 'on' : 'off', 0);
   return undefined;
 }

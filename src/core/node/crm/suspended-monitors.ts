@@ -23,10 +23,12 @@ export function instancesToSuspend(state: NodeState, { tasks }: CrmPlan): NonNul
   });
 }
 
+/** Returns the instances whose monitors are suspended on the node `name`. */
 export const suspendedMonitorsOn = ({ suspendedMonitors = [] }: CrmState, name: string): string[] => [
   ...new Set(suspendedMonitors.flatMap(({ instance, node }) => (node === name ? [instance] : []))),
 ];
 
+/** Suspends the monitors of exactly these instances on this node, and resumes all others. */
 export function suspendMonitors({ groups }: NodeState, instances: readonly string[]): void {
   for (const group of groups) group.isMonitorSuspended = instances.includes(group.key);
 }

@@ -1,8 +1,9 @@
 /**
- * The traits of crm mode, which the rules shared with haresources mode read through `traitsOf`. manager-traits.ts explains each one.
+ * The traits of crm mode, which the rules shared with haresources mode read through `traitsOf`. The flags say what this
+ * mode does, and the functions answer questions or update its own state.
  *
- * `state.crm` exists for the whole life of a node in this mode. `state.options.crm` is the configuration derived from the CIB, and is
- * absent until the node has received one.
+ * `state.crm` exists for the whole life of a node in this mode. `state.options.crm` is the configuration derived from
+ * the CIB, and is absent until the node has received one.
  *
  * Terms:
  * - In crm mode, a group is one resource or Promoted role.
@@ -20,22 +21,35 @@ import type { NodeState } from '../state.ts';
 const hasConfiguration = ({ options }: NodeState): boolean => options.crm !== undefined;
 
 export const crmTraits: ManagerTraits = {
+  // A resource whose name alone changes keeps running.
   renamesRunningResources: true,
+  // A new configuration never moves a resource from one group to another.
   regroupsResources: false,
+  // Changed parameters lead to a reload by the agent, or else to a restart by the scheduler.
   restartsOnChangedParameters: true,
+  // An added resource is probed before its first start. A probed resource that is no longer configured is stopped.
   probesAddedGroups: true,
   stopsProbedOrphans: true,
+  // Both nodes receive the same CIB, so a peer that lacks a resource is expected to have it soon.
   replicatesConfiguration: true,
+  // The coordinator orders a start on the peer by reporting the group as `offered`, even if it never ran here.
   ordersStartsByOffer: true,
+  // The node that loses a split brain stops its resources one after the other, dependents first.
   yieldsInStopOrder: true,
+  // While many probes are pending, their results wait for the next keepalive.
   batchesProbeReports: true,
+  // The release of an address is reported to the peer at once, like any other change.
   skipsReportOfAddressRelease: false,
+  // The status refers to `crm explain` for a resource that runs nowhere.
   explainsIdleResources: true,
   hasStopOrder: hasConfiguration,
+  // A cleanup probes a resource whose stop failed instead of stopping it again, and is also sent to the peer.
   probesOnCleanup: hasConfiguration,
   forwardsCleanup: hasConfiguration,
   isUnmanaged,
+  // The agent host flags the resources that the previous daemon left running because they were unmanaged.
   wasLeftUnmanaged: (entries) => entries.some(({ isLeftRunning }) => isLeftRunning === true),
+  // The peer's unmanaged resources are remembered in `state.crm`.
   unmanagedAtPeerStore: ({ crm }) => crm,
   needsEveryMonitorResult,
   idleReason,
@@ -53,18 +67,25 @@ function isUnmanaged({ options, formerOrder }: NodeState, key: string): boolean 
   return options.awaitsCib === true && formerOrder?.[key]?.isUnmanaged === true;
 }
 
-/** A success ends a failure that is still present, and the exit code of a promotable instance also shows its role. */
+/**
+ * Returns whether even a repeated successful monitor matters. It does if the resource has not recovered from a failure
+ * yet (`isPresent`), and for a promotable instance, whose exit code also shows its role.
+ */
 function needsEveryMonitorResult({ crm, groups }: NodeState, { key }: GroupState): boolean {
   const hasFailed = crm?.failures.some(({ resource, isPresent }) => resource === key && isPresent === true) === true;
   return hasFailed || groups.some(({ configuration }) => configuration.roleOf === key);
 }
 
-/** Returns the reason that the last plan gave, which only the coordinator has. A plan names a clone by its instances, such as `db:0`. */
+/**
+ * Returns why the last plan leaves the resource stopped. Only the coordinator knows that. A plan names a clone by its
+ * instances, such as `db:0`.
+ */
 function idleReason({ crm }: NodeState, key: string): string | undefined {
   const isThisGroup = (resource: string): boolean => resource === key || resource.replace(/:\d+$/, '') === key;
   return crm?.idle.find(({ resource, why }) => why !== '' && isThisGroup(resource))?.why;
 }
 
+/** Returns the new settings, with the stop order of removed resources carried over from the current ones. */
 function completeSettings(state: NodeState, settings: NodeSettings): NodeSettings {
   if (settings.crm === undefined) return settings;
   const present = state.options.crm;
@@ -72,6 +93,7 @@ function completeSettings(state: NodeState, settings: NodeSettings): NodeSetting
   return { ...settings, crm: withOrderOfRemoved(state, settings.crm, formerOrder) };
 }
 
+/** Merges the stop order of the previous daemon (`formerOrder`) into the configuration, at boot. */
 function stopOrderAdopted(state: NodeState): void {
   const { crm } = state.options;
   if (crm !== undefined) state.options = { ...state.options, crm: withOrderOfRemoved(state, crm, state.formerOrder) };
@@ -89,6 +111,7 @@ function withOrderOfRemoved(
   return { ...configuration, stopOrder: withRemovedResources(configuration.stopOrder, formerOrder, removed) };
 }
 
+/** Moves the fail counts of a renamed resource to its new name. */
 function groupRenamed({ crm }: NodeState, from: string, to: string): void {
   if (crm === undefined) return;
   crm.failures = crm.failures.map((failure) => (failure.resource === from ? { ...failure, resource: to } : failure));

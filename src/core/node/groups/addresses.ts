@@ -19,8 +19,9 @@ export const addressIndexes = (group: GroupState): number[] =>
   group.configuration.resources.flatMap((resource, index) => (isAddress(resource) ? [index] : []));
 
 /**
- * Removes the addresses of the held groups at once, ahead of their ordinary stops. This is the first action after a
- * stall and when a node yields, because it is the quickest and the most urgent.
+ * Removes the addresses of the groups that run or may run here at once, ahead of their ordinary stops. This is the
+ * first action after a stall and when a node gives up a group after a split brain, because it is the quickest and the
+ * most urgent.
  */
 export function releaseAddresses(state: NodeState, groups: readonly GroupState[]): void {
   const operations = groups

@@ -26,6 +26,7 @@ const timerOf = ({ key }: GroupState, action: RetriedAction): string => `back-of
  */
 export function countAttempt(state: NodeState, group: GroupState, ended: Operation, outcome: OperationOutcome): void {
   // The success of one resource resets nothing, because the next resource of the group may be the one that fails.
+  // A failed `migrate_to` is not retried: the resource is stopped and started instead.
   if (outcome === 'done' || ended.action === 'migrate_to') return;
   const action = ended.action === 'stop' ? 'stop' : 'start';
   const failures = (group.backOff?.[action]?.failures ?? 0) + 1;

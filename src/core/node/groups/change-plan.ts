@@ -18,8 +18,9 @@ import { isAddress } from './is-address.ts';
 
 export interface ChangePlan extends Omit<GroupChange, 'size'> {
   /**
-   * The list that applies during the change, with both the added and the removed resources. The indexes of the change
-   * refer to it.
+   * The list that applies during the change, with both the added and the removed resources. The inherited fields are
+   * indexes into it: `stops`, `starts`, and `optional`, which lists the added resources. If one of those fails to
+   * start, the group keeps running without it.
    */
   readonly merged: ResourceList;
 }

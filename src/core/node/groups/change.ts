@@ -6,7 +6,9 @@
  * If an added resource fails to start, it is "left out" and the group keeps running without it. Everything that was to
  * start after it is left out too, because a database that starts without its file system writes to the wrong disk.
  *
- * `written` is a resource as the configuration spells it, and identifies it in the list `leftOut`.
+ * `written` is a resource as the configuration spells it, and identifies it in the list `leftOut`. A group's
+ * `configuration` has the active list, and `wanted` the latest configured one. `beingRemoved` holds the resources that
+ * the change stops for good.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';
@@ -41,6 +43,7 @@ export function leaveOut(state: NodeState, group: GroupState, at: number, laterS
   const { configuration, snapshot } = group;
   const nameOf = (index: number): string => configuration.resources[index]?.written ?? '';
   const written = nameOf(at);
+  // `optional` holds the indexes of the added resources, so all the others were running before the change.
   const ranBefore = laterStarts.filter((index) => !snapshot.context.optional.includes(index));
   group.leftOut = [...group.leftOut, written, ...laterStarts.map(nameOf)];
   group.stoppedDependents = ranBefore.length > 0 ? ranBefore.map(nameOf) : undefined;
@@ -66,8 +69,8 @@ export function clearLeftOut(state: NodeState, group: GroupState): void {
 }
 
 /**
- * Replaces the group's resource list. No operation of the group may be in flight, because operations refer to resources
- * by index.
+ * Replaces the group's resource list, and adapts its monitors and its state machine (`snapshot`) to it. No operation of
+ * the group may be in flight, because operations refer to resources by index.
  */
 export function setResources(group: GroupState, resources: ResourceList): void {
   group.configuration = { ...group.configuration, resources };

@@ -1,15 +1,19 @@
 /**
  * Drives the state machine of each group (group-machine.ts): it turns the machine's actions into operations for the
- * agent host, and their results into events. Both resource managers start and stop groups through this file. Every
- * start operation is built by the ownership gate (`authorizeStart`), which demands evidence that the peer does not run
- * the group.
+ * agent host, and their results into events. Both haresources mode and crm mode start and stop groups through this
+ * file. Every start operation is built by the ownership gate (`authorizeStart`), which demands evidence that the peer
+ * does not run the group.
  *
  * Terms:
  * - A group is a line of haresources, or one resource or Promoted role in crm mode.
  * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
- * - A manager holds the rules of one mode, haresources or crm.
  * - An offer is a reported state that lets the peer start the group.
  * - The event `suspect` marks a group as possibly running, so that it gets stopped.
+ * - A group's `snapshot` is the state of its machine, and `ownership` the simpler state that is reported to the peer.
+ * - The kinds of evidence that matter here are `peerConfirmedStopped` (the peer's report, whose state for the group is
+ *   recorded as `letter`), `operator` (an administrator's confirmation) and `unprotected` (the peer's silence alone).
+ * - `takenUnfenced` marks a group that a node took over from a silent peer without fencing it.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -43,7 +47,11 @@ import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 
 const recentRunUs = 10 * usPerSecond;
 
-/** Begins to start a group, which is possible only here. The gate checks the evidence again for each resource. */
+/**
+ * Begins to start a group, which is possible only here. The evidence is stored, and passed to the gate for each
+ * resource. `event` is `arrive` for the target's half of a live migration, and `adopt` for a running resource that is
+ * kept without calling its agent.
+ */
 export function startGroup(
   state: NodeState,
   group: GroupState,
@@ -80,6 +88,10 @@ function isBasedOnManualConfirmation({ fencing }: NodeState, { kind }: StartEvid
   return kind === 'operator' && fencing.proof?.by === 'operator';
 }
 
+/**
+ * Begins to stop a group. `after` is the state that follows: `stopped`, `offered` or `failed` (as after a failed
+ * start).
+ */
 export function stopGroup(state: NodeState, group: GroupState, after: AfterStop): void {
   sendToGroup(state, group, { type: 'stop', after });
 }
@@ -122,6 +134,7 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   const operation = group.inFlight;
   group.inFlight = undefined;
   if (result.outcome !== 'done') reportFailure(state, group, operation, result);
+  // `conflictWith` is the hardware address of another machine that answers for the resource's IP address.
   if (result.conflictWith !== undefined) {
     const fields = {
       group: group.configuration.key,
@@ -133,7 +146,8 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   }
   if (result.outcome === 'done') sendToGroup(state, group, { type: 'done' });
   else if (result.outcome === 'unknown') sendToGroup(state, group, { type: 'lost' });
-  // Its dependents have to stop first (stop-order.ts).
+  // `failed` would stop the group at once, but its dependents have to stop first. `suspect` leaves the order to
+  // stop-order.ts.
   else if (operation.action === 'start' && hasActiveDependents(state, group))
     sendToGroup(state, group, { type: 'suspect' });
   else sendToGroup(state, group, { type: 'failed' });
@@ -161,6 +175,7 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
   if (entries.length === 0) return;
   const { resources } = group.configuration;
+  // An entry with `found` does not count: a probe found it running, and the previous daemon had not decided to keep it.
   const complete = resources.every((resource) =>
     entries.some((entry) => entry.state === 'running' && !entry.found && sameResource(entry.resource, resource)),
   );
@@ -304,7 +319,10 @@ export function postponeChecks({ groups, nowUs }: NodeState, instance: GroupKey)
   }
 }
 
-/** Returns the evidence for starting one resource, and whether to check first that no other machine has its address. */
+/**
+ * Returns the evidence for starting one resource, and whether to check first that no other machine has its address
+ * (`careful`). `optional` holds the indexes of the resources that a reload adds.
+ */
 function startGrounds(
   state: NodeState,
   group: GroupState,

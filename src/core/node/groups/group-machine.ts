@@ -16,7 +16,10 @@
 import { assign, setup } from 'xstate';
 import type { OwnershipState } from '../ownership/ownership-state.ts';
 
-/** The machine state that a group enters once all its resources are stopped. */
+/**
+ * The machine state that a group enters once all its resources are stopped. `offered` and `failed` (after a failed
+ * start) both permit the peer to start the group.
+ */
 export type AfterStop = 'stopped' | 'offered' | 'failed';
 
 export interface GroupContext {
@@ -53,7 +56,7 @@ export type GroupEvent =
   | { readonly type: 'stop'; readonly after: AfterStop }
   /** Stops and starts part of a running group. The change must not be empty. */
   | ({ readonly type: 'change' } & GroupChange)
-  /** The outcome of the operation in flight. */
+  /** The outcome of the operation in flight. `lost` means that the outcome is unknown. */
   | { readonly type: 'done' | 'failed' | 'lost' }
   | { readonly type: 'retry' }
   /** The whole group already runs, for example under an agent host that outlived the previous daemon. */
@@ -68,7 +71,9 @@ export type GroupEvent =
   | { readonly type: 'restoreFailedStop' }
   /** This node will not start the group, and permits the peer to start it. */
   | { readonly type: 'offer' }
+  /** Takes an offer back. */
   | { readonly type: 'withdraw' }
+  /** Forgets a failed start, or repeats a failed stop. */
   | { readonly type: 'cleanup' }
   /**
    * Live migration to the peer. `migrate` announces it. `leave`: the peer has acknowledged that. `stay`: the peer can

@@ -36,7 +36,7 @@ export interface Probe {
    */
   readonly unproven: readonly number[];
   readonly sinceUs: Microseconds;
-  /** Whether the finding has been logged and sent to the agent host. */
+  /** Whether the resources that were found running have been logged and sent to the agent host. */
   isReported: boolean;
   /** Whether the agent host has the group in its inventory, where it stays until a stop succeeds. */
   recorded: boolean;
@@ -133,7 +133,10 @@ export interface GroupState extends OwnershipRecord {
  * (haresources/handover-machine.ts).
  */
 export interface Handover {
-  /** The cause on the giving node, where `carrier` is a lost link signal. On the taking node it is `peer`. */
+  /**
+   * The cause on the giving node, where `carrier` is a lost link signal and `ipfail` means that the peer reaches more
+   * ping nodes. On the taking node it is `peer`.
+   */
   readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'peer';
   readonly scope: StandbyScope;
   readonly keys: readonly string[];
@@ -156,8 +159,8 @@ export interface PendingTakeover {
   readonly keys: readonly string[];
   readonly limitUs: Microseconds;
   /**
-   * The request that is repeated at `atUs` unless the peer has begun. It is absent in the state of an earlier release,
-   * which asked only once.
+   * The takeover request (`question`), which is repeated at `atUs` unless the peer has begun. It is absent in the state
+   * of an earlier release, which asked only once.
    */
   again?: { readonly question: Message; readonly atUs: Microseconds; readonly untilUs: Microseconds };
 }
@@ -211,8 +214,8 @@ export const isListSettled = ({ isPending, configuration, wanted }: GroupState):
   !isPending && configuration.resources === wanted?.resources;
 
 /**
- * Sets whether the group may run on both nodes. `unpublished` stands for the version of the next report. If that ends,
- * the peer may be starting it just now, so it must acknowledge the change like a withdrawn offer.
+ * Sets whether the group may run on both nodes. When it stops being shared, the peer may be starting it just now. So
+ * this node does not start it until the peer has acknowledged the next report, whose version `unpublished` stands for.
  */
 export function changeSharing(group: GroupState, isShared: boolean): void {
   if (group.isShared && !isShared) group.withdrawnAtVersion = unpublished;
@@ -220,8 +223,8 @@ export function changeSharing(group: GroupState, isShared: boolean): void {
 }
 
 /**
- * Sets the owner. Earlier reports may have permitted the peer to start the group, so it must acknowledge the change
- * like a withdrawn offer.
+ * Sets the owner, which is the node that may start the group without an offer. Earlier reports may have permitted the
+ * peer to start the group, so it must acknowledge the change like a withdrawn offer.
  */
 export function changeOwner(group: GroupState, owner: NodeName): void {
   if (owner === group.owner) return;

@@ -9,5 +9,9 @@ import { clusterAddressType } from '../../config/resources/cluster-address.ts';
 
 const addressAgentTypes: ReadonlySet<string> = new Set([...addressTypes, clusterAddressType]);
 
+/**
+ * The kind `script` is an agent named as in haresources, such as `IPaddr`. A cluster address is one that both nodes
+ * share.
+ */
 export const isAddress = (resource: ResourceConfiguration): boolean =>
   resource.kind === 'script' && addressAgentTypes.has(resource.type);

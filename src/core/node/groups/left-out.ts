@@ -4,8 +4,14 @@
  * such as a file system or a script, so the group is offered once. If it fails there too, it returns here as it was:
  * the working part runs, and an alarm names the rest.
  *
- * An offer is a reported state that lets the peer start the group. A report holds the group states that a node sends in
- * every keepalive; the peer's is `fresh` if it was written for the current run of this daemon.
+ * Terms:
+ * - An offer is a reported state that lets the peer start the group.
+ * - `leftOut` names the resources that were not started. `stoppedDependents` names those of them that ran before the
+ *   change; it is cleared with the offer, so that the offer is not repeated.
+ * - `unmanaged` is set by the command `pairbeat unmanage`, and `wanted` is the group's latest configuration.
+ * - A statement is what the peer's last keepalive reported about one group.
+ * - The peer's report is `fresh` if it was written for the current run of this daemon, and received since the last
+ *   silence.
  */
 
 import { peerStatementOf } from '../ownership/facts.ts';
@@ -29,6 +35,7 @@ export function settleLeftOut(state: NodeState, group: GroupState): void {
   )
     return clearLeftOut(state, group);
   if (ownership !== 'running' || group.stoppedDependents === undefined || group.unmanaged !== undefined) return;
+  // The offer waits while this node is joining or leaving, or a standby or failback is moving groups.
   if (stageOf(state) !== 'member' || isHandingOver(state) || isGivingAway(state, group)) return;
   if (!peerCanTake(state, group) || !peerListsAllResources(state, group)) return;
   const fields = { group: group.configuration.key, down: group.stoppedDependents.join(' '), peer: state.options.peer };

@@ -9,6 +9,7 @@
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
  * - `written` is a resource as the configuration spells it.
  * - A resource of the kind `call` is a crm resource.
+ * - The trait `regroupsResources` is true in haresources mode, where a reload can move a resource to another group.
  */
 
 import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
@@ -32,6 +33,8 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
   for (const entry of inventory.toSorted((left, right) => left.index - right.index)) {
     let group = findGroup(state, entry.group);
     if (group === undefined) {
+      // A key such as `db#promoted` is the Promoted role of the instance `db`. `instanceOf` returns any other key
+      // unchanged.
       const instance = instanceOf(entry.group);
       const configuration = {
         key: groupKey(entry.group),
@@ -50,7 +53,8 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
     else if (resources[at]?.written !== entry.resource.written) {
       const respelled = mapNonEmpty(resources, (resource, index) => (index === at ? entry.resource : resource));
       setResources(group, respelled);
-      // In crm mode the spelling is only the name that the agent receives, so the list still counts as settled.
+      // In crm mode the spelling is only the name that the agent receives. So `wanted` gets the same list, and no
+      // configuration change appears to be pending.
       if (entry.resource.kind === 'call' && group.wanted?.resources === resources)
         group.wanted = { ...group.wanted, resources: respelled };
     }
@@ -73,6 +77,10 @@ function waitForFormerGroup(state: NodeState, group: GroupState, inventory: read
   if (inventory.some(isMovingHere)) group.isPending = true;
 }
 
+/**
+ * Reduces the group's list to the resources in the inventory. A group with an entry in doubt keeps its whole list,
+ * unless it was left running because it is unmanaged (`wasLeftRunning`).
+ */
 function narrowToRunningPart(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
   // `found` marks a resource that a probe found running, and whose fate was not decided.

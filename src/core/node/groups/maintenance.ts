@@ -1,7 +1,7 @@
 /**
  * Tells which resources the cluster configuration leaves unmanaged in crm mode: by maintenance mode, node maintenance,
  * `maintenance=true` or `is-managed=false`. By S21 (unmanaged means untouched), such a resource keeps running when its
- * daemon stops, crashes or stalls. So the peer must not conclude from any of these that it has stopped
+ * daemon stops, crashes or stalls. So the peer must not conclude from the daemon's end that the resource has stopped
  * (ownership/unmanaged-at-peer.ts).
  *
  * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. A stall means that the
@@ -20,7 +20,8 @@ export function isUnmanaged(state: NodeState, { key }: Pick<GroupState, 'key'>):
 
 /**
  * At boot, returns whether the resource is unmanaged, or was under the previous daemon. The two differ if the disk
- * could not store the commit that began the maintenance.
+ * could not store the commit that began the maintenance. `entries` are that daemon's records of the resource, which the
+ * separate process that runs agents has kept.
  */
 export function wasLeftRunning(state: NodeState, group: GroupState, entries: readonly InventoryEntry[]): boolean {
   return isUnmanaged(state, group) || traitsOf(state).wasLeftUnmanaged(entries);
@@ -34,6 +35,8 @@ export function staysRunning(state: NodeState, group: GroupState): boolean {
 /**
  * Returns whether a probe has found an unmanaged resource running that the gate cannot accept: the peer is absent, or
  * does not list the resource because it was deleted. The status and the scheduler treat it as running here.
+ * `isReported` is set once the probe has its results and has found something, and `wanted` is `undefined` for a deleted
+ * resource.
  */
 export function runsUnconfirmed(state: NodeState, group: GroupState): boolean {
   const { probe } = group;

@@ -13,13 +13,16 @@
  * cluster.
  *
  * Terms:
- * - A report holds the group states that a node sends in every keepalive.
  * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
  *   the current run of this daemon.
  * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
  * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
  * - The event `suspect` marks a group as possibly running, so that it gets stopped.
+ * - The peer's `ack` is the latest version of our report that it has seen. `offeredAtVersion` is the version that
+ *   published the current migration state, and `withdrawnAtVersion` the one that published the end of the migration.
+ * - `isSentToPeer` is set on the source from `migrate_to` until the peer has seen the end of the migration.
+ *   `isArriving` is set on the target while the peer reports a migration.
  */
 import { derived } from '../../base/derived.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
@@ -54,7 +57,10 @@ export function settleMigration(state: NodeState, group: GroupState): void {
   settleTarget(state, group, peerOwnership);
 }
 
-/** Advances the migration on the source, for as long as the peer can receive the resource. */
+/**
+ * Advances the migration on the source. The event `stay` cancels it before anything has begun, `leave` runs
+ * `migrate_to`, and `moved` stops what is left here once the peer runs the resource, has refused it or is gone.
+ */
 function settleSource(state: NodeState, group: GroupState, peerOwnership: OwnershipState | undefined): void {
   const { report, presence } = state.peer;
   const peerCanReceive = (peerOwnership === 'stopped' || peerOwnership === 'starting') && report?.stage === 'member';
@@ -78,7 +84,8 @@ function settleTarget(state: NodeState, group: GroupState, peerOwnership: Owners
     if (evidence.ok) startGroup(state, group, evidence.value, 'arrive');
   }
   if (wasArriving !== isArriving) group.isArriving = isArriving;
-  // The agent host must record it, because the guardian stops only what is in the inventory.
+  // The effect `keep` adds the resource to the agent host's inventory without calling an agent. That is needed because
+  // the guardian stops only what is in the inventory.
   if (isArriving && !wasArriving && group.ownership === 'stopped')
     state.effects.push({ type: 'keep', operations: [operationFor(state, group, 0, 'start')] });
   // The migration has ended without an arrival. The resource may be here anyway, so it is stopped.

@@ -7,6 +7,9 @@
  * - The node machine is the daemon's pure state machine, which takes events and returns effects.
  * - The agent host is the separate process that runs resource agents and outlives the daemon.
  * - A `Watch` holds the schedule and the last result of one resource. It is `proven` once its "stopped" can be trusted.
+ * - A watch's `check` is its operation in flight. It is `unreliable` if it reports "stopped" for a started resource
+ *   without ever having reported "running", and `degraded` while the agent returns the OCF code for that.
+ * - A group's `recheck` is set while a start within it waits for new results.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
@@ -30,7 +33,7 @@ export function runDueChecks(state: NodeState): void {
 
 /**
  * Returns whether the result only repeats that a resource runs well, and no rule waits for it. The node machine then
- * need not run its rules (../idle.ts).
+ * need not run its rules (../idle.ts). Crm mode needs every result of a resource that has just failed or is promotable.
  */
 export function isRepeatedSuccess(state: NodeState, result: OperationResult): boolean {
   if (result.outcome !== 'running' || isDegraded(result)) return false;
@@ -43,6 +46,7 @@ export function isRepeatedSuccess(state: NodeState, result: OperationResult): bo
   return !traitsOf(state).needsEveryMonitorResult(state, group);
 }
 
+/** Checks run only on a full cluster member whose agent host is connected, and only after all probes have answered. */
 const mayCheck = (state: NodeState): boolean =>
   stageOf(state) === 'member' && state.hostReady && state.probes.size === 0;
 
@@ -57,6 +61,7 @@ function startChecks(state: NodeState): void {
       const watch = watches[index]!;
       const { check, dueUs } = watch;
       if (check !== undefined) freeSlots--;
+      // Monitors are suspended while a plan is about to demote or stop the instance.
       if (dueUs !== undefined && dueUs <= state.nowUs && group.isMonitorSuspended !== true)
         due.push({ group, watch, index, dueUs });
     }
@@ -66,6 +71,7 @@ function startChecks(state: NodeState): void {
   due.sort((left, right) => left.dueUs - right.dueUs);
   for (const { group, watch, index } of due.slice(0, freeSlots)) {
     const intervalMs = intervalOf(state.options.monitoring, group.configuration, index);
+    // A crm resource may have several monitors. The rarest one that is due runs, with its own interval and timeout.
     const dueMonitor = selectDueMonitor(
       crmResource(state.options.crm, group.key)?.monitors,
       watch,

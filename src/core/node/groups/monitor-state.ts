@@ -55,6 +55,7 @@ export interface Monitor {
   watching: boolean;
   /** The index of the leftmost resource of a restart in place. The results of those to its left remain valid. */
   restartedFrom: number | undefined;
+  /** The time at which the last restart in place began. */
   restartedUs: Microseconds;
   /** The times of the failures within the failure window. */
   failures: Microseconds[];
@@ -77,7 +78,8 @@ export interface Recheck {
 
 /**
  * Selects which of a resource's monitors runs now. `monitors` begins with the most frequent one, which sets the pace. A
- * rarer monitor that is due runs in its place, because it checks more thoroughly.
+ * rarer monitor that is due runs in its place, because it checks more thoroughly. `startedUs` is the time at which the
+ * resource was started.
  */
 export function selectDueMonitor(
   monitors: readonly CrmMonitor[] | undefined,

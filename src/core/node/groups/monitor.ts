@@ -20,6 +20,15 @@
  * - A manager holds the rules of one mode, haresources or crm.
  * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
  * - A `Watch` holds the schedule and the last result of one resource. It is `proven` once its "stopped" can be trusted.
+ * - A check's outcome is `running`, `not-running`, `failed`, `timeout` or `unknown`. The log field `said` holds it.
+ * - `monitor.waitUntilUs` is set once the failure limit is reached and the peer cannot take the group. No restart
+ *   happens before that time.
+ * - A `recheck` is the set of checks that a start within the group waits for. Its `failed` is the index of the failed
+ *   resource, and is absent if a reload adds a resource.
+ * - A node holds a group that runs or may run there.
+ * - A statement is what the peer's last keepalive reported about one group.
+ * - The peer's report is `fresh` if it was written for the current run of this daemon, and received since the last
+ *   silence.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -76,7 +85,8 @@ export function handleCheckResult(state: NodeState, result: OperationResult, man
 
 /**
  * Checks every resource of the group at once, even where monitoring is off. This is used when its state is in doubt,
- * for example after `pairbeat manage`.
+ * for example after `pairbeat manage`. `resultCount` is raised to 1 so that the result is acted on, and not treated as
+ * the first one after a start.
  */
 export function checkAllNow(state: NodeState, group: GroupState): void {
   group.monitor.failures = [];
@@ -97,6 +107,7 @@ export function checkResourceNow(state: NodeState, group: GroupState, index: num
   watch.resultCount = Math.max(watch.resultCount, 1);
 }
 
+/** Forgets the group's failures, and ends the alarms that it was given up or that the peer cannot take it. */
 export function clearMonitorFailures(state: NodeState, group: GroupState): void {
   group.monitor.failures = [];
   group.monitor.lastFailed = undefined;
@@ -159,6 +170,10 @@ function updateMonitoring(state: NodeState, group: GroupState): void {
   if (monitor.waitUntilUs !== undefined && peerCanTake(state, group)) giveUp(state, group);
 }
 
+/**
+ * Schedules the first checks of a group that has just reached `running`. After a restart in place, `restartedFrom` is
+ * the index of the leftmost restarted resource, and the results of those to its left stay valid.
+ */
 function beginWatching(state: NodeState, group: GroupState): void {
   const { monitor } = group;
   syncWatches(monitor, group.configuration.resources);
@@ -235,7 +250,8 @@ function applyCheckResult(
     noteDegraded(state, watch, check?.intervalMs ?? 0, result, fields);
     return noteRunning(state, watch, previousResult, fields);
   }
-  // `isMissing`: the kernel reports the address as gone, which confirms a "stopped" even from an unproven script.
+  // `isMissing` means that the kernel reports the address as gone, which confirms a "stopped" even from an unproven
+  // script. `handleMonitorFailure` returns true in crm mode, where the manager takes the failure over.
   if (lastResult === 'unknown') {
     if (previousResult !== 'unknown') log(state, 'warning', 'status-unknown', fields);
   } else if (!watch.proven && !isMissing(state, group, index)) {
@@ -311,6 +327,9 @@ function waitOrRestart(state: NodeState, group: GroupState, index: number, until
   else restart(state, group, index);
 }
 
+/**
+ * Begins a restart of the resource at `index` by checking those to its left again. `restartAfterRecheck` continues it.
+ */
 function restart(state: NodeState, group: GroupState, index: number): void {
   const indexes = group.monitor.watches
     .map((_, at) => at)

@@ -4,10 +4,12 @@
  *
  * - `takenUnfenced` (taken-on-silence.json): the group was taken over without fencing. A daemon that restarts during a
  *   split brain must still know that it is the one to yield.
- * - `stopFailedAtPeer` (stuck-at-peer.json), for S9 (a failed stop blocks every start).
+ * - `stopFailedAtPeer` (stuck-at-peer.json): the peer reported that it could not stop the group, so it must not start
+ *   here.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
- * haresources, or one resource or Promoted role in crm mode.
+ * `state.persisted` holds what was last written to each file, so that only changes are written. The node machine is the
+ * daemon's pure state machine, which takes events and returns effects. A group is a line of haresources, or one
+ * resource or Promoted role in crm mode.
  */
 
 import { unpublished } from '../ownership/ownership-record.ts';
@@ -16,6 +18,10 @@ import { traitsOf } from '../traits.ts';
 import { persistFailedStops } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 
+/**
+ * Restores `takenUnfenced` for those of `keys` that still run here. Setting `heldAtVersion` to `unpublished` means that
+ * the peer has to acknowledge our next report before it counts as knowing what runs here.
+ */
 export function adoptTakenUnfenced(state: NodeState, keys: readonly string[]): void {
   state.persisted.takenUnfenced = keys.join(' ');
   for (const group of state.groups) {
@@ -26,7 +32,7 @@ export function adoptTakenUnfenced(state: NodeState, keys: readonly string[]): v
 
 /**
  * Restores the peer's failed stops, which hold until the peer reports otherwise or an administrator confirms the stop.
- * Before the first CIB there are no groups to flag, so the keys are kept in the state.
+ * Before the first CIB (`awaitsCib`) there are no groups to flag, so the keys are kept in the state.
  */
 export function adoptStopFailedAtPeer(state: NodeState, keys: readonly string[]): void {
   state.persisted.stopFailedAtPeer = keys.join(' ');
@@ -45,7 +51,9 @@ export function applyDeferredFailedStops(state: NodeState): void {
 
 /**
  * Has all state files written again. A timer calls this after a failed write, because it is unknown which files are
- * outdated.
+ * outdated. This node's own failed stops and the record of a past split brain are written at once. For the other files
+ * (the flags above, `pairbeat unmanage`, those of crm mode, and three on fencing) the remembered content is erased, so
+ * the end of the step writes them.
  */
 export function writeRecordsAgain(state: NodeState): void {
   persistFailedStops(state);

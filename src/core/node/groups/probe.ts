@@ -29,6 +29,18 @@
  * - To release a group means to stop it.
  * - In the report, a probe result is `probing`, `nothing`, `address` (the group's address runs there) or `service`
  *   (only other resources do).
+ * - The owner is the node that haresources names for the group, or in crm mode the node that runs the scheduler's plan.
+ * - The effect `keep` adds running resources to the inventory without calling an agent.
+ * - In a `Probe`, `running` holds the indexes of the resources found running, `recorded` means that the inventory has
+ *   the group, `isReported` that the finding has been logged, and `conflict` that another machine answers for its
+ *   address.
+ * - `firstStart` means that this node has no state from an earlier run.
+ * - The peer's `presence` is `up`, `silent` (its deadtime has expired), `left` (it shut down cleanly) or `never` (not
+ *   heard yet).
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - `group.unmanaged` is set by the command `pairbeat unmanage`, whereas `isUnmanaged` tests whether the CIB leaves the
+ *   resource unmanaged.
+ * - `awaitsCib` means that a node in crm mode has not received its configuration yet.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -74,6 +86,8 @@ export function startProbe(
   if (group.isPending) return;
   sendToGroup(state, group, { type: 'probe' });
   const { nowUs } = state;
+  // A script that an earlier daemon started, and whose status has never reported "running", is `unproven`. It counts as
+  // running whatever its status says.
   const unproven = entries.flatMap(({ resource, statusSeenRunning }) => {
     const index = group.configuration.resources.findIndex((other) => sameResource(other, resource));
     return index < 0 || hasStandardStatus(resource) || statusSeenRunning === true ? [] : [index];
@@ -218,7 +232,10 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   }
 }
 
-/** Returns whether a group that is no longer configured may keep running, as it is or under a new name. */
+/**
+ * Returns whether a group that is no longer configured may keep running, as it is or under a new name. `keepsRemoved`
+ * is set by maintenance mode and by `stop-orphan-resources=false`.
+ */
 const survivesRemoval = (state: NodeState, group: GroupState): boolean =>
   state.options.crm?.keepsRemoved === true || state.options.awaitsCib === true || isBeingRenamed(state, group);
 
@@ -228,7 +245,9 @@ const survivesRemoval = (state: NodeState, group: GroupState): boolean =>
  */
 function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
   // `isNew` is false once an added group is probed, and undefined for a group that was configured at boot.
-  return group.isNew === false && evidenceForFound(factsFor(state, group), true).ok;
+  if (group.isNew !== false) return false;
+  const peerReadsReports = true;
+  return evidenceForFound(factsFor(state, group), peerReadsReports).ok;
 }
 
 function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe): Verdict {
@@ -245,7 +264,8 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
   // Both nodes found it, and the peer is still releasing it.
   if (probe.keepsHere && (peerStatement.ownership === 'unknown' || peerStatement.ownership === 'stopping'))
     return 'wait';
-  // The peer does not monitor it, and probes it when it reads that it was found here (reprobe.ts).
+  // The resource runs unmanaged on the peer (`staysRunning`). The peer does not monitor it, but probes it when it reads
+  // that it was found here (reprobe.ts).
   if (peerStatement.staysRunning === true) return 'wait';
   return isHeld(peerStatement.ownership) ? 'release' : 'keep';
 }
@@ -269,6 +289,7 @@ function winsTieBreak(
  * keeping it, or not yet.
  */
 function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
+  // A Heartbeat 3 peer does not read our reports, so it may start a group that we are handing over to it.
   const evidence = evidenceForFound(
     factsFor(state, group, isHeartbeat3Peer(state) && isGivingAway(state, group)),
     !isHeartbeat3Peer(state),
@@ -280,6 +301,7 @@ function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
     release(state, group, { missing: missing.written });
     return true;
   }
+  // An unmanaged resource is adopted: it counts as running without any call of its agent's start.
   const isAdopted = isProbedAsUnmanaged(state, group);
   endProbe(state, group);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'found-kept', fields: { group: key } } });
@@ -404,7 +426,8 @@ function requestStatus(state: NodeState, group: GroupState, indexes: Iterable<nu
   if (probe === undefined) return;
   for (const index of indexes) {
     const status = operationFor(state, group, index, 'status');
-    // For an address, `careful` also checks whether another machine answers for it.
+    // For an address, `careful` also checks whether another machine answers for it. With `endsHold`, the agent host
+    // removes a resource that is not running from its inventory, without a stop.
     const operation: Operation = {
       ...status,
       ...(isAddress(status.resource) ? { careful: true } : {}),

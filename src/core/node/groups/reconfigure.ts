@@ -21,6 +21,13 @@
  * - An offer is a reported state that lets the peer start the group.
  * - A node holds a group that runs or may run there.
  * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
+ * - A list is settled once the active resources are exactly the `wanted` ones. `leftOut` names added resources whose
+ *   start failed.
+ * - A trait (`traitsOf`) is a named difference between the two modes. `regroupsResources` is true in haresources mode,
+ *   and `probesAddedGroups` and `restartsOnChangedParameters` in crm mode.
+ * - `group.unmanaged` is set by the command `pairbeat unmanage`, whereas `isUnmanaged` tests whether the CIB leaves the
+ *   resource unmanaged.
+ * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';
@@ -94,7 +101,8 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
     state.waitMs = settings.initdeadMs;
     arm(state.timers, 'wait', waitsUntilUs(state));
   }
-  // Publish at once even if the report is unchanged, because the deadtime or the configuration digest may have changed.
+  // No real acknowledgement is -1, so this publishes the report at once. That is needed even if it is unchanged,
+  // because the deadtime or the configuration digest may have changed.
   state.published.ack = -1;
 }
 
@@ -120,6 +128,8 @@ export function settleResources(state: NodeState): void {
   // An offered group stays listed under its former name until the peer has acknowledged the offer.
   const isOnOffer = ({ ownership }: GroupState): boolean =>
     ownership === 'offered' && traitsOf(state).regroupsResources;
+  // A removed group also stays while it may run here, its stop has failed on the peer, or the outcome of its migration
+  // to the peer is open (`isSentToPeer`).
   const stays = (group: GroupState): boolean =>
     group.wanted !== undefined ||
     mayRunHere(group) ||
@@ -131,8 +141,9 @@ export function settleResources(state: NodeState): void {
 }
 
 /**
- * Returns whether the cached `ListContext` survives a change of this group. It does if the group only activated its
- * reservations and perhaps began a probe, which changes nothing for the peer or for other groups.
+ * Returns whether the `ListContext`, which caches what the reservation rules need to know about all groups, survives a
+ * change of this group. It does if the group only activated its reservations and perhaps began a probe, which changes
+ * nothing for the peer or for other groups.
  */
 function isContextStillValid(
   group: GroupState,
@@ -145,8 +156,8 @@ function isContextStillValid(
 }
 
 /**
- * Returns whether the group may start: it is configured, waits for no reserved resource, and no earlier failure delays
- * the start.
+ * Returns whether the group may start: it is configured, waits for no reserved resource, no renamed resource still runs
+ * under its name, and no earlier failure delays the start.
  */
 export function isReadyToStart(state: NodeState, group: GroupState): boolean {
   if (group.wanted === undefined || group.isPending || isAgentNameInUse(state, group)) return false;
@@ -195,7 +206,8 @@ function dropGroup(state: NodeState, group: GroupState): false {
 /** Moves the group's active resource list as far towards `wanted` as is permitted now. */
 function settleList(context: ListContext, group: GroupState, wanted: GroupConfiguration): void {
   const { state } = context;
-  // The scheduler decides when the resource restarts, and what stops before it.
+  // In crm mode, the agent is only asked to reload changed parameters (`isOutdated`). If it cannot, the scheduler
+  // decides when the resource restarts, and what stops before it.
   if (traitsOf(state).restartsOnChangedParameters && mayRunHere(group) && isOutdated(group)) {
     const isManaged = group.unmanaged === undefined && !isUnmanaged(state, group);
     if (group.ownership === 'running' && isManaged) reloadParameters(state, group, wanted);
@@ -354,6 +366,7 @@ function logChange(
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-changing', fields } });
 }
 
+/** Sends the new list to the agent host, so that it can stop the resources in the right order if this daemon dies. */
 function sendListToHost(state: NodeState, { configuration: { key, resources } }: GroupState): void {
   state.effects.push({ type: 'regroup', group: key, resources });
 }

@@ -1,9 +1,15 @@
 /**
  * Applies changed parameters to a running resource in crm mode. The agent is first asked to reload them
- * (`reload-agent`). If it cannot, the resource is reported as outdated, and the scheduler decides when to restart it.
+ * (`reload-agent`). If it cannot, the resource is reported as needing a restart, and the scheduler decides when.
  *
- * In crm mode, a group is one resource or Promoted role. A resource of the kind `call` is a crm resource. A group's
- * `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * Terms:
+ * - In crm mode, a group is one resource or Promoted role. A resource of the kind `call` is a crm resource.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - A group's `configuration` is what it runs with, and `wanted` is its latest configuration. The group is outdated
+ *   while their agents or parameters differ.
+ * - `newParameters` holds the parameters of the last reload, and its `operation` ID until the agent has answered.
+ * - `inFlight` is the group's start, stop or migration in progress.
+ * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
 import type { GroupConfiguration } from '../../config/configuration.ts';
 import type { OperationResult } from '../agents.ts';
@@ -15,8 +21,9 @@ import type { GroupState } from './group-state.ts';
 import { hasAgentNameConflict } from './renaming/identity.ts';
 
 /**
- * Returns whether a running resource can only be updated by a restart: its agent has not reloaded the new parameters,
- * or its name is needed for another resource.
+ * Returns whether a running resource has to be restarted. One cause is that its definition has changed and no reload
+ * can apply that. The other is a name conflict: a resource that was renamed from A to B while running is still called A
+ * by its agent, so it must restart as B if the configuration adds a new resource A.
  */
 export function needsRestart(state: NodeState, group: GroupState): boolean {
   if (group.ownership !== 'running') return false;
@@ -25,13 +32,20 @@ export function needsRestart(state: NodeState, group: GroupState): boolean {
   const { roleOf } = group.configuration;
   // One reload applies to both an instance and its role.
   const instance = roleOf === undefined ? group : findGroup(state, roleOf);
-  return instance === undefined || !(mayStillReload(instance) || (instance !== group && !isOutdated(instance)));
+  if (instance === undefined) return true;
+  if (mayStillReload(instance)) return false;
+  // A role whose instance is up to date only has to copy the parameters, which `reloadParameters` does.
+  return isOutdated(instance);
 }
 
 /** Returns whether a reload is in flight. */
 export const isReloading = ({ newParameters, ownership }: GroupState): boolean =>
   ownership === 'running' && newParameters?.operation !== undefined;
 
+/**
+ * Returns whether a reload may yet apply the wanted parameters: the agent is the same, and a reload with them has not
+ * been tried or is still in flight.
+ */
 function mayStillReload({ configuration, wanted, newParameters, ownership }: GroupState): boolean {
   const [former, next] = [configuration.resources[0], wanted?.resources[0]];
   if (ownership !== 'running' || former.kind !== 'call' || next?.kind !== 'call' || former.type !== next.type)
@@ -41,8 +55,8 @@ function mayStillReload({ configuration, wanted, newParameters, ownership }: Gro
 }
 
 /**
- * Asks the agent of a running, outdated group to reload, once for each set of parameters. A role takes them over when
- * its instance has.
+ * Asks the agent of a running, outdated group to reload, once for each set of parameters, and postpones its monitors.
+ * No agent is called for a role, which copies the new parameters once its instance has reloaded them.
  */
 export function reloadParameters(state: NodeState, group: GroupState, { resources }: GroupConfiguration): void {
   if (group.inFlight !== undefined || !state.hostReady) return;

@@ -8,6 +8,10 @@
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
  * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
  * - The agent host is the separate process that runs resource agents and outlives the daemon.
+ * - A node holds a group that runs or may run there.
+ * - The peer's report is `fresh` if it was written for the current run of this daemon, and received since the last
+ *   silence.
+ * - `unmanaged` is set by the command `pairbeat unmanage`. Such a group is not stopped.
  */
 
 import type { StopOrderTable } from '../../config/resources/stop-order.ts';
@@ -26,9 +30,11 @@ export function settleRemoved(state: NodeState): void {
   if (state.options.crm?.keepsRemoved === true) return;
   const removed = state.groups.filter((group) => {
     if (group.wanted !== undefined) return false;
+    // In haresources mode, a line whose first resource has changed keeps running until the peer has reloaded too.
     group.awaitsPeerReload = runsUntilPeerReloads(state, group, state.options.groups);
     return !group.awaitsPeerReload;
   });
+  // These groups have to wait until a dependent has stopped, here or on the peer.
   const waiting = waitingAmong(state, removed.filter(canStop), removedAtPeer(state));
   for (const group of removed) if (!waiting.has(group.key)) stopRemoved(state, group);
 }
@@ -54,7 +60,8 @@ function stopRemoved(state: NodeState, group: GroupState): void {
   if ((ownership !== 'running' && ownership !== 'starting') || group.unmanaged !== undefined) return;
   // It takes its new name once it has started completely and an agent host is available.
   if (isBeingRenamed(state, group)) return;
-  // A resource that was migrating here is refused (`startFailed`) until the peer has read that.
+  // A resource that the peer is migrating here (`isArriving`) ends as `failed`. That tells the peer that it was
+  // refused, whereas `stopped` would make this node accept it again.
   stopRoleFirst(state, group, group.isArriving === true ? 'failed' : 'stopped');
   if (group.ownership === ownership) return;
   const fields = { group: group.configuration.key };
@@ -63,7 +70,7 @@ function stopRemoved(state: NodeState, group: GroupState): void {
 
 /**
  * At boot, takes over the stop order that the agent host has from the previous daemon, which may have been killed while
- * it was stopping resources.
+ * it was stopping resources. Crm mode then merges it into the current order, which no longer covers removed resources.
  */
 export function adoptStopOrder(state: NodeState, former: StopOrderTable | undefined): void {
   if (former === undefined) return;

@@ -5,6 +5,16 @@
  *
  * In crm mode, a group is one resource or Promoted role. A node holds a group that runs or may run there. The gate is
  * the check that every start passes; it demands evidence that the peer does not run the group.
+ *
+ * Terms:
+ * - `group.unmanaged` is set by the command `pairbeat unmanage`, whereas `isUnmanaged` tests whether the CIB leaves the
+ *   resource unmanaged.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - A statement is what the peer's last keepalive reported about one group.
+ * - The peer's report is `fresh` if it was written for the current run of this daemon, and received since the last
+ *   silence.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
@@ -14,7 +24,10 @@ import { isUnmanaged } from './maintenance.ts';
 import { checkAllNow } from './monitor.ts';
 import { startProbe } from './probe.ts';
 
-/** Probes a running or stopped group. `proven` tells the probe whether the agent's "stopped" can be trusted. */
+/**
+ * Probes a running or stopped group. The `entries` tell the probe what is believed to run. A resource is `proven` if
+ * its agent's "stopped" can be trusted, for example because it has reported "running" before.
+ */
 export function reprobe(state: NodeState, group: GroupState): void {
   const { ownership, configuration, monitor } = group;
   if (group.probe !== undefined || (ownership !== 'running' && ownership !== 'stopped')) return;
@@ -25,26 +38,29 @@ export function reprobe(state: NodeState, group: GroupState): void {
     state: 'running' as const,
     statusSeenRunning: monitor.watches[index]?.proven === true,
   }));
-  startProbe(state, group, entries, true);
+  const wasUnmanaged = true;
+  startProbe(state, group, entries, wasUnmanaged);
 }
 
 /**
- * Called after a new configuration. Each resource that it manages again is probed before the scheduler may act on it.
+ * Probes each resource that was unmanaged in the configuration `before` and is managed in the current one, before the
+ * scheduler may act on it.
  */
 export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration | undefined): void {
   if (before === undefined) return;
   for (const group of state.groups) {
     if (group.wanted === undefined || group.unmanaged !== undefined) continue;
     if (!isUnmanagedIn(before, group.key) || isUnmanaged(state, group)) continue;
-    // Without the peer the gate might not give the resource back after a probe, so only its monitor runs.
+    // Keeping a probed resource needs the gate's permission, which may be refused while the peer is absent. So only its
+    // monitor runs then.
     if (group.ownership === 'running' && state.peer.presence !== 'up') checkAllNow(state, group);
     else reprobe(state, group);
   }
 }
 
 /**
- * Probes a running unmanaged resource that the peer's probe has found running too (its result is `address` or
- * `service`), since it may have been moved there manually.
+ * Probes a running unmanaged resource that the peer's probe has found running too (its result is `address` for an IP
+ * address, or `service` for anything else), since it may have been moved there manually.
  */
 export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;

@@ -14,6 +14,15 @@
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  * - A group's list is settled once all its configured resources are active.
+ * - `leftOut` names the added resources whose start failed. A place is a group of the peer that contains a given
+ *   resource.
+ * - A report's `lists` is the digest of the sender's resource lists, and its `ack` the latest version of our report
+ *   that it has seen.
+ * - The peer's `presence` is `up`, `silent` (its deadtime has expired), `left` (it shut down cleanly) or `never` (not
+ *   heard yet).
+ * - The peer's report is `fresh` if it was written for the current run of this daemon, and received since the last
+ *   silence.
+ * - The trait `renamesRunningResources` is true in crm mode, where a resource whose name alone changes keeps running.
  */
 
 import { derived } from '../../base/derived.ts';
@@ -39,6 +48,7 @@ export interface ListContext {
   readonly state: NodeState;
   /** By resource ID, the groups here that still hold the resource but are about to lose it. */
   readonly leaving: ReadonlyMap<string, readonly GroupState[]>;
+  /** The cached result of `areReservationsAcknowledged`. */
   isAcknowledged?: boolean;
 }
 
@@ -148,8 +158,8 @@ export function isStillInOtherGroup(context: ListContext, group: GroupState, res
 }
 
 /**
- * Such a group keeps its resources until an administrator intervenes, so the rest of the new group does not wait for
- * it.
+ * Returns whether the group keeps its resources until an administrator intervenes, because its stop failed or it is
+ * unmanaged. The rest of the new group does not wait for such a resource.
  */
 const cannotRelease = (group: GroupState): boolean => group.ownership === 'stopFailed' || group.unmanaged !== undefined;
 
@@ -175,12 +185,13 @@ export function areReservationsAcknowledged(context: ListContext): boolean {
 
 function peerHasAcknowledged(state: NodeState): boolean {
   // S8 (only confirmed fencing counts): with fencing, an absent peer may hold the resource until it is confirmed to be
-  // off.
+  // off (`proof`), or its guardian has stopped everything.
   const { presence } = state.peer;
   const isGone = presence === 'silent' || presence === 'never';
   if (isGone && needsProof(state) && state.fencing.proof === undefined && !guardianHasStoppedAll(state)) return false;
   const { peer } = state;
   if (peer.presence !== 'up') return true;
+  // A Heartbeat 3 peer never acknowledges reservations, so it is not waited for.
   if (!peer.fresh || peer.report === undefined) return peer.product === 'heartbeat';
   const { lists: peerDigest, ack, groups } = peer.report;
   // A peer that reports no lists is not Pairbeat, or is an older release.

@@ -80,8 +80,9 @@ export function digestOfLists(groups: readonly { key: string; resources: readonl
 }
 
 /**
- * Returns the peer's groups other than `key` that contain the resource. Groups that our configuration also gives an
- * identical resource are left out.
+ * Returns the peer's groups other than `key` that contain the resource with this ID. A group is left out if our
+ * configuration, now or recently, gives it an identical resource too, because that is a second resource and not the
+ * same one in another place.
  */
 export function placesAtPeer(state: NodeState, key: string, id: string): readonly Place[] {
   const { report } = state.peer;
@@ -127,8 +128,9 @@ function placesIn(report: Report): ReadonlyMap<string, readonly Place[]> {
 const placesOf = new WeakMap<Report, ReadonlyMap<string, readonly Place[]>>();
 
 /**
- * Records which groups have identical resources in this configuration. If a later configuration changes the resource in
- * one of them, it has not moved to the other, although only the group's name tells the two apart.
+ * Records which groups have identical resources in this configuration, such as two `Dummy` resources without
+ * parameters. They have the same ID, so without this record a later change to one of them would look like a move of the
+ * resource to the other group.
  */
 export function recordIdenticalResources(state: NodeState, configured: readonly GroupConfiguration[]): void {
   const holders = new Map<string, Set<string>>();
@@ -169,7 +171,10 @@ const configurationsKept = 8;
 
 const ids = new WeakMap<ResourceConfiguration, string>();
 
-/** Returns an FNV-1a hash. It guards against accidents only, which is enough because the report is signed. */
+/**
+ * Returns an FNV-1a hash; two different seeds give the two halves of a longer digest. It guards against accidents only,
+ * which is enough because the report is signed.
+ */
 function fingerprint(text: string, seed: number): string {
   let hash = seed;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);

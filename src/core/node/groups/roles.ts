@@ -18,6 +18,10 @@ import type { GroupState } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { intervalOf } from './monitor-state.ts';
 
+/**
+ * Returns the instance's role if that is held here. A role whose demotion failed is ignored, so that the instance can
+ * still stop.
+ */
 export const findHeldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
   groups.find(
     ({ configuration, ownership }) => configuration.roleOf === key && isHeld(ownership) && ownership !== 'stopFailed',
@@ -25,7 +29,8 @@ export const findHeldRole = ({ groups }: NodeState, { key }: GroupState): GroupS
 
 /**
  * Stops the group's role if it holds one, and otherwise the group. The caller must repeat this in later rounds until
- * the instance has stopped. An instance whose demotion has failed is stopped as it is.
+ * the instance has stopped. An instance whose demotion has failed is stopped as it is. `after` is the state that the
+ * group enters once it has stopped.
  */
 export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterStop): void {
   const role = findHeldRole(state, group);
@@ -70,7 +75,8 @@ export function checkRoleFromExitCode(
 
 /**
  * Retries a failed demotion once the instance has stopped. Nothing is promoted any more by then, so the agent can
- * confirm it.
+ * confirm it. The event `cleanup` repeats the failed stop. That waits until the process that runs agents is connected
+ * (`hostReady`), and until the delay between retries has passed.
  */
 export function settleRole(state: NodeState, group: GroupState): void {
   const { roleOf } = group.configuration;

@@ -11,6 +11,12 @@
  * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
  *   the current run of this daemon.
  * - A node holds a group that runs or may run there.
+ * - `takenUnfenced` marks a group that a node took over from a silent peer without fencing it.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
+ * - A handover (`isGivingAway`) is a negotiated move to the peer. A group that is stopped for a handover, or because
+ *   this node leaves, ends as `offered`, which lets the peer start it.
  */
 
 import type { Manager } from '../manager.ts';
@@ -33,6 +39,7 @@ import { stopDependents, waitingToStop } from './stop-order.ts';
 /** Applies the shared rules, and then the manager's rule, to each group. */
 export function settleGroups(state: NodeState, manager: Manager): void {
   stopDependents(state);
+  // These groups have to wait until their dependents have stopped.
   const waiting = waitingToStop(state);
   const isPeerSending = isPeerMigrating(state);
   for (const group of state.groups) {
@@ -60,8 +67,10 @@ export function settleGroups(state: NodeState, manager: Manager): void {
 /** Clears `takenUnfenced` once the peer has acknowledged that we hold the group, and does not hold it itself. */
 function settleTakenUnfenced(state: NodeState, group: GroupState): void {
   const { peer } = state;
+  // `notReceivingSinceUs` is set while the peer reports that it does not receive our packets.
   if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return;
   if (!peerHasAcknowledgedHold(state, group)) return;
+  // Until the peer's resource lists are known, it might hold the same resource under another name.
   if (!knowsPeerLists(state)) return;
   if (group.isShared || !isHeld(competingPeerStatement(state, group)?.ownership ?? 'stopped'))
     group.takenUnfenced = false;
@@ -80,7 +89,8 @@ export function announceAfterReconnect(state: NodeState): void {
 
 /**
  * Called when the peer has left or fallen silent. A node that failed to start a group tries once more, now that it is
- * the only one left.
+ * the only one left: the event `cleanup` makes the group startable again. Any split brain in progress
+ * (`disputedSinceUs`) is over too.
  */
 export function handlePeerGone(state: NodeState): void {
   const withRole = new Set(state.groups.map(({ configuration }) => configuration.roleOf));

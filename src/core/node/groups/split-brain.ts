@@ -19,6 +19,13 @@
  * - The event `suspect` marks a group as possibly running, so that it gets stopped.
  * - A dispute is a split brain over one group, and a statement is what a report says about one group.
  * - `freezeReach` fixes this node's count of ping nodes during a dispute, so that both nodes compare the same numbers.
+ *   `thawReach` ends that.
+ * - `notReceivingSinceUs` is set while the peer reports that it does not receive our packets.
+ * - `exclusiveWith` lists the other Promoted roles of a clone that may have only one promoted instance.
+ * - The peer's `ack` is the latest version of our report that it has seen. A field `...AtVersion` holds the version
+ *   that first published a change, or `unpublished` until the next report is sent.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - `awaitsCib` means that a node in crm mode has not received its configuration yet.
  */
 
 import { compareText, usPerMs } from '../../base/types.ts';
@@ -72,6 +79,7 @@ export function settleDisputes(state: NodeState): void {
     if (state.peer.presence !== 'up' || !state.peer.fresh) continue;
     const disputed = peerHolds && (ownState === 'starting' || ownState === 'running');
     if (!disputed) {
+      // Until the peer's resource lists are known, it may still hold the same resource under another name.
       if (group.disputedSinceUs !== undefined && knowsPeerLists(state))
         endDispute(state, group, peerStatement !== undefined && isHeld(peerStatement.ownership));
       continue;
@@ -136,8 +144,8 @@ function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStat
 
 /**
  * Returns whether a peer behind a one-way link runs the group too. A peer that was restarted, or believes us to be off,
- * sends no reports addressed to us, but we still receive them (`latestReport`). It can notice that we yielded only because
- * no other machine answers for the address any more.
+ * sends no reports addressed to us, but we still receive them (`latestReport`). Since the peer does not receive us, its
+ * only sign that we have yielded is that we no longer answer for the address.
  */
 function isHeldBehindOneWayLink(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
@@ -160,7 +168,7 @@ function yieldGroups(state: NodeState, groups: readonly GroupState[]): void {
     const fields = { group: group.configuration.key, peer: state.options.peer };
     state.effects.push({ type: 'log', level: 'critical', message: { code: 'split-yielded', fields } });
     if (!traitsOf(state).yieldsInStopOrder) stopGroup(state, group, 'stopped');
-    // The groups then stop one after the other, together with their dependents (stop-order.ts).
+    // In crm mode the groups stop one after the other, together with their dependents (stop-order.ts).
     else sendToGroup(state, group, { type: 'suspect' });
   }
 }

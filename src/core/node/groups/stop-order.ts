@@ -9,6 +9,14 @@
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  * - A stall means that the daemon did not run for longer than the deadtime.
  * - The event `suspect` marks a group as possibly running, so that it gets stopped.
+ * - The state `unknown` means that the group may run. It is about to be stopped, unless a `probe` is still deciding on
+ *   it.
+ * - In the table, `after` lists the resources that must stop before this one, and `dependsOn` those that must run on
+ *   the same node.
+ * - `heldStoppingBefore(key, set)` returns the resources in the set that must stop before `key`.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - `group.unmanaged` is set by the command `pairbeat unmanage`, whereas `isUnmanaged` tests whether the CIB leaves the
+ *   resource unmanaged.
  */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
@@ -68,6 +76,7 @@ const noGroups: ReadonlySet<string> = new Set();
  */
 export function waitingToStop(state: NodeState): ReadonlySet<string> {
   if (!traitsOf(state).hasStopOrder(state)) return noGroups;
+  // A resource that is probed as unmanaged usually keeps running, so nothing waits for it.
   const isAboutToStop = ({ ownership, probe }: GroupState): boolean =>
     (ownership === 'unknown' && probe?.wasUnmanaged !== true) || ownership === 'stopping';
   return waitingAmong(state, state.groups.filter(isAboutToStop));

@@ -23,7 +23,10 @@ import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { checkAllNow } from './monitor.ts';
 import { noSuchGroup } from './no-such-group.ts';
 
-/** Makes a running group unmanaged. Returns the problem if that is not possible. */
+/**
+ * Makes a running group unmanaged. `by` records who did so and when. Returns a problem if the group does not run here,
+ * or is being started, stopped or handed over.
+ */
 export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem | undefined {
   const group = findGroup(state, key);
   if (group === undefined) return noSuchGroup(state, key);
@@ -43,6 +46,10 @@ export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem 
   return undefined;
 }
 
+/**
+ * Makes the group managed again, and checks its resources at once. `who` names the administrator for the log. Returns a
+ * problem if the group is not unmanaged on this node.
+ */
 export function manage(state: NodeState, key: string, who: string): Problem | undefined {
   const group = findGroup(state, key);
   if (group === undefined) return noSuchGroup(state, key);
@@ -59,7 +66,10 @@ export function manage(state: NodeState, key: string, who: string): Problem | un
   return undefined;
 }
 
-/** Returns the held groups that form one service with this one: an instance and its Promoted role. */
+/**
+ * Returns the groups that form one service with this one, and that run or may run here (`isHeld`): a clone instance and
+ * its Promoted role, whose `roleOf` names the instance.
+ */
 function serviceOf({ groups }: NodeState, group: GroupState): GroupState[] {
   const instance = group.configuration.roleOf ?? group.key;
   return groups.filter(

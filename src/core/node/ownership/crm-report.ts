@@ -23,10 +23,14 @@ import type { CrmReport } from './report-state.ts';
 
 /** The most failures that a node keeps and reports. More would make keepalives long, and the oldest matter least. */
 export const failuresMax = 64;
+/** The number of leading digits of the configuration digest that a report carries. */
 export const digestDigits = 16;
 const tasks = ['start', 'stop', 'monitor'] as const;
 
-/** Resource names are XML IDs, so they contain no spaces or slashes and need no escaping. */
+/**
+ * Returns the fields. `moves` are the live migrations, and an empty digest is sent as `-`. Resource names are XML IDs,
+ * so they contain no spaces or slashes and need no escaping.
+ */
 export function encodeCrmReport(report: CrmReport): Field[] {
   const {
     coordinator,

@@ -21,6 +21,9 @@
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  * - A stall means that the daemon did not run for longer than the deadtime.
+ * - The owner is the node that haresources names for the group, or in crm mode the node that runs the scheduler's plan.
+ * - The evidence `unprotected` is the peer's silence alone, which suffices only without fencing. A `letter` is the
+ *   one-letter code of an ownership state.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -59,6 +62,7 @@ export interface OwnershipFacts {
 }
 
 export interface PeerFacts {
+  /** `never`: not heard by this incarnation. `silent`: its deadtime has expired. `left`: it has shut down cleanly. */
   readonly presence: 'never' | 'up' | 'silent' | 'left';
   readonly generation: number;
   readonly fresh: boolean;
@@ -123,8 +127,9 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
 }
 
 /**
- * This uses the peer's last report even if the peer has fallen silent, because it cannot act on another configuration
- * without our acknowledgement.
+ * Returns whether both nodes have the same configuration, in which the group may run on both. This uses the peer's last
+ * report even if the peer has fallen silent, because it cannot act on another configuration without our
+ * acknowledgement.
  */
 const isSharedByBoth = ({ sharedBy, peer }: OwnershipFacts): boolean =>
   sharedBy !== undefined && peer.fresh && peer.configuration === sharedBy;
@@ -199,7 +204,8 @@ function fromGuardian({ peer }: OwnershipFacts): Result<StartEvidence> | undefin
 
 /**
  * Decides on a start when the peer is absent and nothing confirms its state. By S8 (only confirmed fencing counts),
- * that is refused if fencing is configured.
+ * that is refused if fencing is configured. `peerSeen` is false if the peer was never heard, and initdead must then
+ * pass first.
  */
 function withoutProof(facts: OwnershipFacts, peerSeen: boolean): Result<StartEvidence> {
   const { peer } = facts;
@@ -221,6 +227,9 @@ export function evidenceForPart(
   return { kind: 'heldHere', sinceUs: held.sinceUs, first: firstKind(held.first) };
 }
 
+/**
+ * Returns the kind of evidence for the group's first start, or `adopted` if it was taken over from the previous daemon.
+ */
 function firstKind(evidence: StartEvidence | undefined): FirstEvidence {
   if (evidence === undefined) return 'adopted';
   return evidence.kind === 'heldHere' ? evidence.first : evidence.kind;

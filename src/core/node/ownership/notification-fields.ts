@@ -1,6 +1,9 @@
 /**
- * Encodes and decodes the clone notifications in a crm report, for crm-report.ts. crm/notifications.ts explains how
- * they are used. Each field is a list separated by spaces:
+ * Encodes and decodes the clone notifications in a crm report, for crm-report.ts. A call orders one `notify` action on
+ * the peer's instance, and is repeated until the peer lists its ID as `answered`. Its TYPE is `pre` or `post`, and its
+ * ID is `PLAN.TASK`. The `notifications` are the values of the `notify_*` variables for the agent: for each kind
+ * (`start`, `stop`, `active` and so on) a list of `INSTANCE@NODE`, separated by commas. Each field is a list separated
+ * by spaces:
  *
  *   pbcrn   the calls that the coordinator orders, as ID/RESOURCE/TYPE/OPERATION
  *   pbcra   the IDs of the calls that the sender has finished

@@ -36,7 +36,12 @@ export interface OwnershipRecord {
   takenUnfenced: boolean;
   /** The report version that first showed the current start and `takenUnfenced`. */
   heldAtVersion: number;
+  /** The report version that first showed the current offer, or the current state of a migration to the peer. */
   offeredAtVersion: number;
+  /**
+   * The report version that ended the last offer or migration. Until the peer has acknowledged it, the peer may be
+   * starting the group, so this node must not.
+   */
   withdrawnAtVersion: number;
   /**
    * The administrator who confirmed that the group has stopped on the peer, although the peer last reported a failed
@@ -79,8 +84,8 @@ export function createOwnershipRecord(key: string, owner: NodeName): OwnershipRe
 }
 
 /**
- * Sets the ownership state. Every change goes through here, so that no offer or withdrawal is missed (rule 3 in
- * gate.ts).
+ * Sets the ownership state. Every change goes through here, so that each offer and each withdrawal is marked
+ * `unpublished`. The real version replaces that mark when the next report is sent.
  */
 export function changeOwnership(record: OwnershipRecord, ownership: OwnershipState): void {
   const before = record.ownership;

@@ -7,7 +7,10 @@
  */
 
 export const ownershipStates = [
-  /** The group does not run here. This state alone does not permit the peer to start a group that this node owns. */
+  /**
+   * The group does not run here. This state alone does not permit the peer to start a group that this node owns
+   * (haresources names this node for it, or this node runs the plan in crm mode).
+   */
   'stopped',
   /** The peer may start the group. This node does not start it again until the peer has acknowledged that the offer is withdrawn. */
   'offered',

@@ -15,6 +15,9 @@
  * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  * - The daemon settles after each event: it applies its rules in rounds until nothing changes.
  * - The key `anyGroup` stands for all groups, and is sent by a guardian that has lost its record of what runs.
+ * - A hold is one entry of the guardian's list: a group that it is `stopping`, or whose stop failed (`stopFailed`).
+ * - The peer's `presence` is `up`, `silent` (its deadtime has expired), `left` (it shut down cleanly) or `never` (not
+ *   heard yet).
  */
 
 import { arm } from '../../base/timers.ts';
@@ -40,7 +43,8 @@ export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent,
   const untilUs = reportValidUntilUs(nowUs, peer.deadtimeMs === 0 ? state.options.deadtimeMs : peer.deadtimeMs);
   peer.guardian = { generation, incarnation, certain, holds, heardUs: nowUs, untilUs };
   arm(state.timers, 'guardian', untilUs);
-  // A guardian that cannot rely on its inventory does not know what was left running.
+  // A guardian that cannot rely on its inventory does not know what was left running. Any other guardian lists the
+  // `unmanaged` resources that it does not stop, and they are remembered so that they do not start here.
   if (certain && !holds.some(({ key }) => key === anyGroup)) noteUnmanaged(state, event.unmanaged ?? []);
   for (const group of certain ? state.groups : []) {
     const { key } = group.configuration;
@@ -61,7 +65,10 @@ export function settleGuardian(state: NodeState): void {
   if (!guardian.certain || guardian.holds.some(({ key }) => key === anyGroup)) state.peer.guardian = undefined;
 }
 
-/** Returns what the guardian's report means for one group at this moment. */
+/**
+ * Returns what the guardian's report means for one group at this moment: `stopped` permits a start here, `stopping`
+ * makes it wait, and `unknown` leaves the decision to the rules for a silent peer.
+ */
 export function guardianVerdict({ peer, nowUs }: NodeState, { key, isSentToPeer }: OwnershipRecord): GuardianVerdict {
   const { guardian } = peer;
   if (guardian === undefined) return 'unknown';
@@ -69,7 +76,8 @@ export function guardianVerdict({ peer, nowUs }: NodeState, { key, isSentToPeer 
   if (!guardian.certain) return isCurrent ? 'stopping' : 'unknown';
   if (guardian.generation !== peer.generation) return 'unknown';
   const ownership = holdStateIn(guardian.holds, key);
-  // The guardian stops what was started there, and may not know of a resource that was migrating there.
+  // The guardian stops what was started there, and may not know of a resource that was migrating there
+  // (`isSentToPeer`).
   if (ownership === undefined) return isSentToPeer === true ? 'unknown' : 'stopped';
   if (ownership === 'stopFailed') return 'stopFailed';
   return isCurrent ? 'stopping' : 'unknown';
@@ -100,7 +108,10 @@ function holdStateIn(holds: readonly GuardianHold[], key: string): HoldState | u
   return hold === undefined ? undefined : stateOfHold(hold);
 }
 
-/** While the guardian retries a stop, the flag keeps its value. */
+/**
+ * Sets `stopFailedAtPeer` if the guardian's stop failed, and clears it once the group is no longer listed. While the
+ * guardian retries the stop, the flag keeps its value.
+ */
 function updateFailedStop(group: NodeState['groups'][number], ownership: HoldState | undefined): void {
   if (ownership === 'stopFailed') group.stopFailedAtPeer = true;
   else if (ownership === undefined) group.stopFailedAtPeer = false;

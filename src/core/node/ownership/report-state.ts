@@ -26,6 +26,10 @@ export interface ReportedResource {
   readonly reserved: boolean;
 }
 
+/**
+ * The sender's membership. It is `joining` while it first waits for its peer, `leaving` while it shuts down, and
+ * `paused` after its daemon did not run for longer than the deadtime.
+ */
 export type ReportStage = 'joining' | 'member' | 'leaving' | 'left' | 'paused';
 
 /** What a report says about one group. */
@@ -51,7 +55,7 @@ export interface GroupStatement {
   readonly served?: boolean;
   /** Present while the sender is probing the group, or stopping it because of a probe. */
   readonly probeResult?: ProbeResult;
-  /** The owner of the group according to the sender. */
+  /** The node that may start the group without an offer, according to the sender. */
   readonly owner: string;
   /** The resources of the group. They are sent only when the digest `lists` is not enough (groups/reservations.ts). */
   readonly resources?: readonly ReportedResource[];
@@ -88,7 +92,10 @@ export interface UnmanagedAtPeer {
   readonly others: readonly string[];
 }
 
-/** The number of ping nodes that answer the sender: now, and when it found the split brain that is being resolved. */
+/**
+ * The number of ping nodes that answer the sender: `live` now, and `disputed` when it found the split brain that is
+ * being resolved.
+ */
 export interface PingReport {
   readonly live: number;
   readonly disputed?: number;
@@ -113,14 +120,15 @@ export interface CrmReport {
   /** The groups that the coordinator orders the receiver to stop. Starts are ordered by offers. */
   readonly stops: readonly string[];
   /**
-   * The shared groups that the receiver is to start. An offer cannot order that, because it would mean that they do not
-   * run on the sender.
+   * The clone instances, which may run on both nodes, that the receiver is to start. An offer cannot order that,
+   * because it would mean that they do not run on the sender.
    */
   readonly starts: readonly string[];
   /** The instances on the receiver that a plan demotes or stops, and whose monitors are suspended until then. */
   readonly suspendedMonitors?: readonly string[];
   /** The groups that the receiver is to migrate to the sender. */
   readonly moves: readonly string[];
+  /** The clone notifications that the receiver is to deliver. */
   readonly calls: readonly NotifyCall[];
   /** The IDs of the receiver's notification calls that the sender has finished. */
   readonly answered: readonly string[];

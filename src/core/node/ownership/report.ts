@@ -16,6 +16,10 @@
  * - An offer is a reported state that lets the peer start the group.
  * - A generation is the increasing number of one run of a daemon.
  * - The report holds a node's membership stage and the state of each of its groups.
+ * - A group's owner is the node that may start it without an offer.
+ * - `staysRunning` marks a resource that the CIB leaves unmanaged, and `unmanaged` a group under `pairbeat unmanage`.
+ * - `served` means that the device of the group's address has a carrier. A `reserved` resource is configured but not
+ *   active yet.
  */
 
 import type { Unfinished } from '../../base/types.ts';
@@ -155,6 +159,7 @@ function carrierSignOf({ served }: GroupStatement): string {
   return served ? 'y' : 'n';
 }
 
+/** `disputed` is the count at the time when a split brain was found, and is sent until that is resolved. */
 function pingText({ live, disputed }: PingReport): string {
   return disputed === undefined ? String(live) : `${live} ${disputed}`;
 }

@@ -23,6 +23,10 @@ const stateLetters = {
 
 export type StateLetter = (typeof stateLetters)[OwnershipState];
 
+/**
+ * A probe is still `probing`, or has found the group's `address` running, only another resource (`service`), or
+ * `nothing`.
+ */
 const probeLetters: Readonly<Record<ProbeResult, string>> = { probing: '?', address: 'a', service: 's', nothing: '-' };
 
 const statesByLetter = invert<OwnershipState>(stateLetters);

@@ -9,6 +9,9 @@
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  * - A report holds the group states that a node sends in every keepalive.
  * - In the record, `groups` are those resources, and `others` all the rest that the peer listed.
+ * - The store is the part of the state that holds the record. Only crm mode has one. Its `unmanagedAtPeerRecorded` is
+ *   the text last written to disk, and is absent until there is something to write.
+ * - A report flags an unmanaged resource as `staysRunning`.
  */
 
 import { derived } from '../../base/derived.ts';
@@ -33,7 +36,10 @@ const keysIn = derived((groups: readonly GroupStatement[]) =>
   groups.filter(({ staysRunning }) => staysRunning === true).map(({ key }) => key),
 );
 
-/** Updates the record from a report of the peer. A `shutdone` message without a report clears it. */
+/**
+ * Updates the record from a report of the peer. If the peer announces its shutdown (`shutdone`) without a report, the
+ * record is cleared.
+ */
 export function noteUnmanagedIn(state: NodeState, report: Report | undefined): void {
   noteUnmanaged(state, report === undefined ? none : keysIn(report.groups), report);
 }
@@ -59,9 +65,11 @@ export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: Owner
   const record = storeOf(state)?.unmanagedAtPeer;
   if (record === undefined || isShared || state.peer.presence === 'up') return false;
   const { held, free } = setsOf(record);
+  // `exclusiveWith` lists the other Promoted roles of a clone that may have only one promoted instance.
   const { exclusiveWith: exclusiveKeys = [] } = findGroup(state, key)?.configuration ?? {};
   if (held.has(key) || exclusiveKeys.some((exclusiveKey) => held.has(exclusiveKey))) return true;
-  // A resource that the peer never listed may be one of the held ones under a new name.
+  // A resource that the peer never listed may be one of the held ones under a new name, if a held name is no longer
+  // configured (`wanted`).
   return !free.has(key) && record.groups.some((name) => findGroup(state, name)?.wanted === undefined);
 }
 
@@ -72,6 +80,8 @@ export function isUnmanagedOnPeer({ options }: NodeState, key: string): boolean 
   if (configuration === undefined) return true;
   const { maintenance } = configuration;
   if (maintenance?.nodes.includes(peer) === true) return true;
+  // `onlyHere` lists the resources that are unmanaged only because this node is in maintenance, which does not affect
+  // the peer.
   return maintenance?.onlyHere?.includes(key) !== true && isUnmanagedIn(configuration, key);
 }
 
@@ -98,10 +108,6 @@ export function recordUnmanagedAtPeer(state: NodeState): void {
   const { options } = state;
   const store = storeOf(state);
   if (store?.unmanagedAtPeerRecorded === undefined) return;
-  /**
-   * Raises an alarm for resources that are to be managed again, but cannot start because the absent peer may still run
-   * them.
-   */
   settleAlarm(state);
   const content = textOf(store.unmanagedAtPeer ?? { node: options.peer, groups: none, others: none });
   if (content === store.unmanagedAtPeerRecorded) return;
@@ -109,6 +115,10 @@ export function recordUnmanagedAtPeer(state: NodeState): void {
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: unmanagedAtPeerFile, content });
 }
 
+/**
+ * Raises an alarm for resources that are to be managed again, but cannot start because the absent peer may still run
+ * them.
+ */
 function settleAlarm(state: NodeState): void {
   const code = 'may-run-on-absent-peer';
   const { presence } = state.peer;

@@ -7,8 +7,14 @@
  * starts while the peer's instance has a former name gets that name too, and a Promoted role is named after its
  * instance.
  *
- * In crm mode, a group is one resource or Promoted role. A resource of the kind `call` is a crm resource. The agent
- * host is the separate process that runs resource agents; its inventory lists what it has started.
+ * Terms:
+ * - In crm mode, a group is one resource or Promoted role. A resource of the kind `call` is a crm resource.
+ * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - A node holds a group that runs or may run there.
+ * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - The trait `renamesRunningResources` is true in crm mode, where a resource whose name alone changes keeps running.
  */
 
 import { mapNonEmpty } from '../../../base/non-empty.ts';
@@ -55,6 +61,11 @@ export function chooseAgentName(state: NodeState, group: GroupState): void {
   if (traitsOf(state).renamesRunningResources) setAgentName(group, nameForStart(state, group));
 }
 
+/**
+ * Returns the name for the next start. A role follows its instance, and gets a name such as `old#promoted`. An instance
+ * takes the former name that the peer reports for its own instance, unless another configured resource has that name
+ * now.
+ */
 function nameForStart(state: NodeState, { key, configuration: { roleOf }, isShared }: GroupState): string {
   const instance = findGroup(state, roleOf);
   if (instance !== undefined) {
@@ -92,6 +103,8 @@ function setAgentName(group: GroupState, name: string): void {
   const named = mapNonEmpty(resources, (resource) =>
     hasOtherName(resource) ? { ...resource, written: name } : resource,
   );
+  // Both lists are the same object while no configuration change is pending. That has to stay so, or the new name would
+  // look like such a change.
   if (group.wanted?.resources === resources) group.wanted = { ...group.wanted, resources: named };
   setResources(group, named);
 }

@@ -14,6 +14,15 @@
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
  * - A statement is what a report says about one group, and a hold is a group that the guardian has not stopped yet.
  * - A resource ID is a hash of a resource's definition without its name.
+ * - A table entry has the former `key`, the `ids` of its resources, and the current `name` if it was renamed and not
+ *   removed.
+ * - A place is a group of the peer that contains a given resource; if it is `reserved`, the resource is not active
+ *   there yet.
+ * - `areIdenticalResources` is true if one configuration had the same definition under both names. They are then two
+ *   resources, and not one that was renamed.
+ * - The trait `renamesRunningResources` is true in crm mode, where a resource whose name alone changes keeps running.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - `takenUnfenced` marks a group that a node took over from a silent peer without fencing it.
  */
 
 import type { GroupConfiguration } from '../../../config/configuration.ts';
@@ -65,7 +74,8 @@ function recordFormerNames(
   const named = gone.map(({ key, resources }) => withName({ key, ids: resources.map(resourceId) }, names.get(key)));
   const updated = earlier.map((former): FormerGroup => {
     if (former.name === undefined || present.has(former.name)) return former;
-    // If the group never took its previous new name, the entry follows that name to the next one.
+    // A was renamed to B, and B is now gone too. If the group B is still unused (`isNew`), A never took that name, so
+    // A's entry now points to the new name of B. Otherwise A has no successor any more.
     const isRenameDone = findGroup(state, former.name)?.isNew !== true;
     return withName(former, isRenameDone ? undefined : names.get(former.name));
   });
@@ -106,6 +116,8 @@ const keysOf = (groups: readonly GroupConfiguration[]): ReadonlySet<string> => n
 function applyFormerNames(state: NodeState, before: readonly GroupConfiguration[]): void {
   const { guardian } = state.peer;
   if (guardian !== undefined) state.peer.guardian = { ...guardian, holds: resolveGuardianHolds(state, guardian.holds) };
+  // A failed stop on the peer passes from a removed group to the added group that has its resources, together with the
+  // administrator's confirmation that it has stopped after all (`confirmedStoppedBy`), if there is one.
   const stopFailed = state.groups.filter(({ wanted, stopFailedAtPeer }) => wanted === undefined && stopFailedAtPeer);
   if (stopFailed.length === 0) return;
   const known = keysOf(before);
@@ -151,8 +163,9 @@ export function resolveGuardianHolds(state: NodeState, holds: readonly GuardianH
 
 /**
  * Returns whether the guardian uses a name from a configuration that only the peer had and never reported. The name may
- * then stand for any resource that the peer held. In haresources mode this cannot happen, because a running group keeps
- * its name until both nodes know the new one.
+ * then stand for any resource that the peer held. `anyGroup` is no name, but the guardian's wildcard for all groups. In
+ * haresources mode an unknown name cannot occur, because a running group keeps its name until both nodes know the new
+ * one.
  */
 function isUnknownName(state: NodeState, key: string): boolean {
   if (!traitsOf(state).renamesRunningResources || key === anyGroup || findGroup(state, key) !== undefined) return false;
@@ -161,8 +174,8 @@ function isUnknownName(state: NodeState, key: string): boolean {
 }
 
 /**
- * Called after each report of the peer. S9 (a failed stop blocks every start) also applies if the stop failed under
- * another name.
+ * Sets `stopFailedAtPeer` on each group whose stop has failed on the peer under another name, because a failed stop
+ * must block every start of that resource. This runs after each report of the peer.
  */
 export function resolveFailedStops(state: NodeState): void {
   const stopFailed = state.peer.report?.groups.filter(({ ownership }) => ownership === 'stopFailed') ?? [];

@@ -1,13 +1,19 @@
 /**
- * Handles a line of haresources whose first resource changes. The first resource names the group, so the line becomes a
- * new group, and neither node starts that before both know it. The old group keeps running under its name until the
- * peer has reloaded too. So a typing error in the file of one node stops nothing.
+ * Decides how long a group keeps running after a reload has changed the first resource of its line in haresources. The
+ * first resource names the group, so the line becomes a new group, and neither node starts that before both know it.
+ * The old group keeps running under its name until the peer has reloaded too. So a typing error in the file of one node
+ * stops nothing.
  *
  * Terms:
  * - A report holds the group states that a node sends in every keepalive.
  * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
  * - A successor is a newly configured group that shares a resource with the old one.
+ * - The trait `regroupsResources` is true in haresources mode, where a reload can move a resource to another group.
+ * - The peer's `presence` is `up`, `silent` (its deadtime has expired), `left` (it shut down cleanly) or `never` (not
+ *   heard yet).
+ * - A report's `lists` is a digest of the resources of all groups. A place is a group of the peer that contains a given
+ *   resource; if it is `reserved`, the resource is configured there but not active yet.
  */
 
 import type { GroupConfiguration } from '../../../config/configuration.ts';
@@ -45,7 +51,8 @@ export function runsUntilPeerReloads(
       // This daemon has just started. The old group runs until the gate permits a successor to start.
       return !successors.some(({ key, owner }) => evidenceFor(factsFor(state, createOwnershipRecord(key, owner))).ok);
     default:
-      // The peer may return with its old file, and its absence alone is no reason to interrupt a service.
+      // The peer may return with its old file, and its absence alone is no reason to interrupt a service. So the
+      // previous result of this function, which the caller stores as `awaitsPeerReload`, still applies.
       return group.awaitsPeerReload === true;
   }
 }
@@ -64,7 +71,9 @@ function sharesResource({ configuration }: GroupState, resources: GroupConfigura
   return resources.some((resource) => own.has(resourceId(resource)));
 }
 
-/** Returns the name of the old group in which resources of this stopped group still run, on either node. */
+/**
+ * Returns the name of the old group in which resources of this stopped group still run, on either node, or `undefined`.
+ */
 export function runningUnderName(state: NodeState, { key, ownership, wanted }: GroupState): string | undefined {
   if (!traitsOf(state).regroupsResources || ownership !== 'stopped' || wanted === undefined) return undefined;
   const here = state.groups.find(

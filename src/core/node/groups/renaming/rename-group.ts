@@ -11,6 +11,14 @@
  * - A report holds the group states that a node sends in every keepalive.
  * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
+ * - A successor is the stopped group that the configuration added under the new name. It is `isNew` until it is probed.
+ * - `written` is the resource name that the agent receives.
+ * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
+ * - A group with `isShared` is a clone instance, which may run on both nodes at once.
+ * - A statement is what the peer's last keepalive reported about one group.
+ * - `takenUnfenced` marks a group that a node took over from a silent peer without fencing it.
+ * - The trait `renamesRunningResources` is true in crm mode, where a resource whose name alone changes keeps running.
+ * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
 
 import { mapNonEmpty } from '../../../base/non-empty.ts';
@@ -78,8 +86,9 @@ function renamesOf(state: NodeState, former: GroupState): readonly Rename[] {
 }
 
 /**
- * A group that is being probed is renamed at once, because its fate depends on what the peer reports under the new
- * name.
+ * A group that is being probed is renamed at once, because whether it may keep running depends on what the peer reports
+ * under the new name. A probe that follows a failed stop does not count, because that resource is on its way to being
+ * stopped.
  */
 const isBeingProbed = ({ probe }: GroupState): boolean => probe !== undefined && probe.followsFailedStop !== true;
 
