@@ -53,7 +53,7 @@ describe('IPsrcaddr', () => {
     expect(answer).toEqual({
       exitCode: 1,
       reason:
-        '10.0.0.99 is not configured on this node, so nothing can leave from it. Name the address before IPsrcaddr in the line.',
+        '10.0.0.99 is not configured on this node, so it cannot be a source address. Put the address before IPsrcaddr in the group.',
     });
   });
 

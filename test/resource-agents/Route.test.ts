@@ -38,7 +38,7 @@ const routes = () => {
 
 it('does not change another route to the same network', async () => {
   const parameters = { destination: '10.9.0.0/16', gateway: '10.0.0.1' };
-  expect(await run('start', parameters)).toMatch(/^1 There is another route to 10.9.0.0\/16 already/);
+  expect(await run('start', parameters)).toMatch(/^1 Another route to 10.9.0.0\/16 already exists/);
   expect([await run('monitor', parameters), await run('stop', parameters)]).toEqual([7, 0]);
   expect(routes()).toEqual([ofOthers]);
 });
@@ -59,7 +59,7 @@ it('keeps a route that existed before its start', async () => {
 
 it('distinguishes a route through a gateway from a route through the device alone', async () => {
   const parameters = { destination: '10.9.0.0/16', device: 'eth0' };
-  expect(await run('start', parameters)).toMatch(/^1 There is another route/);
+  expect(await run('start', parameters)).toMatch(/^1 Another route/);
   expect([await run('stop', parameters), routes()]).toEqual([0, [ofOthers]]);
 });
 
