@@ -58,7 +58,9 @@ export function planSourceRoutes(
   return success([...exempt.flatMap((address) => exemptHost(request, network, planned, address)), ...planned]);
 }
 
-/** Returns a host route, marked `spared`, that exempts `address`, if one of the planned routes would otherwise cover it. */
+/**
+ * Returns a host route, marked `spared`, that exempts `address`, if one of the planned routes would otherwise cover it.
+ */
 function exemptHost(
   request: SourceRequest,
   { addresses, routes }: Network,

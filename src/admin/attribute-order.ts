@@ -1,6 +1,7 @@
 /**
- * Keeps the order of XML attributes across a commit. The typed CIB model does not record that order, so without this step
- * every change would rewrite unrelated lines, and `crm configure show` would not print what the administrator typed.
+ * Keeps the order of XML attributes across a commit. The typed CIB model does not record that order, so without this
+ * step every change would rewrite unrelated lines, and `crm configure show` would not print what the administrator
+ * typed.
  */
 import type { RawElement } from '../core/cib/model.ts';
 

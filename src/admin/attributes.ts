@@ -1,9 +1,9 @@
 /**
  * Changes node attributes and cluster options, for `crm node`, `crm_attribute` and the commands built on it.
  *
- * A permanent attribute is part of the configuration, and is changed by a commit. A transient attribute (scope `status`)
- * lasts until its node leaves the cluster. A running cluster keeps those in the daemons, so a change is a request to the
- * daemon. In a CIB file they are edited like any other.
+ * A permanent attribute is part of the configuration, and is changed by a commit. A transient attribute (scope
+ * `status`) lasts until its node leaves the cluster. A running cluster keeps those in the daemons, so a change is a
+ * request to the daemon. In a CIB file they are edited like any other.
  */
 
 import { ask } from '../client/connection.ts';
@@ -44,8 +44,9 @@ export function checkAttributeValue({ location, name, value }: AttributeChange):
 }
 
 /**
- * Applies a change to an XML tree in place, and returns whether anything changed. A deletion removes the name from every set.
- * A cluster option that is also stored under another of its names is changed there too, because that pair could override it.
+ * Applies a change to an XML tree in place, and returns whether anything changed. A deletion removes the name from
+ * every set. A cluster option that is also stored under another of its names is changed there too, because that pair
+ * could override it.
  */
 export function applyAttributeChange(root: MutableElement, change: AttributeChange): boolean {
   const storedNames = pairsIn(root, change.location).map(({ pair }) => pair.attributes['name']);
@@ -77,7 +78,10 @@ function applyToName(root: MutableElement, { location, name, value, pairId }: At
   return true;
 }
 
-/** Applies changes to a typed CIB, and removes the sets that they leave empty, as crmsh does. Returns `cib` itself if nothing changes. */
+/**
+ * Applies changes to a typed CIB, and removes the sets that they leave empty, as crmsh does. Returns `cib` itself if
+ * nothing changes.
+ */
 export function withAttributeChanges(cib: Cib, changes: readonly AttributeChange[]): Cib {
   const root = toMutableTree(cibToTree(cib));
   const filledSets = changes.flatMap(({ location }) => pairsIn(root, location).map(({ set }) => set));
@@ -107,8 +111,8 @@ export async function setTransientAttribute(
 }
 
 /**
- * Returns whether a node has a transient `standby` attribute, as `hb_standby` and `standby NODE reboot` set it. A command
- * that ends standby must delete it too, because either attribute alone keeps the node in standby.
+ * Returns whether a node has a transient `standby` attribute, as `hb_standby` and `standby NODE reboot` set it. A
+ * command that ends standby must delete it too, because either attribute alone keeps the node in standby.
  */
 export const hasTransientStandby = (cib: Cib, nodeId: string): boolean =>
   readAttribute(cib, { scope: 'status', nodeId }, 'standby') !== undefined;

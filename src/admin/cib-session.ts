@@ -1,7 +1,7 @@
 /**
- * Reads a CIB and commits changes to it. `crm`, the Pacemaker-compatible commands and `pairbeat` all commit through this
- * file. A commit sends the whole document together with the version that it was based on, and fails if that version is no
- * longer current.
+ * Reads a CIB and commits changes to it. `crm`, the Pacemaker-compatible commands and `pairbeat` all commit through
+ * this file. A commit sends the whole document together with the version that it was based on, and fails if that
+ * version is no longer current.
  *
  * Most operations edit the typed model (`commitCib`). Commands that address XML elements, such as `cibadmin`, edit a
  * mutable tree instead (`commitTree`).
@@ -96,7 +96,9 @@ export function commitCib(
   return commitTree({ source, base: before.base, root: withAttributeOrderOf(before.root, cibToTree(after)) }, request);
 }
 
-/** Commits a CIB that was not derived from the current one, such as an imported one. It keeps its own version numbers. */
+/**
+ * Commits a CIB that was not derived from the current one, such as an imported one. It keeps its own version numbers.
+ */
 export function replaceCib(source: CibSource, base: string, cib: Cib, tool: string): Promise<Result<CibCommitted>> {
   return source.commit(printCib(cib), base, tool);
 }

@@ -1,9 +1,9 @@
 /**
  * Reads, sets and clears the failures of resources, for `crm resource`, `crm_resource` and `crm_failcount`.
  *
- * Failures are recorded in the status section: as failed operations in the history, and as transient node attributes such as
- * `fail-count-web#monitor_10000` and `last-failure-web#monitor_10000`. A running cluster keeps them in the daemons, so the
- * `request...` functions ask the daemon. The `with...` functions do the same to a CIB in a file.
+ * Failures are recorded in the status section: as failed operations in the history, and as transient node attributes
+ * such as `fail-count-web#monitor_10000` and `last-failure-web#monitor_10000`. A running cluster keeps them in the
+ * daemons, so the `request...` functions ask the daemon. The `with...` functions do the same to a CIB in a file.
  */
 import { ask } from '../client/connection.ts';
 import { type Result, success } from '../core/base/result.ts';
@@ -31,7 +31,8 @@ export async function requestCleanup(
   const common = { ...(node === undefined ? {} : { node: node.uname }), ...(reprobe ? { looks: true } : {}) };
   if (resource === undefined) return ask(runDir, 'cleanup', common);
   const expanded = expandTags(cib, [resource]);
-  // An ID that is not configured may be a clone instance or a deleted resource. The daemon refuses one that it does not know.
+  // An ID that is not configured may be a clone instance or a deleted resource. The daemon refuses one that it does not
+  // know.
   for (const group of expanded.ok ? expanded.value : [resource]) {
     const done = await ask(runDir, 'cleanup', { group, ...common });
     if (!done.ok) return done;

@@ -1,6 +1,7 @@
 /**
- * Finds nodes by name, and removes former nodes for `crm node delete`, `crm cluster remove` and `crm_node -R`. A former node
- * is one that the CIB still contains but that ha.cf no longer names. Node names are host names, so case does not matter.
+ * Finds nodes by name, and removes former nodes for `crm node delete`, `crm cluster remove` and `crm_node -R`. A former
+ * node is one that the CIB still contains but that ha.cf no longer names. Node names are host names, so case does not
+ * matter.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,7 +34,9 @@ export function requireNode(cib: Cib, nameOrId: string): Result<CibNode> {
   return node === undefined ? noSuchObject(nameOrId, 'node') : success(node);
 }
 
-/** The names of the cluster's members, in lower case. The two lists differ if ha.cf was edited after the daemon started. */
+/**
+ * The names of the cluster's members, in lower case. The two lists differ if ha.cf was edited after the daemon started.
+ */
 export interface MemberNames {
   /** Empty if the daemon is not running. */
   readonly running: readonly string[];
@@ -78,7 +81,9 @@ export function pairNodesOf(cib: Cib): readonly string[] {
 export interface NodeRemoved {
   readonly cib: Cib;
   readonly node: string;
-  /** The IDs of location constraints that name the node. They are kept, because they may be wanted for its successor. */
+  /**
+   * The IDs of location constraints that name the node. They are kept, because they may be wanted for its successor.
+   */
   readonly constraints: readonly string[];
 }
 

@@ -1,7 +1,7 @@
 /**
- * Finds the reasons why a meta attribute or cluster option that is about to be stored will not have the expected effect.
- * `crm resource meta`, `crm_resource` and `crm_attribute` print them as warnings. They store the value anyway, because
- * agents and scripts keep data of their own under unknown names.
+ * Finds the reasons why a meta attribute or cluster option that is about to be stored will not have the expected
+ * effect. `crm resource meta`, `crm_resource` and `crm_attribute` print them as warnings. They store the value anyway,
+ * because agents and scripts keep data of their own under unknown names.
  */
 import type { Cib } from '../core/cib/model.ts';
 import type { PairLocation } from '../core/cib/nvpairs.ts';

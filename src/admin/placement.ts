@@ -1,7 +1,7 @@
 /**
- * Move, ban and clear, for `crm resource` and `crm_resource`. They add and remove location constraints with the IDs that
- * Pacemaker's tools use: `cli-prefer-RESOURCE` for a move, and `cli-ban-RESOURCE-on-NODE` for a ban. A resource has at most
- * one move constraint, and at most one ban per node.
+ * Move, ban and clear, for `crm resource` and `crm_resource`. They add and remove location constraints with the IDs
+ * that Pacemaker's tools use: `cli-prefer-RESOURCE` for a move, and `cli-ban-RESOURCE-on-NODE` for a ban. A resource
+ * has at most one move constraint, and at most one ban per node.
  */
 
 import { failure, type Result, success } from '../core/base/result.ts';
@@ -80,8 +80,8 @@ export function clearResource(
 }
 
 /**
- * Returns a warning for each other part of the resource's group or clone that still has a move or ban. Such a constraint
- * keeps affecting the resource after its own constraints were cleared.
+ * Returns a warning for each other part of the resource's group or clone that still has a move or ban. Such a
+ * constraint keeps affecting the resource after its own constraints were cleared.
  */
 export function remainingConstraintWarnings(cib: Cib, request: ClearRequest): readonly string[] {
   const outermost = outermostParentOf(cib, request.resource) ?? findDefinition(cib, request.resource);
@@ -151,8 +151,9 @@ const lifetimeUnits: readonly (readonly [spellings: RegExp, milliseconds: number
 const latestExpiryMs = Date.UTC(9999, 11, 31);
 
 /**
- * Returns the time at which a lifetime ends. A lifetime is an ISO 8601 duration (`PT1H`) or a number with a unit (`90min`),
- * and lasts at least a second. Units must be spelled out exactly: the CIB's lenient rules would read `1month` as a minute.
+ * Returns the time at which a lifetime ends. A lifetime is an ISO 8601 duration (`PT1H`) or a number with a unit
+ * (`90min`), and lasts at least a second. Units must be spelled out exactly: the CIB's lenient rules would read
+ * `1month` as a minute.
  */
 export function expiryOfLifetime(lifetime: string, nowMs: number): Result<Date> {
   const lengthMs = lifetimeMs(lifetime.trim());

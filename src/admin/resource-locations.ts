@@ -1,6 +1,6 @@
 /**
- * Reports where a resource is active and which options apply to it, as the scheduler reads them from a CIB. Commands use
- * this to find the node to move a resource away from, and to check that a change has had its effect.
+ * Reports where a resource is active and which options apply to it, as the scheduler reads them from a CIB. Commands
+ * use this to find the node to move a resource away from, and to check that a change has had its effect.
  */
 import type { Cib } from '../core/cib/model.ts';
 import { type ClusterState, promoted, type Resource } from '../core/scheduler/model.ts';

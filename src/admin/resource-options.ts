@@ -1,7 +1,7 @@
 /**
- * Reads and changes the parameters, meta attributes and utilization of a resource, for `crm resource`, `crm_resource` and
- * `pairbeat manage`. Each is a name-value pair in a set, and a resource may have several sets of one kind. A set with a rule
- * applies only while its rule holds.
+ * Reads and changes the parameters, meta attributes and utilization of a resource, for `crm resource`, `crm_resource`
+ * and `pairbeat manage`. Each is a name-value pair in a set, and a resource may have several sets of one kind. A set
+ * with a rule applies only while its rule holds.
  */
 import { type Result, success } from '../core/base/result.ts';
 import { findById, idsOf, replaceById } from '../core/cib/edit.ts';
@@ -62,8 +62,8 @@ export interface StoredPair {
 }
 
 /**
- * Returns the pairs that define an option: those in sets without a rule or, if there are none, those in sets with a rule.
- * A meta attribute is found under any of its names, such as `master-max` for `promoted-max`.
+ * Returns the pairs that define an option: those in sets without a rule or, if there are none, those in sets with a
+ * rule. A meta attribute is found under any of its names, such as `master-max` for `promoted-max`.
  */
 export function findOption(cib: Cib, address: OptionAddress): readonly StoredPair[] {
   // The table of clone options includes the meta attributes of all resources.
@@ -154,8 +154,9 @@ const withSets = (cib: Cib, { owner, kind }: OptionAddress, sets: readonly NvSet
   replaceById(cib, owner, { ...findById(cib, owner)?.value, [kind]: sets });
 
 /**
- * Sets a meta attribute for whole resources, or removes it if `value` is `undefined`. It is also removed from the members
- * of a group or clone, because a member's own value would override that of its parent. A tag stands for its resources.
+ * Sets a meta attribute for whole resources, or removes it if `value` is `undefined`. It is also removed from the
+ * members of a group or clone, because a member's own value would override that of its parent. A tag stands for its
+ * resources.
  */
 export function setMetaOnResources(
   cib: Cib,
@@ -216,7 +217,9 @@ function resetMeta(cib: Cib, ids: readonly string[], name: string, defaultValue:
   return setMetaOnResources(removed.value, inheritingOpposite, name, defaultValue);
 }
 
-/** Returns the resources that the scheduler still does not manage, for example because their group is in maintenance. */
+/**
+ * Returns the resources that the scheduler still does not manage, for example because their group is in maintenance.
+ */
 export function stillUnmanaged(cib: Cib, ids: readonly string[]): readonly string[] {
   const resourceIds = expandTags(cib, ids);
   return resourceIds.ok ? resourceIds.value.filter((id) => scheduledOptionsOf(cib, id)?.unmanaged !== undefined) : [];

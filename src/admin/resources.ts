@@ -1,7 +1,7 @@
 /**
- * Resolves the ID that an administrator has typed to resource definitions. All operations in this folder use it, so they
- * agree on what a resource is: a primitive, group or clone at any depth, but not a constraint or node with that ID. A tag
- * stands for the resources that it lists.
+ * Resolves the ID that an administrator has typed to resource definitions. All operations in this folder use it, so
+ * they agree on what a resource is: a primitive, group or clone at any depth, but not a constraint or node with that
+ * ID. A tag stands for the resources that it lists.
  */
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib, Primitive, ResourceDefinition } from '../core/cib/model.ts';

@@ -1,7 +1,7 @@
 /**
- * Restarts resources, for `crm resource restart` and `crm_resource --restart`. It sets `target-role=Stopped`, waits for the
- * cluster, restores the former target roles, and waits again. The roles are restored even if the first wait fails or is
- * interrupted, so that a failed restart does not leave a resource disabled.
+ * Restarts resources, for `crm resource restart` and `crm_resource --restart`. It sets `target-role=Stopped`, waits for
+ * the cluster, restores the former target roles, and waits again. The roles are restored even if the first wait fails
+ * or is interrupted, so that a failed restart does not leave a resource disabled.
  */
 import type { CibCommitted } from '../client/cib-source.ts';
 import { failure, type Result, success } from '../core/base/result.ts';

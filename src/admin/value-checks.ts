@@ -1,6 +1,7 @@
 /**
  * Checks a value before a command stores it. The scheduler treats an invalid value as if the option were not set, so
- * `target-role=Stoped` would be stored successfully and stop nothing. Names that have no fixed meaning accept any value.
+ * `target-role=Stoped` would be stored successfully and stop nothing. Names that have no fixed meaning accept any
+ * value.
  */
 import { failure, type Result, success } from '../core/base/result.ts';
 import { isValidValue, type OptionScope, optionNamed } from '../core/cib/options.ts';

@@ -1,6 +1,7 @@
 /**
- * Texts of the warnings that the scheduler (crm mode) gives while it computes the actions of a transition. `scheduler.ts`
- * merges them into the scheduler's message table. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ * Texts of the warnings that the scheduler (crm mode) gives while it computes the actions of a transition.
+ * `scheduler.ts` merges them into the scheduler's message table. Each key is a problem code; `catalogue.ts` fills in
+ * the placeholders.
  */
 import type { MessageTable } from './template.ts';
 

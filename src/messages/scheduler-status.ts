@@ -1,7 +1,7 @@
 /**
  * Texts of the warnings that the scheduler (crm mode) gives while it reads the status section of the CIB: lost nodes,
- * failed operations and orphaned resources. `scheduler.ts` merges them into the scheduler's message table. Each key is a
- * problem code; `catalogue.ts` fills in the placeholders.
+ * failed operations and orphaned resources. `scheduler.ts` merges them into the scheduler's message table. Each key is
+ * a problem code; `catalogue.ts` fills in the placeholders.
  */
 import type { MessageTable } from './template.ts';
 

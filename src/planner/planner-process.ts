@@ -7,9 +7,9 @@
  * exits when the daemon closes the pipe.
  *
  * A situation is the daemon's current view of both nodes, from which the planner builds a status section for a tool.
- * The planner requests it with `requestSituation`. A question has the same form, but asks for a plan (`ask`). `pair` says
- * whether the peer is reachable, `toPeer` and `fromPeer` carry the messages between the two planners, and `serve` opens
- * the socket.
+ * The planner requests it with `requestSituation`. A question has the same form, but asks for a plan (`ask`). `pair`
+ * says whether the peer is reachable, `toPeer` and `fromPeer` carry the messages between the two planners, and `serve`
+ * opens the socket.
  */
 
 import { createHash } from 'node:crypto';

@@ -176,7 +176,10 @@ function addMember(
   });
 }
 
-/** Returns `DEFINITION.ID` as digests. The first part covers agent and parameters, so the daemon can recognize a renamed resource. */
+/**
+ * Returns `DEFINITION.ID` as digests. The first part covers agent and parameters, so the daemon can recognize a renamed
+ * resource.
+ */
 function callName(
   id: string,
   agent: AgentName,
@@ -188,8 +191,8 @@ function callName(
 }
 
 /**
- * Returns the parameters in a form that is the same on both nodes. IDs and order are left out, because tools generate new IDs when
- * they rename a resource. If rules choose between values, the rules are included.
+ * Returns the parameters in a form that is the same on both nodes. IDs and order are left out, because tools generate
+ * new IDs when they rename a resource. If rules choose between values, the rules are included.
  */
 function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unknown {
   const resolved = sets.flatMap((set) =>

@@ -21,8 +21,8 @@ export interface StatusOptions {
   /** Returns the digest of the current parameters. Any other digest would make the scheduler restart the resource. */
   readonly digestOf: (resource: string, node: string, intervalMs: number, task: string) => string;
   /**
-   * The status is for display, so it includes pending operations and the time of an unresolved monitor failure. For the scheduler,
-   * that failure is dated now, so that `failure-timeout` cannot expire it before it has been recovered.
+   * The status is for display, so it includes pending operations and the time of an unresolved monitor failure. For the
+   * scheduler, that failure is dated now, so that `failure-timeout` cannot expire it before it has been recovered.
    */
   readonly isForDisplay?: boolean;
 }
@@ -129,7 +129,10 @@ function stateResults(
   return results;
 }
 
-/** Returns the monitor results of a running resource since its start: a failure that needs a restart, and degraded results. */
+/**
+ * Returns the monitor results of a running resource since its start: a failure that needs a restart, and degraded
+ * results.
+ */
 function monitorResults(node: CrmNode, key: string, { nowS, isForDisplay }: StatusOptions): Result[] {
   const results: Result[] = [];
   const unresolved = node.failures.find((failure) => isUnresolvedMonitorFailure(failure, key));

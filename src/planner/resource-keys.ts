@@ -33,7 +33,10 @@ export interface CloneInstance {
   readonly agentMeta: Readonly<Record<string, string>>;
 }
 
-/** Returns the instances that can run on a node. An anonymous clone has one, numbered by the node's position in name order. */
+/**
+ * Returns the instances that can run on a node. An anonymous clone has one, numbered by the node's position in name
+ * order.
+ */
 export function cloneInstancesOf(clone: Clone, nodeIndex: number): readonly CloneInstance[] {
   // The default of clone-max is the number of nodes, which is 2 even while the CIB lists fewer.
   const instanceCount = clone.options.meta.has('clone-max') ? clone.max : 2;

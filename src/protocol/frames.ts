@@ -6,7 +6,10 @@
 import { jsonParser } from '../core/base/json.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 
-/** A frame may hold any JSON value. The reader of requests or responses checks its shape, and reports a problem of its own. */
+/**
+ * A frame may hold any JSON value. The reader of requests or responses checks its shape, and reports a problem of its
+ * own.
+ */
 const parseFrame = jsonParser({});
 
 export const maximumFrameBytes = 1024 * 1024;

@@ -34,6 +34,9 @@ export interface LinkTestLink {
    */
   readonly heard: number;
   readonly expected: number;
-  /** Set if large packets to the peer are dropped: the largest UDP payload that passed (0: none), and the next one tried. */
+  /**
+   * Set if large packets to the peer are dropped: the largest UDP payload that passed (0: none), and the next one
+   * tried.
+   */
   readonly sizeLimit?: { readonly passesBytes: number; readonly dropsBytes: number };
 }

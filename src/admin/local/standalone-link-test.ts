@@ -1,7 +1,8 @@
 /**
  * Runs `pairbeat link-test` without a daemon. It drives the transport state machine alone, with the configured keys and
- * links but on another UDP port, so that it does not disturb the UDP links of a running daemon. The command must run on both nodes at the same
- * time, and they find each other as two daemons would. No resource is started, and no file is written.
+ * links but on another UDP port, so that it does not disturb the UDP links of a running daemon. The command must run on
+ * both nodes at the same time, and they find each other as two daemons would. No resource is started, and no file is
+ * written.
  *
  * The transport is the daemon's pure state machine for packets and liveness: it takes events and returns effects. The
  * node state machine, which manages the resources, is not run.

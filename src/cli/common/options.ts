@@ -1,7 +1,8 @@
 /**
- * The option parser of every command except `pairbeat`, which uses commander. A command describes its options in a table, from which its
- * help, shell completion and reference page are also generated. The parser understands `-Qn name`, `-nname`, `--name=value` and `--`.
- * `ParserRules` holds the differences between the programs that Pairbeat imitates (Heartbeat's tools, Pacemaker's tools and crmsh).
+ * The option parser of every command except `pairbeat`, which uses commander. A command describes its options in a
+ * table, from which its help, shell completion and reference page are also generated. The parser understands `-Qn
+ * name`, `-nname`, `--name=value` and `--`. `ParserRules` holds the differences between the programs that Pairbeat
+ * imitates (Heartbeat's tools, Pacemaker's tools and crmsh).
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 
@@ -102,7 +103,10 @@ export function parsedOptionsOf(order: readonly ParsedOption[], words: readonly 
   };
 }
 
-/** Returns a warning for each option or value on the command line that will have no effect. The caller prints them on standard error. */
+/**
+ * Returns a warning for each option or value on the command line that will have no effect. The caller prints them on
+ * standard error.
+ */
 export function optionWarnings(table: OptionTable, options: ParsedOptions): string[] {
   return table
     .filter(({ long }) => options.has(long))

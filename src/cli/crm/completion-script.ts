@@ -2,8 +2,8 @@
  * Generates the completion scripts that `crm completion bash|zsh|fish` prints.
  *
  * A script contains all levels and commands. It reads the names of resources and nodes from a small file that crm
- * updates whenever it reads the CIB, so pressing Tab starts no process, except for an agent's name. Completion at crm's own prompt is in
- * complete.ts.
+ * updates whenever it reads the CIB, so pressing Tab starts no process, except for an agent's name. Completion at crm's
+ * own prompt is in complete.ts.
  */
 import { expectedByUsage } from './complete.ts';
 import { sessionCommands } from './configure/session.ts';

@@ -1,6 +1,6 @@
 /**
- * Parses the options of `crm`: those of crmsh, plus `--dry-run`, `--json` and `--yes`. Options come before the level and the command.
- * The remaining words are one line for the shell, and may have options of their own.
+ * Parses the options of `crm`: those of crmsh, plus `--dry-run`, `--json` and `--yes`. Options come before the level
+ * and the command. The remaining words are one line for the shell, and may have options of their own.
  */
 import { nonEmpty, type OptionTable, optionWarnings, parseOptions } from '../common/options.ts';
 

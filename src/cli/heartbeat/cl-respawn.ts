@@ -79,7 +79,10 @@ const optionTable: OptionTable = [
   { long: 'recovery', short: 'rl', isShortOnly: true, help: "for Heartbeat's recovery manager; refused" },
 ];
 
-/** Returns the options, 'help', or the text of a usage error. Everything from the program's name on belongs to the program. */
+/**
+ * Returns the options, 'help', or the text of a usage error. Everything from the program's name on belongs to the
+ * program.
+ */
 function readOptions(argv: readonly string[], terminal: Terminal): RespawnOptions | 'help' | string {
   const parsed = parseOptions(argv, optionTable, { stopsAtFirstWord: true });
   if (!parsed.ok) return String(parsed.problem.fields['reason']);

@@ -1,6 +1,7 @@
 /**
- * Parses the command line of Heartbeat's tools (`cl_status`, `hb_standby`, `ResourceManager` ...). Each has its own option table, and all
- * accept `--ha-dir`, `--state-dir` and `--run-dir`. They avoid commander because scripts call them often, and it is slow to load.
+ * Parses the command line of Heartbeat's tools (`cl_status`, `hb_standby`, `ResourceManager` ...). Each has its own
+ * option table, and all accept `--ha-dir`, `--state-dir` and `--run-dir`. They avoid commander because scripts call
+ * them often, and it is slow to load.
  */
 import { type Result, success } from '../../core/base/result.ts';
 import { type Directories, directoriesFrom } from '../../protocol/directories.ts';
@@ -38,7 +39,10 @@ export function directoriesOf(options: ParsedOptions, environment: Terminal['env
   );
 }
 
-/** Parses the command line of the tool `name`, and prints a warning for each option without effect. It fails with the problem code `usage`. */
+/**
+ * Parses the command line of the tool `name`, and prints a warning for each option without effect. It fails with the
+ * problem code `usage`.
+ */
 export function parseToolOptions(
   name: string,
   argv: readonly string[],

@@ -1,11 +1,12 @@
 /**
- * Translates between the property names that the code uses and those of a serialized format. Formats are frozen, because
- * other releases read them, so a property that was renamed in the code keeps its former name there. Each format has a
- * table of such names, which its writer applies just before `JSON.stringify` and its reader just after `JSON.parse`.
+ * Translates between the property names that the code uses and those of a serialized format. Formats are frozen,
+ * because other releases read them, so a property that was renamed in the code keeps its former name there. Each format
+ * has a table of such names, which its writer applies just before `JSON.stringify` and its reader just after
+ * `JSON.parse`.
  *
- * A translation never changes its input, keeps the order of properties, and passes through everything that the table does
- * not mention. For example, `{ fields: { plan: { fields: { notifications: { as: 'notices' } } } } }` encodes
- * `{ plan: { id: 1, notifications: {} } }` as `{ plan: { id: 1, notices: {} } }`.
+ * A translation never changes its input, keeps the order of properties, and passes through everything that the table
+ * does not mention. For example, `{ fields: { plan: { fields: { notifications: { as: 'notices' } } } } }` encodes `{
+ * plan: { id: 1, notifications: {} } }` as `{ plan: { id: 1, notices: {} } }`.
  */
 
 import { type JsonParser, type JsonValidator, jsonParser } from './json.ts';
@@ -37,8 +38,8 @@ export function createTranslation(names: FormatNames): Translation {
 }
 
 /**
- * Returns the translation for a union of messages that are distinguished by `type`. A message whose type is not in the table,
- * such as a keepalive, costs one lookup and is not copied.
+ * Returns the translation for a union of messages that are distinguished by `type`. A message whose type is not in the
+ * table, such as a keepalive, costs one lookup and is not copied.
  */
 export function createMessageTranslation(namesByType: Readonly<Record<string, FormatNames>>): Translation {
   return { encode: messageTranslator(namesByType, 'encode'), decode: messageTranslator(namesByType, 'decode') };

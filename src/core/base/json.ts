@@ -1,12 +1,12 @@
 /**
- * Parses JSON text and validates it against a JSON schema. Every process reads its JSON files and messages through this file,
- * so that no unchecked value is ever cast to a type (`test/tidy` rejects any other `JSON.parse`).
+ * Parses JSON text and validates it against a JSON schema. Every process reads its JSON files and messages through this
+ * file, so that no unchecked value is ever cast to a type (`test/tidy` rejects any other `JSON.parse`).
  *
  *     const parsePid = jsonParser({ type: 'object', properties: { pid: { type: 'integer' } }, required: ['pid'] });
  *     const result = parsePid(text); // result.value has the type { pid: number }
  *
- * Create parsers and validators at the top level of a module outside `src/bin`. The build finds them there and compiles their
- * schemas in advance (`scripts/precompile-schemas.mjs`), so that no program pays for loading ajv.
+ * Create parsers and validators at the top level of a module outside `src/bin`. The build finds them there and compiles
+ * their schemas in advance (`scripts/precompile-schemas.mjs`), so that no program pays for loading ajv.
  *
  * A schema for a stored file or a message must accept what earlier releases wrote, and must allow unknown properties.
  */
@@ -32,8 +32,8 @@ export type JsonParser<Value> = (text: string) => JsonResult<Value>;
 export const declaredSchemas: JSONSchema[] = [];
 
 /**
- * Returns a function that validates a value that has already been parsed. The result type is derived from the schema, unless the
- * caller declares it: `const validate: JsonValidator<Inventory> = jsonValidator(schema)`.
+ * Returns a function that validates a value that has already been parsed. The result type is derived from the schema,
+ * unless the caller declares it: `const validate: JsonValidator<Inventory> = jsonValidator(schema)`.
  */
 export function jsonValidator<const Schema extends JSONSchema, Value = FromSchema<Schema>>(
   schema: Schema,
@@ -48,9 +48,9 @@ export function jsonValidator<const Schema extends JSONSchema, Value = FromSchem
 }
 
 /**
- * Returns a function that parses and validates JSON text, and never throws. The result type is derived from the schema, unless
- * the caller declares it: `const parse: JsonParser<Inventory> = jsonParser(schema)`. `reviver` is that of `JSON.parse`, and runs
- * before the validation.
+ * Returns a function that parses and validates JSON text, and never throws. The result type is derived from the schema,
+ * unless the caller declares it: `const parse: JsonParser<Inventory> = jsonParser(schema)`. `reviver` is that of
+ * `JSON.parse`, and runs before the validation.
  */
 export function jsonParser<const Schema extends JSONSchema, Value = FromSchema<Schema>>(
   schema: Schema,

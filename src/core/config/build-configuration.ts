@@ -102,7 +102,8 @@ export function effectiveFailback(haCf: ParsedDirectives): Configuration['autoFa
 }
 
 export function effectiveTuning(parsed: ParsedDirectives): Tuning {
-  // Each value has the type that `TableSettings` derives from the directive's shape, because the parser read it by that shape.
+  // Each value has the type that `TableSettings` derives from the directive's shape, because the parser read it by that
+  // shape.
   const settings = Object.fromEntries(
     settingDirectives.map(({ setting, name }) => [setting, directiveValue(parsed, name)]),
   ) as TableSettings;

@@ -42,8 +42,8 @@ export function digestLinesOf(configuration: Omit<Configuration, 'digest' | 'dig
 }
 
 /**
- * Returns a line for each setting of pairbeat.conf that both nodes must agree on. A setting at its default is left out, so that a
- * node of an older release, which does not know the directive, still computes the same digest.
+ * Returns a line for each setting of pairbeat.conf that both nodes must agree on. A setting at its default is left out,
+ * so that a node of an older release, which does not know the directive, still computes the same digest.
  */
 function sharedSettingLines(tuning: Tuning): string[] {
   return settingDirectives

@@ -59,7 +59,10 @@ export interface Directive {
   readonly nodeLocal: boolean;
   /** A reload cannot apply a change of this directive; `heartbeat -R` does. */
   readonly needsRestart?: boolean;
-  /** The property of `Configuration.tuning` that receives the value. Only for directives of pairbeat.conf with one value (`tuning.ts`). */
+  /**
+   * The property of `Configuration.tuning` that receives the value. Only for directives of pairbeat.conf with one value
+   * (`tuning.ts`).
+   */
   readonly setting?: string;
   /** The parts of Pairbeat that receive `setting` in their own settings. The daemon itself can read every setting. */
   readonly passedTo?: readonly SettingUser[];

@@ -31,9 +31,14 @@ type SettingsOf<Entry extends SettingDirective> = {
 export type TableSettings = SettingsOf<SettingDirective>;
 
 export interface Tuning extends TableSettings {
-  /** Crm mode: a delay from the CIB that this node always waits before it fences, whichever node runs more resources. */
+  /**
+   * Crm mode: a delay from the CIB that this node always waits before it fences, whichever node runs more resources.
+   */
   readonly fenceFixedDelayMs?: number | undefined;
-  /** `zero`: `pairbeat status` exits with 0 whenever the daemon answers. Absent: the exit code reflects the condition of the pair. */
+  /**
+   * `zero`: `pairbeat status` exits with 0 whenever the daemon answers. Absent: the exit code reflects the condition of
+   * the pair.
+   */
   readonly statusExitCode?: 'zero';
   readonly monitoring: MonitoringOptions;
 }

@@ -1,7 +1,7 @@
 /**
- * Lists the events and effects that the journal records under other names than the code uses. `io/journal/line.ts` translates
- * each record when it writes or reads it, so all releases share one format and readers see only the names of the code.
- * `pairbeat replay --json` prints the recorded names. A name after `as` must never change.
+ * Lists the events and effects that the journal records under other names than the code uses. `io/journal/line.ts`
+ * translates each record when it writes or reads it, so all releases share one format and readers see only the names of
+ * the code. `pairbeat replay --json` prints the recorded names. A name after `as` must never change.
  *
  * Checkpoints are translated differently, by version (`recording/former-names.ts`).
  *
@@ -15,7 +15,10 @@ import { createMessageTranslation, type Translation } from '../base/format-names
 import { crmConfigurationNames, crmPlanNames, hostHelloNames, operationNames } from '../node/serialized-names.ts';
 import type { JournalRecord } from './records.ts';
 
-/** Quiet steps are not translated, so the event types of `mayBeQuiet` (`recording/quiet-steps.ts`) must not be listed here. */
+/**
+ * Quiet steps are not translated, so the event types of `mayBeQuiet` (`recording/quiet-steps.ts`) must not be listed
+ * here.
+ */
 export const recordedEvents: Translation = createMessageTranslation({
   boot: {
     fields: {

@@ -1,7 +1,8 @@
 /**
- * The entry points of Heartbeat's own resource protocol, for step.ts and peer-messages.ts: the handover handshake, and the rules for a
- * peer that runs Heartbeat 3. They depend on what the peer runs, not on this node's mode, so they are called in both modes and are not
- * part of `Manager`. Their code is in haresources/, because the protocol deals in the lines of that file.
+ * The entry points of Heartbeat's own resource protocol, for step.ts and peer-messages.ts: the handover handshake, and
+ * the rules for a peer that runs Heartbeat 3. They depend on what the peer runs, not on this node's mode, so they are
+ * called in both modes and are not part of `Manager`. Their code is in haresources/, because the protocol deals in the
+ * lines of that file.
  *
  * The handshake is the exchange of `ask_resources` messages by which one node gives groups (lines of haresources) to
  * the other. The three Heartbeat 3 functions form the cluster with such a peer, read which groups it holds, and resolve

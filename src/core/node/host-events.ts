@@ -234,7 +234,8 @@ export function hostReady(state: NodeState, hello: HostHello): void {
   state.hostReady = true;
   endAlarm(state, 'host-lost');
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'host-ready', fields: { pid: hello.hostPid } } });
-  // Stops that failed for want of an agent host are retried at once. The replacement of agent hosts has its own back-off.
+  // Stops that failed for want of an agent host are retried at once. The replacement of agent hosts has its own
+  // back-off.
   for (const group of state.groups) endBackOff(state, group, 'stop');
   if (hello.guardianActed) {
     pause(state, undefined, hello.inventory);

@@ -1,6 +1,7 @@
 /**
- * Two parts of `NodeState` that remember the node's last output: what it has published to the peer and to hooks, and what it has
- * written to disk. The end of each step compares the present state with them, and sends or writes only what has changed.
+ * Two parts of `NodeState` that remember the node's last output: what it has published to the peer and to hooks, and
+ * what it has written to disk. The end of each step compares the present state with them, and sends or writes only what
+ * has changed.
  *
  * A report holds the group states that a node sends in every keepalive. A step is the handling of one event.
  */

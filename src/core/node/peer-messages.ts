@@ -1,8 +1,8 @@
 /**
- * Dispatches a verified message of the peer by its type, in the first phase of a step (step.ts). A message of a fenced or unknown
- * incarnation is dropped. Any other message updates the membership, is passed to the hooks unless it is private, and goes to the
- * handler of its type, or else to the resource manager. Handlers return nothing, and leave decisions to the rules that
- * run afterwards.
+ * Dispatches a verified message of the peer by its type, in the first phase of a step (step.ts). A message of a fenced
+ * or unknown incarnation is dropped. Any other message updates the membership, is passed to the hooks unless it is
+ * private, and goes to the handler of its type, or else to the resource manager. Handlers return nothing, and leave
+ * decisions to the rules that run afterwards.
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A manager holds the
  * rules of one mode, haresources or crm.

@@ -1,7 +1,8 @@
 /**
- * Lists the serialized names of those types that appear in several formats: the journal, the messages to the agent host and
- * the planner, and their files. The tables of these formats are composed from the ones here (`core/base/format-names.ts`
- * explains the notation). A name after `as` is read by other releases, and must never change.
+ * Lists the serialized names of those types that appear in several formats: the journal, the messages to the agent host
+ * and the planner, and their files. The tables of these formats are composed from the ones here
+ * (`core/base/format-names.ts` explains the notation). A name after `as` is read by other releases, and must never
+ * change.
  *
  * In the notation, `fields` lists an object's properties by their names in the code, `as` is a property's name in the
  * format, and `each` applies to every element of an array or record. So `{ metaAttributes: {} }` of an operation is

@@ -8,8 +8,8 @@ export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, ...values
 }
 
 /**
- * Returns a copy of `items`, sorted by a list of keys: the first key that differs decides, and the lower value comes first
- * (`false` before `true`). Items with equal keys keep their order. Negate a number to get the highest first.
+ * Returns a copy of `items`, sorted by a list of keys: the first key that differs decides, and the lower value comes
+ * first (`false` before `true`). Items with equal keys keep their order. Negate a number to get the highest first.
  */
 export function sortedBy<Item>(items: readonly Item[], keysOf: (item: Item) => readonly (number | boolean)[]): Item[] {
   if (items.length < 2) return [...items];

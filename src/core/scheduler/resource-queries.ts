@@ -22,7 +22,9 @@ export function topLevelOf(resource: Resource): Resource {
   return resource.parent === undefined ? resource : topLevelOf(resource.parent);
 }
 
-/** Returns `resource` and its ancestors, innermost first. A setting of a group or clone applies to everything inside it. */
+/**
+ * Returns `resource` and its ancestors, innermost first. A setting of a group or clone applies to everything inside it.
+ */
 export function withParents(resource: Resource): readonly Resource[] {
   return resource.parent === undefined ? [resource] : [resource, ...withParents(resource.parent)];
 }
@@ -42,7 +44,9 @@ export function enclosingClone({ parent }: Resource): Clone | undefined {
 /** Returns whether the resource is an instance of a promotable clone, or a member of such an instance. */
 export const isPromotable = (resource: Resource): boolean => enclosingClone(resource)?.promotable === true;
 
-/** Returns the name under which nodes record the resource: `web` for an anonymous instance, `web:1` for a unique one. */
+/**
+ * Returns the name under which nodes record the resource: `web` for an anonymous instance, `web:1` for a unique one.
+ */
 export function historyName(resource: Resource): string {
   const clone = enclosingClone(resource);
   return clone === undefined || clone.unique ? resource.id : resource.name;
@@ -67,10 +71,14 @@ export const isActiveOn = ({ active }: Primitive, node: Node | undefined): boole
 /** Returns whether the primitive currently has the promoted role on any node. */
 export const isPromotedNow = ({ active }: Primitive): boolean => active.some(({ role }) => role === promoted);
 
-/** Returns why the cluster must not act on a primitive (blocked, unmanaged or in maintenance), or undefined if it may. */
+/**
+ * Returns why the cluster must not act on a primitive (blocked, unmanaged or in maintenance), or undefined if it may.
+ */
 export const untouchableReason = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;
 
-/** Returns whether a primitive is blocked by a failure, or frozen by a lost ticket. Other resources cannot rely on it. */
+/**
+ * Returns whether a primitive is blocked by a failure, or frozen by a lost ticket. Other resources cannot rely on it.
+ */
 export const isBlockedOrFrozen = ({ blocked, options }: Primitive): boolean =>
   blocked !== undefined || options.unmanaged?.rule === 'ticket';
 
@@ -78,15 +86,18 @@ export const isBlockedOrFrozen = ({ blocked, options }: Primitive): boolean =>
 export const hasFailed = (resource: Resource): boolean =>
   primitivesOf(resource).some(({ active }) => active.some(({ failure }) => failure !== undefined));
 
-/** Returns whether a resource with these options must wait until lost nodes have been fenced (meta attribute `requires`). */
+/**
+ * Returns whether a resource with these options must wait until lost nodes have been fenced (meta attribute
+ * `requires`).
+ */
 export const needsFencing = ({ requires }: ResourceOptions): boolean => requires !== 'nothing' && requires !== 'quorum';
 
 /** Returns whether a node is cleanly offline, so that nothing can still be running there. */
 export const hasLeft = ({ online, pending, unclean }: Node): boolean => !online && !pending && !unclean;
 
 /**
- * Returns whether a resource's history on `node` is disregarded when counting the nodes on which it is active. That is so if
- * the node has left, or if the node is unclean and the resource does not require fencing.
+ * Returns whether a resource's history on `node` is disregarded when counting the nodes on which it is active. That is
+ * so if the node has left, or if the node is unclean and the resource does not require fencing.
  */
 export const isDisregarded = (node: Node, options: ResourceOptions): boolean =>
   hasLeft(node) || (node.unclean && !needsFencing(options));

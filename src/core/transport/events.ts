@@ -151,8 +151,8 @@ export type PeerEvent =
       readonly isDuplicate: boolean;
     }
   /**
-   * The peer rejects this node as outdated, or (`isDuplicate`) as a duplicate machine. `invited` is the newer generation that
-   * it proposes.
+   * The peer rejects this node as outdated, or (`isDuplicate`) as a duplicate machine. `invited` is the newer
+   * generation that it proposes.
    */
   | {
       readonly type: 'refusedHere';

@@ -1,7 +1,7 @@
 /**
- * Dispatches the control messages (`NS_...`) that the peer's transport sends to this one: retransmission, acknowledgement and link
- * tests. receive.ts calls it for verified packets of a peer that is up. Control messages have no sequence number and may be replays,
- * so they never affect membership.
+ * Dispatches the control messages (`NS_...`) that the peer's transport sends to this one: retransmission,
+ * acknowledgement and link tests. receive.ts calls it for verified packets of a peer that is up. Control messages have
+ * no sequence number and may be replays, so they never affect membership.
  */
 import { parseHexNumber } from './codec/bytes.ts';
 import { textOf } from './codec/message.ts';

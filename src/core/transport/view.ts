@@ -50,7 +50,10 @@ export interface PeerView {
   readonly product: 'pairbeat' | 'heartbeat' | 'unknown';
   readonly deadtimeMs: number;
   readonly lastStatusUs: Microseconds | undefined;
-  /** The time of the last status that did not acknowledge our current incarnation (a one-way link). Journals store this name. */
+  /**
+   * The time of the last status that did not acknowledge our current incarnation (a one-way link). Journals store this
+   * name.
+   */
   readonly lastDeafStatusUs: Microseconds | undefined;
   readonly missingMessages: number;
   /**

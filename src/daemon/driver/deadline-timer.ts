@@ -1,6 +1,6 @@
 /**
- * The driver's only timer. The core has no clock: it only states its next deadline, such as the next keepalive or the end of the
- * peer's deadtime. This class wakes the driver at that time.
+ * The driver's only timer. The core has no clock: it only states its next deadline, such as the next keepalive or the
+ * end of the peer's deadtime. This class wakes the driver at that time.
  *
  * Timers of Node.js are up to a millisecond late by design. Before an urgent deadline, such as the detection of a
  * silent peer, but not a keepalive or a ping, the timer therefore wakes up early and polls the clock in each iteration

@@ -1,6 +1,6 @@
 /**
- * The interfaces through which the driver (`driver.ts`) reaches the outside world. `running-node.ts` supplies the real ones, and
- * tests supply fakes.
+ * The interfaces through which the driver (`driver.ts`) reaches the outside world. `running-node.ts` supplies the real
+ * ones, and tests supply fakes.
  *
  * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core
  * returns. The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian

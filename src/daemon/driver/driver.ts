@@ -55,8 +55,8 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
 }
 
 /**
- * The minimum interval at which the wall clock and the load average, which packets carry, are read. It is just under a second, so
- * that each keepalive has fresh values at the default keepalive interval.
+ * The minimum interval at which the wall clock and the load average, which packets carry, are read. It is just under a
+ * second, so that each keepalive has fresh values at the default keepalive interval.
  */
 const environmentIntervalUs = 900_000;
 
@@ -96,7 +96,8 @@ class EventLoop {
   boot(hello: HostHello, persisted: PersistedState, network: NetworkReachability | undefined): void {
     const { clock } = this.#ports;
     this.#runStep(() => this.#readEnvironment(clock.nowUs()));
-    // The node machine boots before the transport starts, so that the first keepalive already reports what runs on this node.
+    // The node machine boots before the transport starts, so that the first keepalive already reports what runs on this
+    // node.
     const { generation } = this.#engine.transport;
     this.feed({ to: 'node', event: bootEvent({ nowUs: clock.nowUs(), generation, hello, persisted, network }) });
     this.feed({ to: 'transport', event: { type: 'start', nowUs: clock.nowUs() } });
@@ -124,8 +125,8 @@ class EventLoop {
   }
 
   /**
-   * Runs a step, or queues it if another step is running. A port may feed an event while an effect is being executed; that event
-   * waits until all effects of the current step have been executed.
+   * Runs a step, or queues it if another step is running. A port may feed an event while an effect is being executed;
+   * that event waits until all effects of the current step have been executed.
    */
   #runStep(step: () => void): void {
     if (this.#isClosed) return;
@@ -152,7 +153,10 @@ class EventLoop {
     }
   }
 
-  /** Node.js delivers up to 32 datagrams, or all output of the agent host, before it runs a timer. A keepalive must not wait for that. */
+  /**
+   * Node.js delivers up to 32 datagrams, or all output of the agent host, before it runs a timer. A keepalive must not
+   * wait for that.
+   */
   #sendKeepaliveIfDue(nowUs: number): void {
     if (this.#isClosed || !isKeepaliveDue(this.#engine, nowUs)) return;
     runEngine(this.#engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, this.#effects);
@@ -166,7 +170,8 @@ class EventLoop {
   #onEffect(effect: EngineEffect): void {
     if (this.#isClosed) return;
     if (!deferrableEffectTypes.has(effect.type)) return this.#executor.execute(effect);
-    // A deferred effect is recorded now, so that alerts, which watch the journal, keep the order in which things happened.
+    // A deferred effect is recorded now, so that alerts, which watch the journal, keep the order in which things
+    // happened.
     if (effect.type !== 'ping') this.#executor.record(effect);
     this.#deferred.add(effect);
   }

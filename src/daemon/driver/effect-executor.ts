@@ -1,7 +1,7 @@
 /**
- * Executes the effects that the core returns, by calling the matching port: a packet goes to the network, a resource operation to
- * the agent host, a record to the disk. The driver decides when an effect is executed; this file knows how. The outcome of an effect
- * returns to the core later, as an event.
+ * Executes the effects that the core returns, by calling the matching port: a packet goes to the network, a resource
+ * operation to the agent host, a record to the disk. The driver decides when an effect is executed; this file knows
+ * how. The outcome of an effect returns to the core later, as an event.
  *
  * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
  * (packets and keepalives) and the node machine (membership, fencing and resources). The agent host is the separate

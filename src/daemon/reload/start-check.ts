@@ -1,6 +1,7 @@
 /**
- * Finds out, without starting it, why a resource could not start on this machine: an invalid or already configured address, a missing
- * or broken script, or an unknown systemd unit. `obstacles.ts` uses it to refuse a reload that adds such a resource.
+ * Finds out, without starting it, why a resource could not start on this machine: an invalid or already configured
+ * address, a missing or broken script, or an unknown systemd unit. `obstacles.ts` uses it to refuse a reload that adds
+ * such a resource.
  */
 import { execFile } from 'node:child_process';
 import { networkInterfaces } from 'node:os';

@@ -1,8 +1,8 @@
 /**
  * Handles link devices that appear after the daemon is started, such as a bond, a VLAN or a USB adapter at boot.
  *
- * For `pairbeat check` a missing device is an error, because it is usually a typing mistake. The daemon starts without the
- * device and opens the link when the device appears.
+ * For `pairbeat check` a missing device is an error, because it is usually a typing mistake. The daemon starts without
+ * the device and opens the link when the device appears.
  */
 import { existsSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -13,8 +13,8 @@ import type { Directories } from '../../protocol/directories.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../configuration/load-configuration.ts';
 
 /**
- * If no device appears within this time, the start fails and systemd repeats it. The wait keeps the attempts below the unit's
- * start limit (5 in 25 s), so systemd does not give up.
+ * If no device appears within this time, the start fails and systemd repeats it. The wait keeps the attempts below the
+ * unit's start limit (5 in 25 s), so systemd does not give up.
  */
 const deviceTimeoutMs = 10_000;
 const pollMs = 200;

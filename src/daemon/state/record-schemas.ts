@@ -1,9 +1,10 @@
 /**
- * The JSON schemas of the records that the daemon keeps in its state directory. `records.ts` reads the files with these parsers
- * at startup. Each schema accepts what earlier releases wrote, and allows properties that later releases may add.
+ * The JSON schemas of the records that the daemon keeps in its state directory. `records.ts` reads the files with these
+ * parsers at startup. Each schema accepts what earlier releases wrote, and allows properties that later releases may
+ * add.
  *
- * `bootId` is the kernel's boot ID at the time of writing. No schema restricts it, because any value other than the current ID
- * just means that the record is from another boot.
+ * `bootId` is the kernel's boot ID at the time of writing. No schema restricts it, because any value other than the
+ * current ID just means that the record is from another boot.
  *
  * A group is a line of haresources, or one resource or promoted role in crm mode. A generation is the increasing number
  * of one run of a daemon (an incarnation).

@@ -1,8 +1,9 @@
 /**
- * Records whether a daemon runs or how it ended, so that the next daemon of this boot can tell a crash from a stop or a restart. The
- * record also counts the crashes that no operator has acknowledged.
+ * Records whether a daemon runs or how it ended, so that the next daemon of this boot can tell a crash from a stop or a
+ * restart. The record also counts the crashes that no operator has acknowledged.
  *
- * It is a file in the run directory, written synchronously: a full or slow state directory must not turn a stop into a crash.
+ * It is a file in the run directory, written synchronously: a full or slow state directory must not turn a stop into a
+ * crash.
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';

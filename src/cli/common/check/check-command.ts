@@ -166,7 +166,10 @@ function jsonFinding(finding: Finding): object {
   };
 }
 
-/** Wraps each line that is too long. A quoted source line and the `^^^` marker under it stay whole, so that they remain aligned. */
+/**
+ * Wraps each line that is too long. A quoted source line and the `^^^` marker under it stay whole, so that they remain
+ * aligned.
+ */
 function wrapLines(text: string, columns: number): string {
   return text.replace(/^( *)(.+)\n/gm, (line, indent: string, content: string) => {
     if (line.length - 1 <= columns || /^(\d+ )?\|/.test(content)) return line;

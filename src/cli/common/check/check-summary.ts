@@ -3,7 +3,8 @@
  * for the nodes, timers, links, resources, keys and fencing. It uses the same terms as `pairbeat status`.
  *
  * The last two rows are always printed. The protection row is labelled PROTECTED (a node fences its peer before a
- * takeover), UNPROTECTED (it does not) or CANNOT FAIL OVER. The digest is a hash of the settings and groups that both nodes must share.
+ * takeover), UNPROTECTED (it does not) or CANNOT FAIL OVER. The digest is a hash of the settings and groups that both
+ * nodes must share.
  */
 
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';

@@ -1,6 +1,7 @@
 /**
- * Prints the cluster status once, as text, XML, HTML, JSON or a single line for monitoring. `crm status` runs `statusCommand`, and
- * `crm_mon` adds repeated and background operation to it. The options, layouts and exit codes are those of Pacemaker's `crm_mon`.
+ * Prints the cluster status once, as text, XML, HTML, JSON or a single line for monitoring. `crm status` runs
+ * `statusCommand`, and `crm_mon` adds repeated and background operation to it. The options, layouts and exit codes are
+ * those of Pacemaker's `crm_mon`.
  */
 import { renameSync, statSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
@@ -110,7 +111,10 @@ export const statusCommand: CrmCommand = {
   },
 };
 
-/** Pacemaker prints an empty status and no error for an unknown name, and scripts get exactly that. A person also gets the reason. */
+/**
+ * Pacemaker prints an empty status and no error for an unknown name, and scripts get exactly that. A person also gets
+ * the reason.
+ */
 function warnOfUnknownNames(call: Call, { view }: Snapshot): void {
   if (!call.terminal.interactive) return;
   const [node, resource] = [call.options.get('node'), call.options.get('resource')];
@@ -190,7 +194,10 @@ function xmlOf(call: Call, format: Format, snapshot: Snapshot, shown: SelectedSe
   );
 }
 
-/** Writes to standard output, or replaces the output file atomically. Returns false, after an error message, if the file cannot be written. */
+/**
+ * Writes to standard output, or replaces the output file atomically. Returns false, after an error message, if the file
+ * cannot be written.
+ */
 export function writeStatusOutput(call: Call, text: string): boolean {
   if (call.options.get('output-as') === 'none') return true;
   const file = outputFile(call);

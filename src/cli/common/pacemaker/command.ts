@@ -42,7 +42,9 @@ export interface CrmCommand {
   readonly reportsAs?: string;
   /** The command handles `--output-as` and `--output-to` itself. */
   readonly writesOwnOutput?: true;
-  /** Returns true if the command uses arguments that are not options. Without it, any such argument is a usage error. */
+  /**
+   * Returns true if the command uses arguments that are not options. Without it, any such argument is a usage error.
+   */
   takesWords?(options: ParsedOptions): boolean;
   run(call: Call): Promise<number>;
 }
@@ -221,7 +223,8 @@ async function withRedirectedOutput(
   if (options.get('output-as') === 'none') return run({ ...terminal, out: () => undefined });
   const file = options.get('output-to');
   if (file === undefined || file === '-') return run(terminal);
-  // The file is first opened without truncating it: nothing is changed if it cannot be written, and it may be the command's input.
+  // The file is first opened without truncating it: nothing is changed if it cannot be written, and it may be the
+  // command's input.
   if (!writeOutputFile(name, terminal, () => writeFileSync(file, '', { flag: 'a' }))) return cannotCreateExitCode;
   const parts: string[] = [];
   const code = await run({ ...terminal, out: (text) => void parts.push(text) });

@@ -1,6 +1,6 @@
 /**
- * The step between finding a command and running it. `shell.ts` passes every call through here, which enforces the command's
- * syntax, and keeps `--dry-run` from running a command that would act anyway.
+ * The step between finding a command and running it. `shell.ts` passes every call through here, which enforces the
+ * command's syntax, and keeps `--dry-run` from running a command that would act anyway.
  */
 import type { Call, Command } from './command.ts';
 import { printWarning } from './output.ts';

@@ -1,7 +1,7 @@
 /**
- * The types from which the crm shell's command table is built. A level, such as `resource`, is a list of commands. When a
- * line names a command, the shell checks the arguments against the command's syntax (`syntax.ts`), and then calls its `run`
- * function with a `Call`.
+ * The types from which the crm shell's command table is built. A level, such as `resource`, is a list of commands. When
+ * a line names a command, the shell checks the arguments against the command's syntax (`syntax.ts`), and then calls its
+ * `run` function with a `Call`.
  */
 import type { Problem } from '../../../core/base/result.ts';
 import type { CommandHelp } from '../configure/statements.ts';
@@ -11,7 +11,9 @@ import type { Syntax } from './syntax.ts';
 export interface Command extends CommandHelp {
   /** The arguments that the command accepts. Without this, `usage` is the syntax. */
   readonly syntax?: Syntax;
-  /** The command has an effect other than a commit, and cannot preview it. With `--dry-run` the shell does not run it. */
+  /**
+   * The command has an effect other than a commit, and cannot preview it. With `--dry-run` the shell does not run it.
+   */
   readonly hasNoDryRun?: true;
   /** Returns the exit code. */
   readonly run: (call: Call) => number | Promise<number>;

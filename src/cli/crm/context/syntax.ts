@@ -1,6 +1,6 @@
 /**
- * Matches the arguments of a crm command against its declared syntax. The shell does this before it runs any command, so no
- * command can ignore a surplus argument or an unknown option, or has to guess at a missing argument.
+ * Matches the arguments of a crm command against its declared syntax. The shell does this before it runs any command,
+ * so no command can ignore a surplus argument or an unknown option, or has to guess at a missing argument.
  *
  * A form is written like a usage line, for example `RESOURCE set|delete NAME [VALUE]`:
  * - A word in capitals is a placeholder. It matches any word that is not empty and not an option. `VALUE` matches every word,

@@ -108,7 +108,10 @@ async function runOnNode(call: Call, node: string, commandLine: CommandLine): Pr
   return code;
 }
 
-/** Sorts by the number of running resources. If the standby node stops first, nothing moves to a node that is about to stop. */
+/**
+ * Sorts by the number of running resources. If the standby node stops first, nothing moves to a node that is about to
+ * stop.
+ */
 async function leastBusyFirst(call: Call, nodes: readonly string[]): Promise<readonly string[]> {
   if (nodes.length < 2) return nodes;
   const status = await ask(call.context.system.directories.runDir, 'status', {});

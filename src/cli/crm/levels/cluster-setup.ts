@@ -1,6 +1,7 @@
 /**
- * `crm cluster init` and `crm cluster join`, which turn two machines into a pair in crm mode. `init` writes ha.cf and creates
- * the key on the first machine. `join` copies both files to the second machine over ssh. Neither starts the cluster.
+ * `crm cluster init` and `crm cluster join`, which turn two machines into a pair in crm mode. `init` writes ha.cf and
+ * creates the key on the first machine. `join` copies both files to the second machine over ssh. Neither starts the
+ * cluster.
  */
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,7 +15,10 @@ import type { Call, Command } from '../context/command.ts';
 import { flagsWithoutEffect, forceOption, type OptionSyntax } from '../context/syntax.ts';
 import { localNodeOf } from './pair-nodes.ts';
 
-/** `-y` tells crmsh not to ask questions, and these commands never ask any. It does not overwrite files as `--force` does. */
+/**
+ * `-y` tells crmsh not to ask questions, and these commands never ask any. It does not overwrite files as `--force`
+ * does.
+ */
 const commonOptions: readonly OptionSyntax[] = [forceOption, { names: ['-y'] }, ...flagsWithoutEffect('-q', '--quiet')];
 
 export const setupCommands: readonly Command[] = [
@@ -110,7 +114,9 @@ async function storeClusterName({ context, request }: Call, name: string): Promi
   return snapshot.ok ? context.commit(snapshot.value, withClusterName(snapshot.value.cib, name), request) : snapshot;
 }
 
-/** Keeps an existing file as `FILE.before`, because `--force` is easy to type and an ha.cf can be hard to reconstruct. */
+/**
+ * Keeps an existing file as `FILE.before`, because `--force` is easy to type and an ha.cf can be hard to reconstruct.
+ */
 function replaceWithBackup({ context: { system } }: Call, path: string, text: string): Result<void> {
   mkdirSync(system.directories.haDir, { recursive: true });
   if (existsSync(path)) copyFileSync(path, `${path}.before`);

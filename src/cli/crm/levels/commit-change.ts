@@ -1,6 +1,6 @@
 /**
- * The common steps of crm commands that act at once, outside the `configure` level: read the CIB, then commit a change or send
- * a request to the daemon, and report the result. They implement `--dry-run` and `--wait` for those commands.
+ * The common steps of crm commands that act at once, outside the `configure` level: read the CIB, then commit a change
+ * or send a request to the daemon, and report the result. They implement `--dry-run` and `--wait` for those commands.
  *
  * `answerAfterWaiting` prints the result and, with `--wait`, waits until the cluster has settled. Its second argument
  * is the commit to wait for, or `{}` if nothing was committed.

@@ -1,6 +1,6 @@
 /**
- * Builds crm commands that are other names for a `pairbeat` command, such as `crm link test` for `pairbeat link-test`. The
- * user's arguments are appended unchecked, because `pairbeat` checks them itself.
+ * Builds crm commands that are other names for a `pairbeat` command, such as `crm link test` for `pairbeat link-test`.
+ * The user's arguments are appended unchecked, because `pairbeat` checks them itself.
  */
 import type { Command } from '../context/command.ts';
 

@@ -1,6 +1,6 @@
 /**
- * `crm node delete`, which is also `crm cluster remove`. It removes a former node from the CIB: one that ha.cf no longer names,
- * for example after a machine was replaced. The two members of the pair cannot be removed.
+ * `crm node delete`, which is also `crm cluster remove`. It removes a former node from the CIB: one that ha.cf no
+ * longer names, for example after a machine was replaced. The two members of the pair cannot be removed.
  */
 import { readMemberNames, removeFormerNode } from '../../../admin/nodes.ts';
 import { success } from '../../../core/base/result.ts';

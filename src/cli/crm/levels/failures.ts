@@ -1,6 +1,6 @@
 /**
- * `crm resource cleanup`, `refresh` and `failcount`. On a running cluster they send a request to the daemon. On a CIB file
- * they edit the status section. `src/admin/failures.ts` does both.
+ * `crm resource cleanup`, `refresh` and `failcount`. On a running cluster they send a request to the daemon. On a CIB
+ * file they edit the status section. `src/admin/failures.ts` does both.
  *
  * `isLive` means that the CIB comes from the running cluster, and not from a file. With `reprobe`, the cluster also
  * checks again where the resource runs.

@@ -1,6 +1,6 @@
 /**
- * The crm shell's `maintenance` level. It puts the whole cluster or single resources into maintenance, where the cluster does
- * not start, stop or monitor them. `action` calls a resource's agent directly in the meantime.
+ * The crm shell's `maintenance` level. It puts the whole cluster or single resources into maintenance, where the
+ * cluster does not start, stop or monitor them. `action` calls a resource's agent directly in the meantime.
  */
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { success } from '../../../core/base/result.ts';

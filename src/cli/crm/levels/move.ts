@@ -1,9 +1,9 @@
 /**
  * `crm resource move`, `ban` and `clear`. `src/admin/placement.ts` builds their location constraints.
  *
- * A forgotten move constraint keeps a resource from ever returning. So, unlike in crmsh, a plain `move` on a running cluster
- * removes its constraint once the resource has arrived. It keeps the constraint, and says so, if the resource would otherwise
- * move straight back.
+ * A forgotten move constraint keeps a resource from ever returning. So, unlike in crmsh, a plain `move` on a running
+ * cluster removes its constraint once the resource has arrived. It keeps the constraint, and says so, if the resource
+ * would otherwise move straight back.
  *
  * `isLive` means that the CIB comes from the running cluster, and not from a file. `--sticky` keeps the constraint
  * until `clear`. A promotable clone is moved by its promoted role, so `movableRoleOf` returns only the promoted node

@@ -1,6 +1,6 @@
 /**
- * `crm node attribute`, `status-attr` and `utilization`, which set, delete or show one attribute of a node. `attribute` and
- * `utilization` are permanent. `status-attr` is transient: it lasts until the node leaves the cluster.
+ * `crm node attribute`, `status-attr` and `utilization`, which set, delete or show one attribute of a node. `attribute`
+ * and `utilization` are permanent. `status-attr` is transient: it lasts until the node leaves the cluster.
  *
  * A running cluster (`source.isLive`) keeps transient attributes in its daemon, so changing one is a request and not a
  * commit. `source.isStored` means that the daemon is down, and the CIB was read from this node's disk.

@@ -1,8 +1,9 @@
 /**
- * `crm node standby`, `online`, `maintenance` and `ready`. They set or delete the node attributes `standby` and `maintenance`
- * of the named nodes, or of the local node if none is named.
+ * `crm node standby`, `online`, `maintenance` and `ready`. They set or delete the node attributes `standby` and
+ * `maintenance` of the named nodes, or of the local node if none is named.
  *
- * Standby can also be a transient attribute, which `hb_standby` and `standby NODE reboot` set. `online` deletes both kinds.
+ * Standby can also be a transient attribute, which `hb_standby` and `standby NODE reboot` set. `online` deletes both
+ * kinds.
  *
  * The scope `nodes` is the CIB's section of permanent attributes, and `status` that of transient ones. A running
  * cluster (`source.isLive`) keeps the transient ones in its daemon, so changing them is a request and not a commit.
@@ -161,7 +162,9 @@ function online(call: Call): Promise<number> {
   });
 }
 
-/** The last argument is the state if it is a boolean, unless it names a node. Alone, `1` and `0` may also be node IDs. */
+/**
+ * The last argument is the state if it is a boolean, unless it names a node. Alone, `1` and `0` may also be node IDs.
+ */
 function maintenance(call: Call): Promise<number> {
   const { words } = call;
   const last = words.at(-1) ?? '';

@@ -1,6 +1,6 @@
 /**
- * The crm shell's `node` level. This file has its command table, the queries `show` and `server`, and the two fencing commands
- * `fence` and `clearstate`. Standby, maintenance and attributes are in the neighbouring files.
+ * The crm shell's `node` level. This file has its command table, the queries `show` and `server`, and the two fencing
+ * commands `fence` and `clearstate`. Standby, maintenance and attributes are in the neighbouring files.
  */
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';

@@ -1,7 +1,7 @@
 /**
- * The crm commands that set the intended state of whole resources through a meta attribute: `start`, `stop`, `promote` and
- * `demote` (`target-role`), `manage` and `unmanage` (`is-managed`), and `maintenance`. They only change the configuration.
- * If the scheduler would not reach the requested state, the answer says what is in the way.
+ * The crm commands that set the intended state of whole resources through a meta attribute: `start`, `stop`, `promote`
+ * and `demote` (`target-role`), `manage` and `unmanage` (`is-managed`), and `maintenance`. They only change the
+ * configuration. If the scheduler would not reach the requested state, the answer says what is in the way.
  */
 import { isPromotable } from '../../../admin/resource-locations.ts';
 import { setMaintenance, setManaged, setMetaOnResources, stillUnmanaged } from '../../../admin/resource-options.ts';

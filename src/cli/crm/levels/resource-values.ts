@@ -1,6 +1,6 @@
 /**
- * `crm resource param`, `meta` and `utilization`, which set, delete or show one value of a resource or template. A change
- * takes effect at once, and a changed parameter restarts the resource. So names and values are checked first, as
+ * `crm resource param`, `meta` and `utilization`, which set, delete or show one value of a resource or template. A
+ * change takes effect at once, and a changed parameter restarts the resource. So names and values are checked first, as
  * `crm configure` checks them. `crm -F` skips the checks.
  *
  * An `OptionAddress` names a value by the ID of its resource or template (`owner`), its `kind` (`params`, `meta` or

@@ -1,6 +1,6 @@
 /**
- * The command table of the crm shell's `resource` level. These commands query resources, or change them at once, without the
- * draft and commit of the `configure` level. They are implemented in the neighbouring files.
+ * The command table of the crm shell's `resource` level. These commands query resources, or change them at once,
+ * without the draft and commit of the `configure` level. They are implemented in the neighbouring files.
  */
 import type { Call, Command, Level } from '../context/command.ts';
 import { failureCommands } from './failures.ts';

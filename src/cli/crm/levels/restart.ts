@@ -1,6 +1,6 @@
 /**
- * `crm resource restart`, which stops resources, waits until they have stopped, and starts them again. It needs a running
- * cluster. The steps are in `src/admin/restart.ts`; this file supplies the shell's ways to commit and to wait.
+ * `crm resource restart`, which stops resources, waits until they have stopped, and starts them again. It needs a
+ * running cluster. The steps are in `src/admin/restart.ts`; this file supplies the shell's ways to commit and to wait.
  */
 import { type RestartSteps, restartableResources, restartResources } from '../../../admin/restart.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

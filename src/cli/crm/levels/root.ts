@@ -64,7 +64,8 @@ export const root: Level = {
     {
       keyword: 'undo',
       usage: '[COUNT]',
-      // The second form is for the process that `commit --confirm` leaves behind. Its number is a delay in milliseconds.
+      // The second form is for the process that `commit --confirm` leaves behind. Its number is a delay in
+      // milliseconds.
       syntax: { forms: ['[COUNT]', '--unconfirmed TOKEN COUNT'] },
       summary: 'undo your last configuration changes',
       examples: ['undo', 'undo 2'],

@@ -1,7 +1,7 @@
 /**
- * `crm resource secret`, for parameters that hold passwords. In Pairbeat a password is part of the CIB, which only root can
- * read in full and which travels encrypted, so both nodes always have the same one. Pacemaker instead stores the value
- * `lrm://` and keeps the password in a local file. `unstash` imports such a file when a cluster is migrated.
+ * `crm resource secret`, for parameters that hold passwords. In Pairbeat a password is part of the CIB, which only root
+ * can read in full and which travels encrypted, so both nodes always have the same one. Pacemaker instead stores the
+ * value `lrm://` and keeps the password in a local file. `unstash` imports such a file when a cluster is migrated.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * `crm report`, which collects logs, state and configuration into one archive. It runs `pairbeat report`, and translates the
- * options that administrators know from crmsh and hb_report into those of that command.
+ * `crm report`, which collects logs, state and configuration into one archive. It runs `pairbeat report`, and
+ * translates the options that administrators know from crmsh and hb_report into those of that command.
  */
 import { isSameNodeName } from '../../../admin/nodes.ts';
 import { parseTime } from '../../common/time.ts';

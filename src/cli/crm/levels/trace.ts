@@ -1,6 +1,6 @@
 /**
- * `crm resource trace` and `untrace`. They set or delete the parameter `trace_ra` on the configured operations of a primitive.
- * With it, an OCF shell agent logs every line that it executes to a file in /var/lib/heartbeat/trace_ra.
+ * `crm resource trace` and `untrace`. They set or delete the parameter `trace_ra` on the configured operations of a
+ * primitive. With it, an OCF shell agent logs every line that it executes to a file in /var/lib/heartbeat/trace_ra.
  */
 import { deleteOption, setOption } from '../../../admin/resource-options.ts';
 import { findDefinition, noSuchObject } from '../../../admin/resources.ts';

@@ -24,7 +24,9 @@ type Commit = Pick<CommitOutcome, 'isHeldUp'>;
 export const waitAfterCommit = async (call: Call, { isHeldUp }: Commit): Promise<number> =>
   isHeldUp === true ? exitCodes.error : waitUntilSettled(call);
 
-/** Reports a change and, with `--wait`, waits for the cluster. With `--json` it prints exactly one document, at the end. */
+/**
+ * Reports a change and, with `--wait`, waits for the cluster. With `--json` it prints exactly one document, at the end.
+ */
 export async function answerAfterWaiting(call: Call, commit: Commit, data: object, text: string): Promise<number> {
   const { wait, json, dryRun } = call.context.options;
   if (!wait || dryRun) return call.answer(data, text);

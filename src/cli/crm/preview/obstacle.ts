@@ -1,6 +1,7 @@
 /**
- * Checks whether the scheduler would give a resource the role that `crm resource start`, `stop`, `promote` or `demote` has just
- * requested. If not, the command adds the reason to its answer, so that it does not promise something that will not happen.
+ * Checks whether the scheduler would give a resource the role that `crm resource start`, `stop`, `promote` or `demote`
+ * has just requested. If not, the command adds the reason to its answer, so that it does not promise something that
+ * will not happen.
  */
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';

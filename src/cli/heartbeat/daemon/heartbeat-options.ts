@@ -103,8 +103,8 @@ const actions: readonly HeartbeatAction[] = [
 const startingActions: readonly HeartbeatAction[] = ['start', 'reload', 'restart'];
 
 /**
- * Parses the command line, and calls `warn` for each option without effect. It fails with the problem code `usage` (LSB exit code 2), or
- * `option-not-built` (3) for an option of Heartbeat that would be dangerous to ignore.
+ * Parses the command line, and calls `warn` for each option without effect. It fails with the problem code `usage` (LSB
+ * exit code 2), or `option-not-built` (3) for an option of Heartbeat that would be dangerous to ignore.
  */
 export function readHeartbeatOptions(
   argv: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Checks of the command line that `crm_resource`, `crm_attribute` and their relatives share. The option parser accepts any
- * combination of known options. These checks refuse a combination in which one of the options would be ignored.
+ * Checks of the command line that `crm_resource`, `crm_attribute` and their relatives share. The option parser accepts
+ * any combination of known options. These checks refuse a combination in which one of the options would be ignored.
  */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';

@@ -1,6 +1,7 @@
 /**
- * Queries, sets or deletes attributes for `crm_attribute`, `crm_standby` and `crm_master`, and prints Pacemaker's messages.
- * Each of those commands translates its options into an `AttributeRequest`. `src/admin/attributes.ts` makes the change.
+ * Queries, sets or deletes attributes for `crm_attribute`, `crm_standby` and `crm_master`, and prints Pacemaker's
+ * messages. Each of those commands translates its options into an `AttributeRequest`. `src/admin/attributes.ts` makes
+ * the change.
  */
 
 import { applyAttributeChange, checkAttributeValue, setTransientAttribute } from '../../../admin/attributes.ts';

@@ -1,6 +1,6 @@
 /**
- * `crm_standby` and `crm_master`. Each is a short form of `crm_attribute` for one node attribute: `standby`, and the promotion
- * score `master-RESOURCE`. As in Pacemaker, their error messages carry the name `crm_attribute`.
+ * `crm_standby` and `crm_master`. Each is a short form of `crm_attribute` for one node attribute: `standby`, and the
+ * promotion score `master-RESOURCE`. As in Pacemaker, their error messages carry the name `crm_attribute`.
  *
  * The scope `nodes` holds permanent attributes (lifetime `forever`), and `status` holds transient ones (lifetime
  * `reboot`).

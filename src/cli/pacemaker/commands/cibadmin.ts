@@ -134,7 +134,10 @@ export const cibadmin: CrmCommand = {
 
 const changes = ['create', 'modify', 'replace', 'delete', 'delete-all', 'upgrade', 'bump', 'erase', 'patch'];
 
-/** Returns why the options do not fit together. Ignoring a restriction such as `--scope` would change more than the user asked for. */
+/**
+ * Returns why the options do not fit together. Ignoring a restriction such as `--scope` would change more than the user
+ * asked for.
+ */
 function findUsageConflict(options: ParsedOptions): string | undefined {
   const wholeCibAction = ['erase', 'upgrade', 'bump', 'patch', 'empty', 'md5-sum', 'md5-sum-versioned'].find((name) =>
     options.has(name),

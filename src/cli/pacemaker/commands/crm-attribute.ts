@@ -1,6 +1,7 @@
 /**
- * `crm_attribute`, with which agents and scripts query and change node attributes and cluster options. This file works out
- * from the options which section of the CIB is meant. Without `--node`, `--lifetime` or `--type`, it is the cluster options.
+ * `crm_attribute`, with which agents and scripts query and change node attributes and cluster options. This file works
+ * out from the options which section of the CIB is meant. Without `--node`, `--lifetime` or `--type`, it is the cluster
+ * options.
  *
  * The section (`scope`) `nodes` holds permanent node attributes, `status` transient ones, and `crm_config` the cluster
  * options. The `mistakeIn...` functions return the reason to refuse a command line, or undefined.

@@ -1,4 +1,7 @@
-/** `crm_error`: explains an exit code of Pacemaker's commands (`-X`), or an error number of the system. It needs no cluster. */
+/**
+ * `crm_error`: explains an exit code of Pacemaker's commands (`-X`), or an error number of the system. It needs no
+ * cluster.
+ */
 import { constants } from 'node:os';
 import { getSystemErrorMap } from 'node:util';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

@@ -1,6 +1,6 @@
 /**
- * `crm_failcount`, which prints, sets or clears how often a resource has failed on a node. The scheduler moves a resource
- * away when that count reaches its `migration-threshold`. `src/admin/failures.ts` does the work.
+ * `crm_failcount`, which prints, sets or clears how often a resource has failed on a node. The scheduler moves a
+ * resource away when that count reaches its `migration-threshold`. `src/admin/failures.ts` does the work.
  *
  * `isLive` means that the CIB comes from the running cluster, and not from a file. A running cluster is changed by a
  * request to its daemon, and a file by editing its status section. With `reprobe`, the cluster also checks again where

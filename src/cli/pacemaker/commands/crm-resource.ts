@@ -1,7 +1,7 @@
 /**
- * `crm_resource`, Pacemaker's command for querying and changing resources. One option selects the task, such as `--move`, and
- * the others modify it, such as `--node`. This file declares both kinds, checks that they fit together, and calls the task.
- * Most tasks are in the `resource-*.ts` files of this folder.
+ * `crm_resource`, Pacemaker's command for querying and changing resources. One option selects the task, such as
+ * `--move`, and the others modify it, such as `--node`. This file declares both kinds, checks that they fit together,
+ * and calls the task. Most tasks are in the `resource-*.ts` files of this folder.
  */
 import { ensureSection, walk } from '../../../admin/cib-session.ts';
 import { type ClusterView, findResource, readCluster } from '../../../admin/cluster-view.ts';

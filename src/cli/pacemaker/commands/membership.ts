@@ -4,7 +4,10 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 
-/** Returns the daemon's status. If it cannot be reached, it prints Pacemaker's error about `component`, and returns the exit code. */
+/**
+ * Returns the daemon's status. If it cannot be reached, it prints Pacemaker's error about `component`, and returns the
+ * exit code.
+ */
 export async function statusOf(call: Call, component: string): Promise<StatusReport | number> {
   const status = await ask(call.runDir, 'status', {});
   if (status.ok) return status.value;

@@ -1,7 +1,7 @@
 /**
- * `crm_resource --get-parameter`, `--set-parameter` and `--delete-parameter`. They work on the parameters of a resource, on
- * its meta attributes with `--meta`, or on its utilization with `--utilization`. `src/admin/resource-options.ts` makes the
- * change, and this file prints Pacemaker's messages.
+ * `crm_resource --get-parameter`, `--set-parameter` and `--delete-parameter`. They work on the parameters of a
+ * resource, on its meta attributes with `--meta`, or on its utilization with `--utilization`.
+ * `src/admin/resource-options.ts` makes the change, and this file prints Pacemaker's messages.
  *
  * An `OptionAddress` names a value by the ID of its resource (`owner`), its `kind` and its `name`.
  * `pacemakerConventions` makes the XML come out as with Pacemaker's tool: for example, a set that becomes empty is
@@ -55,7 +55,9 @@ export function runGetParameter(call: Call, cluster: ClusterView, id: string, na
   return exitCodes.ok;
 }
 
-/** A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template. */
+/**
+ * A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template.
+ */
 function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name: string): string | undefined {
   if (kind === 'meta') return instancesOf(cluster.clusterState, id)[0]?.options.meta.get(name);
   const { cib } = cluster.tree;
@@ -87,7 +89,10 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
   return code;
 }
 
-/** Pacemaker stores any parameter, and agents store undeclared ones for themselves, so a likely typo only gets a warning. */
+/**
+ * Pacemaker stores any parameter, and agents store undeclared ones for themselves, so a likely typo only gets a
+ * warning.
+ */
 async function warnOfUnknownParameter(call: Call, cluster: ClusterView, { owner, name }: OptionAddress): Promise<void> {
   // `trace_ra` turns on tracing in every OCF shell agent, although none declares it.
   if (name === 'trace_ra') return;
@@ -144,7 +149,9 @@ export async function runDeleteParameter(call: Call, cluster: ClusterView, id: s
   return code;
 }
 
-/** As in Pacemaker, a meta attribute for the child of a clone goes to the clone, unless the child already has its own. */
+/**
+ * As in Pacemaker, a meta attribute for the child of a clone goes to the clone, unless the child already has its own.
+ */
 function addressOf(call: Call, { tree }: ClusterView, id: string, name: string): OptionAddress {
   const address = { owner: withoutInstanceNumber(id), kind: optionKindOf(call), name };
   if (address.kind !== 'meta' || findOption(tree.cib, address).length > 0) return address;

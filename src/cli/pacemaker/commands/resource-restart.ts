@@ -1,6 +1,6 @@
 /**
- * `crm_resource --wait` and `--restart`. Both poll the CIB until the scheduler has nothing left to do, or until `--timeout`
- * has passed. The steps of a restart are in `src/admin/restart.ts`.
+ * `crm_resource --wait` and `--restart`. Both poll the CIB until the scheduler has nothing left to do, or until
+ * `--timeout` has passed. The steps of a restart are in `src/admin/restart.ts`.
  */
 import { commitCib, readSnapshot } from '../../../admin/cib-session.ts';
 import type { ClusterView } from '../../../admin/cluster-view.ts';

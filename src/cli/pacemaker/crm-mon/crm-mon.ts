@@ -1,6 +1,7 @@
 /**
- * `crm_mon`: shows the status of the cluster. A single status is printed by `common/cluster-status/print-status.ts`. This file adds the
- * modes that keep running: redrawing a terminal, rewriting an output file, and doing that in the background (`--daemonize`).
+ * `crm_mon`: shows the status of the cluster. A single status is printed by `common/cluster-status/print-status.ts`.
+ * This file adds the modes that keep running: redrawing a terminal, rewriting an output file, and doing that in the
+ * background (`--daemonize`).
  */
 // The background process must outlive this command, so execa is not used.
 import { spawn } from 'node:child_process';
@@ -127,7 +128,10 @@ async function watch(firstCall: Call): Promise<number> {
 
 const startTimeoutMs = 5000;
 
-/** Starts `crm_mon` again without `--daemonize` and without a terminal. It returns when the output file exists, or after 5 s. */
+/**
+ * Starts `crm_mon` again without `--daemonize` and without a terminal. It returns when the output file exists, or after
+ * 5 s.
+ */
 async function startInBackground(call: Call): Promise<number> {
   const { options, terminal } = call;
   const file = outputFile(call);
@@ -156,7 +160,9 @@ async function startInBackground(call: Call): Promise<number> {
   return child.exitCode;
 }
 
-/** Returns the options for the background process. Output files get absolute paths, because that process runs in `/`. */
+/**
+ * Returns the options for the background process. Output files get absolute paths, because that process runs in `/`.
+ */
 export function backgroundArguments({ options }: Pick<Call, 'options'>): string[] {
   return options.order
     .filter(({ long }) => long !== 'daemonize' && long !== 'pid-file')

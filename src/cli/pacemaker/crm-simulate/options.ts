@@ -128,7 +128,10 @@ const eventOptions = [
 /** Options that need a decision of the scheduler. They imply `-R`. */
 const decisionOptions = ['save-input', 'save-output', 'save-graph', 'save-dotfile', 'show-scores', 'show-utilization'];
 
-/** Parses the command line, and calls `warn` for each option without effect. Problem codes: `usage`, `crm-simulate-output-format`. */
+/**
+ * Parses the command line, and calls `warn` for each option without effect. Problem codes: `usage`,
+ * `crm-simulate-output-format`.
+ */
 export function readOptions(argv: readonly string[], warn: (warning: string) => void): Result<CrmSimulateOptions> {
   const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
   if (!parsed.ok) return parsed;

@@ -1,6 +1,7 @@
 /**
  * Parses the alert that the daemon passes to the sender process (`src/bin/alert-sender.ts`) in the environment variable
- * `PAIRBEAT_ALERT`. The daemon may be of an older release than the sender, so only the essential properties are required.
+ * `PAIRBEAT_ALERT`. The daemon may be of an older release than the sender, so only the essential properties are
+ * required.
  *
  * `to` is the mail address or webhook URL. `smtp` is the mail server, and `sender` the From address. `alert` is the
  * event as structured data, which `subject` and `text` describe for people.

@@ -74,7 +74,9 @@ async function runReplay(path: string | undefined, options: ReplayCommandOptions
   return succeed(invocation, data, () => replayText(terminal, report, version), code);
 }
 
-/** Returns the divergence for `--json`, which shows events and effects under the names that they have in the journal. */
+/**
+ * Returns the divergence for `--json`, which shows events and effects under the names that they have in the journal.
+ */
 function withRecordedNames(divergence: Divergence): object {
   return {
     ...divergence,

@@ -1,7 +1,7 @@
 /**
- * `pairbeat unmanage` and `pairbeat manage`, which let an administrator work on a service without the cluster interfering.
- * In haresources mode the local daemon keeps the flag for a group. In crm mode the commands set the meta attribute
- * `is-managed`, exactly as `crm resource unmanage` and `crm resource manage` do.
+ * `pairbeat unmanage` and `pairbeat manage`, which let an administrator work on a service without the cluster
+ * interfering. In haresources mode the local daemon keeps the flag for a group. In crm mode the commands set the meta
+ * attribute `is-managed`, exactly as `crm resource unmanage` and `crm resource manage` do.
  */
 import type { Command } from 'commander';
 import { changeCib } from '../../../admin/cib-session.ts';

@@ -1,6 +1,7 @@
 /**
  * Runs the checks of ha.cf and pairbeat.conf that depend on more than one line, after both files have been parsed.
- * `parse-configuration.ts` calls it. The checks of nodes, links, failback and logging are here; the others have their own files.
+ * `parse-configuration.ts` calls it. The checks of nodes, links, failback and logging are here; the others have their
+ * own files.
  */
 
 import { effectiveFacility, effectiveFailback, namesLogFile } from '../build-configuration.ts';

@@ -1,9 +1,10 @@
 /**
- * Returns the effective value of a directive that takes one value: the value that the parser found in the file, or else the default
- * from the directive table. The checks and `build-configuration.ts` read values this way, so that each default is stated only once.
+ * Returns the effective value of a directive that takes one value: the value that the parser found in the file, or else
+ * the default from the directive table. The checks and `build-configuration.ts` read values this way, so that each
+ * default is stated only once.
  *
- * A few defaults are computed from other values, and the table describes them in words (`half of deadtime`). For those directives,
- * the caller reads `scalars` itself.
+ * A few defaults are computed from other values, and the table describes them in words (`half of deadtime`). For those
+ * directives, the caller reads `scalars` itself.
  */
 import { assert } from '../../base/assert.ts';
 import { type Directive, findDirective } from '../directives.ts';

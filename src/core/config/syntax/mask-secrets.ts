@@ -11,7 +11,10 @@ const mask = '********';
 /** The beginnings of lines whose remainder is secret: the parameters of a fence device, and the URL of a webhook. */
 const beforeSecret = /^(\s*(?:stonith\S*\s+\S+\s+\S+|alert_webhook)\s+)\S.*$/i;
 
-/** Returns the line with a masked `source`. The arguments of an unknown directive are masked too, since it may be misspelt. */
+/**
+ * Returns the line with a masked `source`. The arguments of an unknown directive are masked too, since it may be
+ * misspelt.
+ */
 export function withoutSecrets(line: Line): Line {
   // A longer line is rejected, and only its beginning is shown.
   const source = sourceOf(line).slice(0, maxLineLength + 1);

@@ -11,7 +11,9 @@ import type { NodeEvent } from '../../node/events.ts';
 import { peerContactFile } from '../../node/fencing/predecessor-state.ts';
 import type { stepNode } from '../../node/step.ts';
 
-/** Returns whether a checkpoint was written before the two effects existed. The field `contactRecorded` came with them. */
+/**
+ * Returns whether a checkpoint was written before the two effects existed. The field `contactRecorded` came with them.
+ */
 export function predatesAddedEffects(checkpoint: unknown): boolean {
   return (checkpoint as { fencing?: { contactRecorded?: unknown } }).fencing?.contactRecorded === undefined;
 }

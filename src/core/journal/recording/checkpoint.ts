@@ -67,11 +67,15 @@ export function digestInFormerNames(state: NodeState, namesVersion: number): str
   return digestOf({ ...copy, namesVersion: namesVersion === 0 ? undefined : namesVersion });
 }
 
-/** Translates the settings of a recorded `reconfigure` event, which become part of `state.options`, to the present names. */
+/**
+ * Translates the settings of a recorded `reconfigure` event, which become part of `state.options`, to the present
+ * names.
+ */
 export function settingsInPresentNames(settings: NodeSettings, namesVersion: number): NodeSettings {
   const options = restoreGraph(dumpGraph(settings)) as NodeSettings;
   applyRenames({ options }, formerNames.slice(namesVersion));
-  // JSON drops an `undefined` field. A reload that removes the last fence device must still replace the former settings.
+  // JSON drops an `undefined` field. A reload that removes the last fence device must still replace the former
+  // settings.
   return { fencing: undefined, ...options };
 }
 

@@ -4,10 +4,10 @@
  * the checkpoints of older journals still restore and their digests can still be compared (checkpoint.ts applies the
  * list, with the functions of renaming.ts).
  *
- * To rename a field, append one line. Never change, reorder or remove a released line: a checkpoint records how many lines
- * existed when it was written, and only the later ones are applied to it, in order. So `in` uses the names that were current
- * when its line was added. Lines under `options` also apply to the settings of a recorded `reconfigure` event. Other events
- * and all effects keep their recorded names for ever (`../recorded-names.ts`).
+ * To rename a field, append one line. Never change, reorder or remove a released line: a checkpoint records how many
+ * lines existed when it was written, and only the later ones are applied to it, in order. So `in` uses the names that
+ * were current when its line was added. Lines under `options` also apply to the settings of a recorded `reconfigure`
+ * event. Other events and all effects keep their recorded names for ever (`../recorded-names.ts`).
  *
  * Examples:
  *   { in: 'peer', from: 'old', to: 'new' }                        renames a property
@@ -123,7 +123,10 @@ export const formerNames: readonly Rename[] = [
   { in: '', from: 'twins', to: 'resourceHolderHistory' },
 ];
 
-/** Returns the lines for a decoded report, which used to hold the letters of the wire format. Like a released line, it must never change. */
+/**
+ * Returns the lines for a decoded report, which used to hold the letters of the wire format. Like a released line, it
+ * must never change.
+ */
 function reportRenames(report: string): Rename[] {
   const statements = `${report}.groups.*`;
   const states = {
@@ -152,7 +155,9 @@ function reportRenames(report: string): Rename[] {
   ];
 }
 
-/** Returns the lines that turn the letter of a probe result into its name. Like a released line, it must never change. */
+/**
+ * Returns the lines that turn the letter of a probe result into its name. Like a released line, it must never change.
+ */
 function probeResultRenames(path: string, property: string): Rename[] {
   const results = { '?': 'probing', a: 'address', s: 'service', '-': 'nothing' };
   return Object.entries(results).map(([from, to]) => ({ in: path, property, from, to }));

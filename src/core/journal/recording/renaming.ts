@@ -1,12 +1,13 @@
 /**
  * Applies a list of renames to plain data, forwards or backwards, in place. checkpoint.ts uses it with the table in
- * former-names.ts to translate between the node state of an older journal and the present one. Only a replay runs this code.
+ * former-names.ts to translate between the node state of an older journal and the present one. Only a replay runs this
+ * code.
  */
 
 export interface Rename {
   /**
-   * The dotted path of the objects that have the property. The empty path is the root. `*` stands for every element of an
-   * array and every value of a map or record.
+   * The dotted path of the objects that have the property. The empty path is the root. `*` stands for every element of
+   * an array and every value of a map or record.
    */
   readonly in: string;
   /** If present, `from` and `to` are string values of this property. Otherwise they are dotted property paths. */

@@ -254,7 +254,9 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
   return `${suspendedMonitors.join()} ${fencing.mustFencePeer} ${crm.coordinator} ${crm.pendingQuestion?.id} ${crm.plan?.id} ${crm.plan?.begun.size} ${crm.plan?.done.size}`;
 }
 
-/** Aborts a plan that no longer fits, advances the current one, and asks for the next one when nothing is in progress. */
+/**
+ * Aborts a plan that no longer fits, advances the current one, and asks for the next one when nothing is in progress.
+ */
 function coordinate(state: NodeState, crm: CrmState): void {
   if (crm.plan !== undefined && mustAbort(state, crm, crm.plan)) {
     crm.abortedPlan = crm.plan;

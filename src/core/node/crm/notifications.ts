@@ -94,8 +94,8 @@ export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmRepor
 }
 
 /**
- * Runs a notification once. `crm.calls` maps its ID to the operation in flight, whose `signature` identifies equal calls, and
- * to `undefined` once it has finished. A call for an instance that cannot be notified counts as finished.
+ * Runs a notification once. `crm.calls` maps its ID to the operation in flight, whose `signature` identifies equal
+ * calls, and to `undefined` once it has finished. A call for an instance that cannot be notified counts as finished.
  */
 function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, operation }: NotifyCall): void {
   if (crm.calls.has(id)) return;

@@ -99,7 +99,10 @@ function stopOrderAdopted(state: NodeState): void {
   if (crm !== undefined) state.options = { ...state.options, crm: withOrderOfRemoved(state, crm, state.formerOrder) };
 }
 
-/** Returns the configuration with a stop order that also covers the resources it no longer names, because they still have to be stopped. */
+/**
+ * Returns the configuration with a stop order that also covers the resources it no longer names, because they still
+ * have to be stopped.
+ */
 function withOrderOfRemoved(
   { groups }: NodeState,
   configuration: CrmConfiguration,

@@ -83,7 +83,9 @@ export function endOrderOnPeerReturn(state: NodeState): void {
   else endOrder(state, { code: 'fence-order-came-back', fields: { node: options.peer } });
 }
 
-/** Handles a `pbfence` message: the peer asks to be fenced, or reports why this node's request to be fenced has failed. */
+/**
+ * Handles a `pbfence` message: the peer asks to be fenced, or reports why this node's request to be fenced has failed.
+ */
 export function receiveFenceRequest(state: NodeState, message: Message): void {
   const why = textOf(message, 'why');
   if (why !== undefined) {

@@ -20,7 +20,10 @@ export type PeerContact =
   /** The peer is silent and not fenced yet. `atUs` is the time of the daemon's last fencing activity. */
   | ({ readonly kind: 'lost'; readonly atUs: Microseconds } & PeerIncarnation);
 
-/** How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl restart`. */
+/**
+ * How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl
+ * restart`.
+ */
 export type DaemonEnd = { readonly kind: 'crash' } | { readonly kind: 'stop' | 'restart'; readonly atUs: Microseconds };
 
 /** When the previous daemon began, and how it ended. */

@@ -20,7 +20,10 @@ import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
 import { noContact, type PeerContact, type Predecessor, peerContactFile } from './predecessor-state.ts';
 
-/** A pending fencing expires this long after its last attempt. After that an operator may have told the peer to take over. */
+/**
+ * A pending fencing expires this long after its last attempt. After that an operator may have told the peer to take
+ * over.
+ */
 const pendingForUs = 300 * usPerSecond;
 /** A stop and a start this close together are one restart, however short the deadtime is. */
 const restartWithinUs = 5 * usPerSecond;

@@ -1,6 +1,7 @@
 /**
- * Releases and announces the IP addresses of groups. The node machine releases addresses before it stops anything else. It announces them
- * (gratuitous ARP or its IPv6 equivalent) when the peer returns, after a split brain, and at the configured interval.
+ * Releases and announces the IP addresses of groups. The node machine releases addresses before it stops anything else.
+ * It announces them (gratuitous ARP or its IPv6 equivalent) when the peer returns, after a split brain, and at the
+ * configured interval.
  *
  * The node machine is the daemon's pure state machine, which takes events and returns effects. A group is a line of
  * haresources, or one resource or Promoted role in crm mode. A stall means that the daemon did not run for longer than

@@ -1,7 +1,8 @@
 /**
- * Recognizes the resources that are IP addresses of a built-in agent. The rules treat them differently from services: they are released
- * first and announced (addresses.ts), and adding or removing one restarts nothing else (change-plan.ts). A group of addresses alone is not
- * recorded as a split brain, because two hosts that answer for one address disrupt traffic but corrupt no data.
+ * Recognizes the resources that are IP addresses of a built-in agent. The rules treat them differently from services:
+ * they are released first and announced (addresses.ts), and adding or removing one restarts nothing else
+ * (change-plan.ts). A group of addresses alone is not recorded as a split brain, because two hosts that answer for one
+ * address disrupt traffic but corrupt no data.
  */
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { addressTypes } from '../../config/parse/resource.ts';

@@ -236,7 +236,9 @@ function settleList(context: ListContext, group: GroupState, wanted: GroupConfig
   else stopWholeGroup(state, group);
 }
 
-/** Makes a running group consist of `resources`, with as few stops and starts as possible, once nothing forbids that. */
+/**
+ * Makes a running group consist of `resources`, with as few stops and starts as possible, once nothing forbids that.
+ */
 function changeRunningGroup(
   state: NodeState,
   group: GroupState,

@@ -105,8 +105,8 @@ export function competingPeerStatement(state: NodeState, group: GroupState): Gro
 }
 
 /**
- * Returns the peer's statement about an identical resource that it holds under another key. That is a split brain only if one of the nodes
- * took it over without fencing. Otherwise they are two resources of the same kind.
+ * Returns the peer's statement about an identical resource that it holds under another key. That is a split brain only
+ * if one of the nodes took it over without fencing. Otherwise they are two resources of the same kind.
  */
 function splitBrainOfSameResource(state: NodeState, group: GroupState): GroupStatement | undefined {
   const statement = isHeld(group.ownership) ? peerHoldOfSameResource(state, group) : undefined;

@@ -44,9 +44,9 @@ export function stopDependents(state: NodeState): void {
 }
 
 /**
- * Returns the state of the resources that a probed group depends on: `satisfied` if they all run on this node, `undecided` while
- * one is being probed or started, or else the first missing one. Of two resources that depend on each other, neither
- * waits.
+ * Returns the state of the resources that a probed group depends on: `satisfied` if they all run on this node,
+ * `undecided` while one is being probed or started, or else the first missing one. Of two resources that depend on each
+ * other, neither waits.
  */
 export function dependencyStatus(state: NodeState, { key }: GroupState): DependencyStatus {
   const table = state.options.crm?.stopOrder;

@@ -94,7 +94,10 @@ export function askTakeover(
   state.effects.push({ type: 'reply', requestId, ok: true, final: false });
 }
 
-/** Returns the problem code if a takeover cannot be requested now. The counts are of the requested groups that run on the peer. */
+/**
+ * Returns the problem code if a takeover cannot be requested now. The counts are of the requested groups that run on
+ * the peer.
+ */
 function refusalOfTakeover(state: NodeState, runningCount: number, managedCount: number): string | undefined {
   if (stageOf(state) !== 'member') return 'not-a-member';
   if (isHandingOver(state) || state.pendingTakeover !== undefined) return 'handover-in-progress';

@@ -1,7 +1,8 @@
 /**
- * The ownership states of a resource group on one node. Every keepalive reports the state of each group to the peer, and the ownership
- * gate (gate.ts) decides from both nodes' states whether a start is safe. A report carries the current state and not a change, so a lost
- * message loses nothing: the next keepalive repeats it. docs/internals/safety.md has the safety argument.
+ * The ownership states of a resource group on one node. Every keepalive reports the state of each group to the peer,
+ * and the ownership gate (gate.ts) decides from both nodes' states whether a start is safe. A report carries the
+ * current state and not a change, so a lost message loses nothing: the next keepalive repeats it.
+ * docs/internals/safety.md has the safety argument.
  *
  * A group is a line of haresources, or one resource or Promoted role in crm mode.
  */
@@ -12,7 +13,10 @@ export const ownershipStates = [
    * (haresources names this node for it, or this node runs the plan in crm mode).
    */
   'stopped',
-  /** The peer may start the group. This node does not start it again until the peer has acknowledged that the offer is withdrawn. */
+  /**
+   * The peer may start the group. This node does not start it again until the peer has acknowledged that the offer is
+   * withdrawn.
+   */
   'offered',
   /** A start failed here and everything was stopped cleanly. This counts as an offer until a cleanup. */
   'startFailed',
@@ -23,9 +27,15 @@ export const ownershipStates = [
   'stopFailed',
   /** The group may run: it is being probed, or the result of an operation was lost. */
   'unknown',
-  /** A live migration to the peer is announced or under way. From now on the peer is responsible for anything that arrives there. */
+  /**
+   * A live migration to the peer is announced or under way. From now on the peer is responsible for anything that
+   * arrives there.
+   */
   'migrating',
-  /** `migrate_to` has succeeded. This state permits the peer to run `migrate_from`, after which the group is stopped here. */
+  /**
+   * `migrate_to` has succeeded. This state permits the peer to run `migrate_from`, after which the group is stopped
+   * here.
+   */
   'migrated',
 ] as const;
 

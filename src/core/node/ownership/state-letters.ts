@@ -1,7 +1,7 @@
 /**
- * The one-letter codes of ownership states and probe results. They are fixed formats: reports carry them on the wire (report.ts), and
- * journals, the recorded reason for a start and the `letter` field of problems record them. All logic uses the named
- * values, and converts here where it reads or writes one of those formats.
+ * The one-letter codes of ownership states and probe results. They are fixed formats: reports carry them on the wire
+ * (report.ts), and journals, the recorded reason for a start and the `letter` field of problems record them. All logic
+ * uses the named values, and converts here where it reads or writes one of those formats.
  *
  * A report holds the group states that a node sends in every keepalive.
  */

@@ -50,8 +50,8 @@ export function addLifecycle(graph: GraphBuilder, primitive: Primitive): Lifecyc
     return addStopOrDemote(graph, primitive, presence.node, 'stop', why);
   });
 
-  // The primitive may still be active on a node that is neither fenced nor asked to stop it. It then keeps running where it
-  // is assigned, but is neither started nor promoted there.
+  // The primitive may still be active on a node that is neither fenced nor asked to stop it. It then keeps running
+  // where it is assigned, but is neither started nor promoted there.
   const unreachable = primitive.active.find(
     ({ node }) => !graph.fences.has(node) && !stops.some((stop) => stop.node === node),
   );
@@ -90,7 +90,10 @@ export function addStopOrDemote(
   return action;
 }
 
-/** Returns why the primitive must stop on a node: it is assigned elsewhere, has failed, is multiply active, or has changed. */
+/**
+ * Returns why the primitive must stop on a node: it is assigned elsewhere, has failed, is multiply active, or has
+ * changed.
+ */
 function reasonToStop(primitive: Primitive, presence: Presence, assignment: Assignment): Reason | undefined {
   const { node, role, failure, migrating } = presence;
   const { blocked } = primitive;
@@ -107,7 +110,10 @@ function reasonToStop(primitive: Primitive, presence: Presence, assignment: Assi
   return definition === 'restart' || definition === 'unseen' ? { rule: 'definition' } : undefined;
 }
 
-/** Returns whether a live migration has begun and cannot continue, because the assignment has changed or the source is lost. */
+/**
+ * Returns whether a live migration has begun and cannot continue, because the assignment has changed or the source is
+ * lost.
+ */
 const isAbandonedMigration = ({ migrating }: Presence, assignment: Assignment): boolean =>
   migrating?.arrived === false && (migrating.to !== assignment.node || migrating.from.unclean);
 
@@ -125,7 +131,10 @@ function quorumEffectOn({ quorum, options }: ClusterState, primitive: Primitive)
   return mayStay && primitive.active.some(({ node }) => node.online) ? 'keep' : 'stop';
 }
 
-/** Under `freeze`, a primitive with changed parameters counts as new and may not start, unless it has to leave its node anyway. */
+/**
+ * Under `freeze`, a primitive with changed parameters counts as new and may not start, unless it has to leave its node
+ * anyway.
+ */
 function mayStartWith(effect: QuorumEffect, { options }: ClusterState, primitive: Primitive): boolean {
   if (effect !== 'keep') return effect === 'none';
   const isRedefined = primitive.active.some(
@@ -168,13 +177,15 @@ function addStart(
   }
   const isRunning = node.online && !node.pending && isActiveOn(resource, node);
   const needsRecovery = isMultiplyActive(resource) && untouchableReason(resource) === undefined;
-  // The start of a blocked or frozen primitive is required and impossible, which blocks the resources that depend on it.
+  // The start of a blocked or frozen primitive is required and impossible, which blocks the resources that depend on
+  // it.
   const required = !isRunning || isBlockedOrFrozen(resource) || needsRecovery;
   const start = addAction(graph, { task: 'start', resource, node, required, impossible });
   requireFencingBefore(graph, start, resource);
 
   if (resource.active.some((presence) => presence.node === node && presence.pending === 'start')) {
-    // The coordinator that requested the pending start may be gone. A separate action repeats it without restarting dependents.
+    // The coordinator that requested the pending start may be gone. A separate action repeats it without restarting
+    // dependents.
     const repeated = addAction(graph, { task: 'start', resource, node, required: true, key: `${start.key} again` });
     addDependency(graph, repeated, 'unless', [start, ...stops], lifecycleRule);
     // Requiring an empty list can never be satisfied.
@@ -185,7 +196,8 @@ function addStart(
 
 function addPromote(graph: GraphBuilder, resource: Primitive, assignment: Assignment): Action | undefined {
   if (!isPromotable(resource)) return undefined;
-  // As with a start, an instance that is not to be promoted gets an action without a node, which is required and impossible.
+  // As with a start, an instance that is not to be promoted gets an action without a node, which is required and
+  // impossible.
   const node = assignment.role === promoted ? assignment.node : undefined;
   const impossible = node === undefined ? (assignment.why ?? { rule: 'not-promoted' }) : untouchableReason(resource);
   const required = !resource.active.some((presence) => presence.node === node && presence.role === promoted);
@@ -194,7 +206,9 @@ function addPromote(graph: GraphBuilder, resource: Primitive, assignment: Assign
   return promote;
 }
 
-/** Orders the actions as demote, stop, start, promote. A stop triggers the demotion before it and the start after it. */
+/**
+ * Orders the actions as demote, stop, start, promote. A stop triggers the demotion before it and the start after it.
+ */
 function orderLifecycle(
   graph: GraphBuilder,
   { primitive, assignment, stops, demotes, start, promote }: Lifecycle,
@@ -214,7 +228,8 @@ function orderLifecycle(
   if (promote === undefined || assignment.role < promoted) return;
 
   addDependency(graph, promote, 'requires', [start], lifecycleRule);
-  // If only another resource causes the restart, the next transition promotes the instance, unless something needs the role now.
+  // If only another resource causes the restart, the next transition promotes the instance, unless something needs the
+  // role now.
   const hasOwnReason = [start, ...stops, ...demotes].some(({ required }) => required);
   if (hasOwnReason || isPromotedRoleNeeded(graph.cluster, primitive))
     addDependency(graph, promote, 'triggered-by', [start, ...demotes], lifecycleRule);
@@ -233,8 +248,8 @@ function isPromotedRoleNeeded({ orders }: ClusterState, primitive: Primitive): b
 }
 
 /**
- * Marks the start of a primitive as implied if it migrates to its node, or runs there and is not stopped. Other actions can still
- * wait for that start, but no agent is called. Call this after the actions have been resolved.
+ * Marks the start of a primitive as implied if it migrates to its node, or runs there and is not stopped. Other actions
+ * can still wait for that start, but no agent is called. Call this after the actions have been resolved.
  */
 export function markImpliedStarts(
   { lifecycles, migrations }: GraphBuilder,

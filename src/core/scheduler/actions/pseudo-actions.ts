@@ -55,7 +55,9 @@ export function addPseudoActions(graph: GraphBuilder, resource: Group | Clone): 
   return pseudoActions;
 }
 
-/** Makes each promotion wait for enough demotions to respect `promoted-max`. An untouchable instance is never demoted. */
+/**
+ * Makes each promotion wait for enough demotions to respect `promoted-max`. An untouchable instance is never demoted.
+ */
 function enforcePromotedMax(graph: GraphBuilder, clone: Clone): void {
   const promotedMembers = (instance: Resource): Primitive[] => primitivesOf(instance).filter(isPromotedNow);
   // Instances that are already promoted come first, so that they need no demotion of another.
@@ -90,8 +92,8 @@ function participantsIn(graph: GraphBuilder, resource: Group | Clone, task: Orde
 }
 
 /**
- * Adds the pseudo-actions before and after `task`. The action of any child triggers both. The completion is blocked if the action
- * of any child is blocked, except that one instance is enough for a clone to count as running or promoted.
+ * Adds the pseudo-actions before and after `task`. The action of any child triggers both. The completion is blocked if
+ * the action of any child is blocked, except that one instance is enough for a clone to count as running or promoted.
  */
 function addPseudoPair(
   graph: GraphBuilder,
@@ -125,7 +127,8 @@ function addPseudoPair(
   const childBeginnings = children.flatMap((child) => beginningOf(graph, child, task));
   if (!needsAllChildren) addDependency(graph, beginning, 'blocked-with', childBeginnings, why);
   addDependency(graph, completion, 'requires', [beginning], why);
-  // If no child can perform the task, the completion is both needed and blocked, and so blocks the actions that require it.
+  // If no child can perform the task, the completion is both needed and blocked, and so blocks the actions that require
+  // it.
   if (!needsAllChildren || (task === 'promote' && children.length === 0)) {
     const childCompletions = children.flatMap((child) => completionOf(graph, child, task));
     addDependency(graph, completion, 'requires', childCompletions, why);

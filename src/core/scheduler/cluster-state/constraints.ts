@@ -264,7 +264,8 @@ class ConstraintReader {
       // of the next set.
       const earlierMembers = !anyOf && parseBoolean(before.sequential) ? before.resources.slice(-1) : before.resources;
       const laterMembers = !anyOf && parseBoolean(set.sequential) ? set.resources.slice(0, 1) : set.resources;
-      // With require-all=false, the earlier members are alternatives in one order. Otherwise each gets an order of its own.
+      // With require-all=false, the earlier members are alternatives in one order. Otherwise each gets an order of its
+      // own.
       const alternatives = anyOf ? [earlierMembers] : earlierMembers.map((member) => [member]);
       for (const then of laterMembers)
         for (const first of alternatives) this.#addOrder({ ...about, anyOf }, first, earlierAction, then, action);

@@ -1,10 +1,10 @@
 /**
- * Replays the recorded operations of one resource on one node (`<lrm_rsc_op>` in the status section), in the order of their calls.
- * The result is the resource's role there, its unresolved failure and its running monitors. `primitive-status.ts` combines the
- * results of all nodes.
+ * Replays the recorded operations of one resource on one node (`<lrm_rsc_op>` in the status section), in the order of
+ * their calls. The result is the resource's role there, its unresolved failure and its running monitors.
+ * `primitive-status.ts` combines the results of all nodes.
  *
- * For example, a successful start followed by a monitor that returns 7 (not running) gives the role `started` with a failure: the
- * resource counts as active until it has been stopped.
+ * For example, a successful start followed by a monitor that returns 7 (not running) gives the role `started` with a
+ * failure: the resource counts as active until it has been stopped.
  */
 
 import type { Attributes, RecordedOperation, ResourceHistory } from '../../cib/model.ts';
@@ -32,7 +32,9 @@ export interface HistoryRecord {
   readonly history: ResourceHistory;
   /** The instance number, if the record's ID has one (`web:1`). */
   readonly number?: number;
-  /** The record belongs to another instance of the same anonymous clone. It shows only what the node knows of the clone. */
+  /**
+   * The record belongs to another instance of the same anonymous clone. It shows only what the node knows of the clone.
+   */
   readonly ofOtherInstance?: true;
 }
 
@@ -66,7 +68,9 @@ export interface HistorySummary {
   anyPending?: string;
   /** A failure was ignored because of `on-fail=ignore`. */
   ignored?: true;
-  /** A failure with `on-fail=stop`. The resource stays stopped until the record is cleared, whatever has happened since. */
+  /**
+   * A failure with `on-fail=stop`. The resource stays stopped until the record is cleared, whatever has happened since.
+   */
   halted?: Reason;
   /** There is a failure with `on-fail=standby`, and no monitor has found the resource stopped since. */
   standby?: boolean;
@@ -111,7 +115,10 @@ interface CompletedOperation {
   readonly isExpected: boolean;
 }
 
-/** Summarizes one record. A failure can also change its node: `on-fail=fence` marks it for fencing, `standby` puts it in standby. */
+/**
+ * Summarizes one record. A failure can also change its node: `on-fail=fence` marks it for fencing, `standby` puts it in
+ * standby.
+ */
 export function summarizeHistory(record: HistoryRecord, rules: HistoryRules): HistorySummary {
   const { node, history } = record;
   const summary: HistorySummary = { role: stopped, definition: 'current', recurring: [], known: false };
@@ -160,7 +167,10 @@ function parseOperation({ id, attributes }: RecordedOperation): CompletedOperati
   };
 }
 
-/** Returns the exit code that the cluster expected. It is the third field of the transition key, such as 7 in `3:12:7:...`. */
+/**
+ * Returns the exit code that the cluster expected. It is the third field of the transition key, such as 7 in
+ * `3:12:7:...`.
+ */
 function expectedCode(transitionKey: string | undefined, isProbe: boolean): number {
   const expected = parseInteger(transitionKey?.split(':', 3)[2]);
   if (expected !== undefined && expected >= 0) return expected;
@@ -237,15 +247,17 @@ function applyCompleted(
   noteMigration(summary, completed, onFail);
 }
 
-/** A stop whose agent is not installed can never succeed. It blocks the resource, unless fencing or a container ends it. */
+/**
+ * A stop whose agent is not installed can never succeed. It blocks the resource, unless fencing or a container ends it.
+ */
 function staysUnresolved({ operation, code }: CompletedOperation, onFail: OnFail, rules: HistoryRules): boolean {
   if (operation !== 'stop' || code !== ocfExit.notInstalled) return false;
   return rules.hasFencing ? onFail === 'block' : onFail !== 'restart-container';
 }
 
 /**
- * Returns whether a failure is older than `failure-timeout`. No failure expires while the node still has a fail count, and a
- * probe that found the resource running never does.
+ * Returns whether a failure is older than `failure-timeout`. No failure expires while the node still has a fail count,
+ * and a probe that found the resource running never does.
  */
 function hasExpired({ endedS, isProbe, code }: CompletedOperation, node: NodeDraft, rules: HistoryRules): boolean {
   if (isProbe && code === ocfExit.success) return false;
@@ -346,7 +358,9 @@ function applyFailure(
   if (onFail === 'standby') summary.standby = !node.unclean;
 }
 
-/** Compares an operation's parameters with the configured ones. A reload is enough if only reloadable parameters differ. */
+/**
+ * Compares an operation's parameters with the configured ones. A reload is enough if only reloadable parameters differ.
+ */
 function definitionOf(attributes: Attributes, node: NodeDraft, rules: HistoryRules): NodeHistory['definition'] {
   if (rules.isCurrent(attributes, node, 0, 'start')) return 'current';
   const nonReloadable = attributes['op-force-restart'];

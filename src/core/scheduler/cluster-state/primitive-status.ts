@@ -209,8 +209,8 @@ function findPresences(
 }
 
 /**
- * Returns a sort key that puts the most relevant node first. The source of a migration comes later, and so does an unclean node if
- * the resource requires no fencing. A target on which `migrate_from` failed comes last.
+ * Returns a sort key that puts the most relevant node first. The source of a migration comes later, and so does an
+ * unclean node if the resource requires no fencing. A target on which `migrate_from` failed comes last.
  */
 function presenceRank(node: Node, { failure, migration }: HistorySummary, options: ResourceOptions): number {
   if (failure?.operation === 'migrate_from') return 2;
@@ -218,8 +218,8 @@ function presenceRank(node: Node, { failure, migration }: HistorySummary, option
 }
 
 /**
- * Returns the node to which `shutdown-lock` ties the primitive: one that is shutting down, or that shut down cleanly less than
- * `shutdown-lock-limit` ago. Clones and fence devices are never locked.
+ * Returns the node to which `shutdown-lock` ties the primitive: one that is shutting down, or that shut down cleanly
+ * less than `shutdown-lock-limit` ago. Clones and fence devices are never locked.
  */
 function shutdownLockNode(
   { agent, isCloned }: PrimitiveConfiguration,

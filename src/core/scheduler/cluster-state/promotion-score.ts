@@ -1,22 +1,26 @@
 /**
- * Reads the promotion score that a resource agent has set for an instance of a promotable clone. Agents set it with `crm_master`
- * or `crm_attribute --promotion`, which write the node attribute `master-RESOURCE`. The placement stage uses it to choose the nodes
- * of instances, and the instances to promote.
+ * Reads the promotion score that a resource agent has set for an instance of a promotable clone. Agents set it with
+ * `crm_master` or `crm_attribute --promotion`, which write the node attribute `master-RESOURCE`. The placement stage
+ * uses it to choose the nodes of instances, and the instances to promote.
  */
 
 import { parseScore } from '../../cib/values.ts';
 import type { Node, Primitive, Resource } from '../model.ts';
 import { enclosingClone, isActiveOn, primitivesOf } from '../resource-queries.ts';
 
-/** Returns the agent's score for `instance` on `node`, if it has set one. For a group, this is the plain sum over its members. */
+/**
+ * Returns the agent's score for `instance` on `node`, if it has set one. For a group, this is the plain sum over its
+ * members.
+ */
 export function agentPromotionScore(instance: Resource, node: Node): number | undefined {
   const scores = primitivesOf(instance).flatMap((primitive) => scoreOfPrimitive(primitive, node) ?? []);
   return scores.length === 0 ? undefined : scores.reduce((sum, score) => sum + score);
 }
 
 /**
- * Returns the attribute if it can apply to this instance. For an instance that is new, it applies on any node. Otherwise it
- * applies where the instance runs, and on nodes that have a history of the resource and run no other instance.
+ * Returns the attribute if it can apply to this instance. For an instance that is new, it applies on any node.
+ * Otherwise it applies where the instance runs, and on nodes that have a history of the resource and run no other
+ * instance.
  */
 function scoreOfPrimitive(primitive: Primitive, node: Node): number | undefined {
   const clone = enclosingClone(primitive);
@@ -37,7 +41,10 @@ function scoreOfPrimitive(primitive: Primitive, node: Node): number | undefined 
   return isNew || belongsToNode ? promotionAttribute(primitive, node) : undefined;
 }
 
-/** Reads `master-ID`. For an anonymous instance, old versions added an arbitrary instance number, so any number is accepted. */
+/**
+ * Reads `master-ID`. For an anonymous instance, old versions added an arbitrary instance number, so any number is
+ * accepted.
+ */
 function promotionAttribute(primitive: Primitive, node: Node): number | undefined {
   const { id, name, records } = primitive;
   const exact = node.attributes.get(`master-${records.get(node)?.id ?? id}`);

@@ -1,7 +1,7 @@
 /**
- * The scheduler's first stage: reads a CIB into a `ClusterState`. It reads the options, the nodes, the resources with their
- * histories, and the constraints, and then applies the rules that need all of these: lost tickets, nodes in maintenance, and
- * fencing without a device. The status commands use the result too, without running the later stages.
+ * The scheduler's first stage: reads a CIB into a `ClusterState`. It reads the options, the nodes, the resources with
+ * their histories, and the constraints, and then applies the rules that need all of these: lost tickets, nodes in
+ * maintenance, and fencing without a device. The status commands use the result too, without running the later stages.
  */
 
 import type { Cib } from '../../cib/model.ts';
@@ -61,8 +61,8 @@ export function readClusterState(written: Cib, environment: Environment): Cluste
 }
 
 /**
- * Applies `loss-policy=fence` and `freeze` to active resources whose ticket is not granted. Another site may be about to start
- * them, so this overrides all other settings. The placement stage handles `stop` and `demote`.
+ * Applies `loss-policy=fence` and `freeze` to active resources whose ticket is not granted. Another site may be about
+ * to start them, so this overrides all other settings. The placement stage handles `stop` and `demote`.
  */
 function applyTicketLoss(tickets: readonly TicketDependency[]): void {
   for (const { ticket, resource, role = stopped, granted, onLoss } of tickets) {
@@ -78,7 +78,10 @@ function applyTicketLoss(tickets: readonly TicketDependency[]): void {
   }
 }
 
-/** Makes a primitive unmanaged if it runs on a node in maintenance or lacks a fence device, and drops a void shutdown lock. */
+/**
+ * Makes a primitive unmanaged if it runs on a node in maintenance or lacks a fence device, and drops a void shutdown
+ * lock.
+ */
 function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], lacksFenceDevice: boolean): void {
   const { active, options } = primitive;
   // The source of a live migration does not count once the resource has `arrived` on the target.

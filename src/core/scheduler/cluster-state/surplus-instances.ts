@@ -39,7 +39,10 @@ export function moveSurplusToEnd(clone: Clone, cluster: Constrained, lacksFenceD
   return sorted.slice(clone.max).flatMap(primitivesOf);
 }
 
-/** Returns sort keys, best first: on an eligible node, with a high promotion score, on an available node, without a failure. */
+/**
+ * Returns sort keys, best first: on an eligible node, with a high promotion score, on an available node, without a
+ * failure.
+ */
 function placementRank(
   clone: Clone,
   instance: Resource,

@@ -16,7 +16,9 @@ import { primitivesOf, topLevelOf, withParents } from '../resource-queries.ts';
 import { type Cause, outcomeOf, type PrimitiveOutcome } from './outcome.ts';
 import { adviceFor, describeReason } from './reason-texts.ts';
 
-/** Returns the whole chain as the end of a sentence: which actions the primitive waits for, and why they do not happen. */
+/**
+ * Returns the whole chain as the end of a sentence: which actions the primitive waits for, and why they do not happen.
+ */
 export function describeCause(decision: Decision, primitive: Primitive, cause: Cause): string {
   const { links, root, waitsFor } = chainOf(decision, cause);
   const bans = bansOn(decision, waitsFor ?? primitive, root);
@@ -79,8 +81,8 @@ type Ban = Pick<ScoreEntry, 'node' | 'why'>;
 const unspecificRules: ReadonlySet<string> = new Set(['no-node', 'placement', 'promotion-score', 'not-promoted']);
 
 /**
- * Returns the ban on each node, if `root` says no more than that no node is left. For a primitive that has a node, returns the ban
- * on its promotion there.
+ * Returns the ban on each node, if `root` says no more than that no node is left. For a primitive that has a node,
+ * returns the ban on its promotion there.
  */
 function bansOn({ cluster, placement }: Decision, primitive: Primitive, root: Reason | undefined): Ban[] {
   const resources = new Set<Resource>(withParents(primitive));

@@ -49,8 +49,9 @@ type MandatoryColocation = readonly [dependent: Primitive, colocation: Colocatio
 /**
  * Returns the placement of all resources.
  *
- * In a cycle of mandatory colocations, one dependent is assigned before its primary. If that primary then runs nowhere, the
- * assignment is repeated with the dependent in `banned`. Each repetition bans at least one more resource, so this terminates.
+ * In a cycle of mandatory colocations, one dependent is assigned before its primary. If that primary then runs nowhere,
+ * the assignment is repeated with the dependent in `banned`. Each repetition bans at least one more resource, so this
+ * terminates.
  */
 export function assignResources(cluster: ClusterState, banned: readonly MandatoryColocation[] = []): Placement {
   const state = createPlacementState(cluster);
@@ -65,8 +66,8 @@ export function assignResources(cluster: ClusterState, banned: readonly Mandator
 }
 
 /**
- * Returns the top-level resources by priority, then in configuration order. With placement by utilization, resources of equal
- * priority are ordered by their score on their current node, then on the first node, the second node and so on.
+ * Returns the top-level resources by priority, then in configuration order. With placement by utilization, resources of
+ * equal priority are ordered by their score on their current node, then on the first node, the second node and so on.
  */
 function assignmentOrder(state: PlacementState): readonly Resource[] {
   const { cluster, capacity, colocations } = state;
@@ -101,7 +102,10 @@ class Placer {
     } else this.#assignMembers(resource);
   }
 
-  /** Returns the colocations whose dependent got a node on the assumption that the primary would get one, which it did not. */
+  /**
+   * Returns the colocations whose dependent got a node on the assumption that the primary would get one, which it did
+   * not.
+   */
   unmetColocations(): readonly MandatoryColocation[] {
     return this.#assumed.filter(([dependent, colocation]) => {
       const { node, why } = this.#state.assignments.get(dependent) ?? {};
@@ -112,8 +116,8 @@ class Placer {
   }
 
   /**
-   * Assigns the primaries of `resource`, one by one. Each assignment narrows the nodes left to `resource`, and later primaries
-   * see the narrowed scores, so that they end up on a node where `resource` can join all of them.
+   * Assigns the primaries of `resource`, one by one. Each assignment narrows the nodes left to `resource`, and later
+   * primaries see the narrowed scores, so that they end up on a node where `resource` can join all of them.
    */
   #assignPrimaries(resource: Resource): void {
     const { table, colocations } = this.#state;
@@ -167,7 +171,10 @@ class Placer {
     return nodeIndex;
   }
 
-  /** Remembers the mandatory colocations that cannot be applied because, in a cycle, their primary has no assignment yet. */
+  /**
+   * Remembers the mandatory colocations that cannot be applied because, in a cycle, their primary has no assignment
+   * yet.
+   */
   #noteAssumedColocations(primitive: Primitive, context: CloneContext | undefined): void {
     for (const colocation of [...this.#state.colocations.primariesOf(primitive), ...(context?.primaries ?? [])]) {
       if (colocation.score < infinity || isAboutPromotion(colocation)) continue;
@@ -202,8 +209,8 @@ function assignmentFor(
 }
 
 /**
- * Later members of a cloned group follow the first member, so they need only the clone's bans and mandatory colocations. Those
- * matter if the first member is unmanaged, and so stays on a node where the clone may not run.
+ * Later members of a cloned group follow the first member, so they need only the clone's bans and mandatory
+ * colocations. Those matter if the first member is unmanaged, and so stays on a node where the clone may not run.
  */
 function contextForLaterMembers(context: CloneContext): CloneContext {
   return {

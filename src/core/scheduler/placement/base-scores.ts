@@ -1,10 +1,10 @@
 /**
- * Collects the scores that do not depend on where other resources are placed: location constraints, stickiness, failures,
- * shutdown locks, lost carriers, node health, opt-in and the agents' promotion scores. This is the first step of placement;
- * colocations are added later, as each resource is assigned.
+ * Collects the scores that do not depend on where other resources are placed: location constraints, stickiness,
+ * failures, shutdown locks, lost carriers, node health, opt-in and the agents' promotion scores. This is the first step
+ * of placement; colocations are added later, as each resource is assigned.
  *
- * For example, `web` runs on node1 with `resource-stickiness=50`, and `location l web 100: node2`. Its base scores are 50 on node1
- * and 100 on node2.
+ * For example, `web` runs on node1 with `resource-stickiness=50`, and `location l web 100: node2`. Its base scores are
+ * 50 on node1 and 100 on node2.
  */
 
 import { addScores, infinity } from '../../cib/values.ts';
@@ -69,7 +69,10 @@ function addLockAndCarrierBans(primitive: Primitive, table: ScoreTable): void {
   }
 }
 
-/** Adds node health. With `symmetric-cluster=false`, also bans the resource from nodes that no location constraint names. */
+/**
+ * Adds node health. With `symmetric-cluster=false`, also bans the resource from nodes that no location constraint
+ * names.
+ */
 function addHealthAndOptIn(
   resource: Resource,
   cluster: ClusterState,
@@ -90,8 +93,8 @@ function addHealthAndOptIn(
 }
 
 /**
- * Adds the preference for the current node: `resource-stickiness`, or INFINITY for a primitive that the cluster must not touch.
- * A node on which the stop has failed is banned instead, so that no other resource is drawn there.
+ * Adds the preference for the current node: `resource-stickiness`, or INFINITY for a primitive that the cluster must
+ * not touch. A node on which the stop has failed is banned instead, so that no other resource is drawn there.
  */
 function addStickiness(primitive: Primitive, table: ScoreTable): void {
   const { active, options, blocked } = primitive;
@@ -114,8 +117,8 @@ function addStickiness(primitive: Primitive, table: ScoreTable): void {
 }
 
 /**
- * Draws a clone instance to the eligible nodes on which its agent has set a positive promotion score. For a cloned group, the
- * agent's score counts only when choosing the instance to promote.
+ * Draws a clone instance to the eligible nodes on which its agent has set a positive promotion score. For a cloned
+ * group, the agent's score counts only when choosing the instance to promote.
  */
 function addAgentScores(primitive: Primitive, table: ScoreTable): void {
   const clone = primitive.parent;
@@ -143,8 +146,8 @@ function failCountsOf(primitives: readonly Primitive[]): FailCounts {
 }
 
 /**
- * Bans a primitive where it has reached `migration-threshold`, or has had an error that a retry cannot fix. Instances of an
- * anonymous clone are interchangeable, so the whole clone is banned.
+ * Bans a primitive where it has reached `migration-threshold`, or has had an error that a retry cannot fix. Instances
+ * of an anonymous clone are interchangeable, so the whole clone is banned.
  */
 function addFailureBans(primitive: Primitive, counts: FailCounts, table: ScoreTable): void {
   const { nodes, nodeIndexes } = table;

@@ -73,7 +73,8 @@ const withCloneScores = (scores: NodeScores, context: CloneContext): NodeScores 
   addNodeScores(scores, context.scores).map((score, nodeIndex) => (context.isExcluded(nodeIndex) ? -infinity : score));
 
 /**
- * Changes the dependent's `scores` in place, according to where the primary of `colocation` is assigned. Returns the changes.
+ * Changes the dependent's `scores` in place, according to where the primary of `colocation` is assigned. Returns the
+ * changes.
  *
  * @param laterMembers - the members that follow the dependent in its group.
  */
@@ -108,9 +109,9 @@ export function applyColocation(
 }
 
 /**
- * Returns the scores that a colocation adds, and on which nodes. A mandatory colocation bans the nodes without the primary. Any
- * other adds its score where each instance of the primary is. For an instance that runs nowhere, a positive score is subtracted
- * on all nodes.
+ * Returns the scores that a colocation adds, and on which nodes. A mandatory colocation bans the nodes without the
+ * primary. Any other adds its score where each instance of the primary is. For an instance that runs nowhere, a
+ * positive score is subtracted on all nodes.
  */
 function colocationEffects(
   state: PlacementState,
@@ -131,8 +132,9 @@ function colocationEffects(
 }
 
 /**
- * Returns the index of the node with the highest score, or undefined if no node is eligible. Equal scores are decided by the
- * preference of placement by utilization, then by the current node if its score is positive, then by `placement-strategy`.
+ * Returns the index of the node with the highest score, or undefined if no node is eligible. Equal scores are decided
+ * by the preference of placement by utilization, then by the current node if its score is positive, then by
+ * `placement-strategy`.
  *
  * @param favoursCurrent - false for a healthy clone instance, which has already had its chance to keep its node.
  */

@@ -80,8 +80,9 @@ function cloneContext(
 }
 
 /**
- * Returns the instances within `clone-max` in the order of assignment: the best promotion score first, then running instances,
- * then those on an available node, then those without a failure. Instances that may not stay where they run come last.
+ * Returns the instances within `clone-max` in the order of assignment: the best promotion score first, then running
+ * instances, then those on an available node, then those without a failure. Instances that may not stay where they run
+ * come last.
  */
 function instancesInOrder(state: PlacementState, clone: Clone, cloneScores: NodeScores): Instance[] {
   const { nodes } = state.cluster;

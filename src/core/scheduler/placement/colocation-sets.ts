@@ -1,13 +1,15 @@
 /**
- * Indexes the colocations by resource, and passes scores from dependents to their primaries. A primary is assigned before its
- * dependents, so it must take their preferences into account. They count in proportion to the colocation's score. For example:
+ * Indexes the colocations by resource, and passes scores from dependents to their primaries. A primary is assigned
+ * before its dependents, so it must take their preferences into account. They count in proportion to the colocation's
+ * score. For example:
  *
  *     colocation web-with-ip inf: web ip
  *     location web-on-node2 web 100: node2
  *
  * Here `ip` also gets 100 on node2. With a colocation score of 500000 (half of INFINITY), it would get 50.
  *
- * Groups are expanded here: each member is colocated with the previous one, and a colocation of a group refers to one member.
+ * Groups are expanded here: each member is colocated with the previous one, and a colocation of a group refers to one
+ * member.
  */
 
 import { compareText } from '../../base/types.ts';
@@ -19,8 +21,8 @@ import { addNodeScores, isEligible, type NodeScores, type ScoreTable } from './s
 
 export class ColocationSets {
   /**
-   * The scores that a resource passes on, where they differ from its own totals. While its primaries are being assigned, these
-   * are its scores narrowed by their nodes. Once it is assigned, they are the scores that decided.
+   * The scores that a resource passes on, where they differ from its own totals. While its primaries are being
+   * assigned, these are its scores narrowed by their nodes. Once it is assigned, they are the scores that decided.
    */
   readonly narrowedScores = new Map<Resource, NodeScores>();
   readonly #table: ScoreTable;
@@ -86,8 +88,8 @@ export class ColocationSets {
   }
 
   /**
-   * Returns the scores of `resource` together with its dependents and its primaries. A group is represented by its last member.
-   * Placement by utilization uses them to decide which resource is assigned first.
+   * Returns the scores of `resource` together with its dependents and its primaries. A group is represented by its last
+   * member. Placement by utilization uses them to decide which resource is assigned first.
    */
   withAllColocated(resource: Resource): NodeScores {
     const representative = (resource.kind === 'group' ? resource.members.at(-1) : undefined) ?? resource;
@@ -98,8 +100,8 @@ export class ColocationSets {
   }
 
   /**
-   * Returns `scores` plus the weighted scores of the resource at one end of `colocation`, and recursively of the resources
-   * behind it in the same direction.
+   * Returns `scores` plus the weighted scores of the resource at one end of `colocation`, and recursively of the
+   * resources behind it in the same direction.
    *
    * @param path - the resource whose scores these are, then the resources visited since. It ends the recursion in a cycle.
    * @param sign - -1 behind a negative colocation, where preferences count in reverse.
@@ -157,7 +159,8 @@ const noColocations: readonly Colocation[] = [];
 
 /**
  * Sorts colocations by the resource at `end`: highest priority first, then promotable clones, other clones, groups and
- * primitives, then by ID, and of equal ones the last configured first. Primaries are assigned, and dependents counted, in this order.
+ * primitives, then by ID, and of equal ones the last configured first. Primaries are assigned, and dependents counted,
+ * in this order.
  */
 function inProcessingOrder(colocations: readonly Colocation[], end: ColocationEnd): Colocation[] {
   const byId = [...colocations].reverse().sort((left, right) => compareText(left[end].id, right[end].id));
@@ -169,8 +172,9 @@ function inProcessingOrder(colocations: readonly Colocation[], end: ColocationEn
 }
 
 /**
- * Returns whether a colocation decides which instance of a promotable clone is promoted, rather than where instances run. The
- * exception is a colocation that excludes nodes for the unpromoted role: every instance needs that role, so it limits placement.
+ * Returns whether a colocation decides which instance of a promotable clone is promoted, rather than where instances
+ * run. The exception is a colocation that excludes nodes for the unpromoted role: every instance needs that role, so it
+ * limits placement.
  */
 export function isAboutPromotion({ dependent, dependentRole, primary, score }: Colocation): boolean {
   if (dependentRole === undefined || dependent.kind !== 'clone' || !dependent.promotable) return false;
@@ -178,13 +182,15 @@ export function isAboutPromotion({ dependent, dependentRole, primary, score }: C
   return !(dependentRole === started && excludesNodes);
 }
 
-/** With `influence=false`, a dependent's scores count only while the primary is stopped, so they never move the primary. */
+/**
+ * With `influence=false`, a dependent's scores count only while the primary is stopped, so they never move the primary.
+ */
 const hasInfluence = ({ influence, primary }: Colocation): boolean =>
   influence || primitivesOf(primary).every(({ active }) => active.length === 0);
 
 /**
- * Replaces a group at either end by one of its members: the first, except that a mandatory dependent needs the whole primary
- * group, and so is colocated with the last.
+ * Replaces a group at either end by one of its members: the first, except that a mandatory dependent needs the whole
+ * primary group, and so is colocated with the last.
  */
 function withGroupsResolved(colocation: Colocation): Colocation {
   const { dependent, primary, score } = colocation;

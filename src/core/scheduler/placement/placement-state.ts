@@ -1,7 +1,7 @@
 /**
- * The working state of one run of the placement stage: the score table, the colocations and the assignments made so far.
- * `assign.ts` creates it, and passes it to the functions that score nodes, place clones and choose promotions. The queries here
- * tell a dependent where the primary of a colocation has been assigned.
+ * The working state of one run of the placement stage: the score table, the colocations and the assignments made so
+ * far. `assign.ts` creates it, and passes it to the functions that score nodes, place clones and choose promotions. The
+ * queries here tell a dependent where the primary of a colocation has been assigned.
  */
 
 import { infinity } from '../../cib/values.ts';
@@ -84,15 +84,18 @@ export function currentNodeIndex({ cluster }: PlacementState, resource: Resource
   return presence === undefined ? -1 : cluster.nodes.indexOf(presence.node);
 }
 
-/** Returns the primitives that show where `resource` runs: the first member of a group, for each instance within `clone-max`. */
+/**
+ * Returns the primitives that show where `resource` runs: the first member of a group, for each instance within
+ * `clone-max`.
+ */
 export function representativesOf(resource: Resource): readonly Primitive[] {
   if (resource.kind === 'clone') return resource.instances.slice(0, resource.max).flatMap(representativesOf);
   return primitivesOf(resource).slice(0, 1);
 }
 
 /**
- * Returns whether a colocation can now be applied to its dependent: the primary has been assigned, and the colocation is not
- * only about promotion. A finite negative colocation of one role applies to the instances in any role.
+ * Returns whether a colocation can now be applied to its dependent: the primary has been assigned, and the colocation
+ * is not only about promotion. A finite negative colocation of one role applies to the instances in any role.
  */
 export function isApplicable({ assignments }: PlacementState, colocation: Colocation): boolean {
   const isAvoidance = colocation.score < 0 && colocation.score > -infinity;
@@ -101,8 +104,9 @@ export function isApplicable({ assignments }: PlacementState, colocation: Coloca
 }
 
 /**
- * Returns one list for each instance of a colocation's primary, in order of promotion. Each list has the indexes of the nodes
- * that count as being with that instance: several with `node-attribute`, and none if the instance is stopped or in another role.
+ * Returns one list for each instance of a colocation's primary, in order of promotion. Each list has the indexes of the
+ * nodes that count as being with that instance: several with `node-attribute`, and none if the instance is stopped or
+ * in another role.
  */
 export function primaryLocations(
   state: PlacementState,
@@ -124,7 +128,10 @@ export function primaryLocations(
   });
 }
 
-/** Returns sort keys for promotion: the highest score first, then an already promoted instance, then one without a failure. */
+/**
+ * Returns sort keys for promotion: the highest score first, then an already promoted instance, then one without a
+ * failure.
+ */
 export const promotionRank = (instance: Resource, score?: number): number[] =>
   score === undefined ? [0, 0, 0] : [-score, -currentRoleOf(instance), Number(hasFailed(instance))];
 

@@ -95,7 +95,10 @@ function assignRole(state: PlacementState, { instance, node, score }: Candidate,
   }
 }
 
-/** Without quorum, `no-quorum-policy=freeze` prevents new promotions, and `demote` keeps every running instance unpromoted. */
+/**
+ * Without quorum, `no-quorum-policy=freeze` prevents new promotions, and `demote` keeps every running instance
+ * unpromoted.
+ */
 function quorumObstacle(instance: Resource, { quorum, options }: ClusterState): Reason | undefined {
   if (quorum || primitivesOf(instance).every((primitive) => primitive.options.requires === 'nothing')) return undefined;
   const role = currentRoleOf(instance);
@@ -124,7 +127,10 @@ const isUntouchablyPromoted = (instance: Resource): boolean =>
     (primitive) => untouchableReason(primitive) !== undefined && currentRoleOf(primitive) === promoted,
   );
 
-/** Returns the agent's score plus the constraints on the promoted role. A failed promotion gives -INFINITY until a cleanup. */
+/**
+ * Returns the agent's score plus the constraints on the promoted role. A failed promotion gives -INFINITY until a
+ * cleanup.
+ */
 function instanceScore(
   state: PlacementState,
   { clone, primaries }: CloneContext,
@@ -158,8 +164,8 @@ function instanceScore(
 }
 
 /**
- * Returns the total promotion score of each node: the clone's scores, those of the instances on the node, and the weighted scores
- * of the primaries and dependents of the promoted role.
+ * Returns the total promotion score of each node: the clone's scores, those of the instances on the node, and the
+ * weighted scores of the primaries and dependents of the promoted role.
  */
 function nodeTotals(
   { table, colocations }: PlacementState,

@@ -1,21 +1,23 @@
 /**
- * Finds the reasons why a resource may not run, or may not be promoted, on any node: `target-role`, `stop-all-resources`, removal
- * from the configuration, a failure with `on-fail=stop`, or a ticket that is not granted. The placement stage applies them
- * whatever the scores are.
+ * Finds the reasons why a resource may not run, or may not be promoted, on any node: `target-role`,
+ * `stop-all-resources`, removal from the configuration, a failure with `on-fail=stop`, or a ticket that is not granted.
+ * The placement stage applies them whatever the scores are.
  */
 
 import { type ClusterState, type Primitive, promoted, type Reason, type Resource, stopped } from '../model.ts';
 import { withParents } from '../resource-queries.ts';
 
-/** The resources that lack their ticket, with the reason. An entry for a group or clone applies to everything inside it. */
+/**
+ * The resources that lack their ticket, with the reason. An entry for a group or clone applies to everything inside it.
+ */
 export interface TicketRestrictions {
   readonly stopped: ReadonlyMap<Resource, Reason>;
   readonly unpromoted: ReadonlyMap<Resource, Reason>;
 }
 
 /**
- * Returns the effect of tickets that are revoked or in standby. A resource without its ticket stops. If the ticket covers only
- * the promoted role, and `loss-policy` is not `stop`, the resource is only kept unpromoted.
+ * Returns the effect of tickets that are revoked or in standby. A resource without its ticket stops. If the ticket
+ * covers only the promoted role, and `loss-policy` is not `stop`, the resource is only kept unpromoted.
  */
 export function ticketRestrictions({ tickets }: ClusterState): TicketRestrictions {
   const restrictions = { stopped: new Map<Resource, Reason>(), unpromoted: new Map<Resource, Reason>() };

@@ -1,5 +1,6 @@
 /**
- * The score table of the placement stage. It records every contribution to a score with its reason, which `pairbeat simulate
+ * The score table of the placement stage. It records every contribution to a score with its reason, which `pairbeat
+ * simulate
  * --why` prints, and keeps the total for each resource and node. A negative total makes the node ineligible for the resource.
  *
  * Throughout `placement/`, a node is identified by its index in `ClusterState.nodes`.
@@ -43,7 +44,9 @@ export class ScoreTable {
     for (const nodeIndex of this.nodes.keys()) this.ban(resource, nodeIndex, why);
   }
 
-  /** Records a score that counts only for the promoted role. It is not part of the totals; `promotion.ts` adds it up. */
+  /**
+   * Records a score that counts only for the promoted role. It is not part of the totals; `promotion.ts` adds it up.
+   */
   addForPromotion(resource: Resource, nodeIndex: number, score: number, why: Reason): void {
     const entry: ScoreEntry = { resource, node: this.nodes[nodeIndex]!, score, promotedOnly: true, why };
     this.entries.push(entry);
@@ -60,8 +63,8 @@ export class ScoreTable {
   }
 
   /**
-   * Returns a copy of `scores` with -INFINITY for each unavailable node (offline, standby ...). The totals leave those bans out
-   * until a resource is assigned, so that until then they show its own preferences.
+   * Returns a copy of `scores` with -INFINITY for each unavailable node (offline, standby ...). The totals leave those
+   * bans out until a resource is assigned, so that until then they show its own preferences.
    */
   withUnavailableBanned(scores: NodeScores): NodeScores {
     return scores.map((score, nodeIndex) => (this.nodes[nodeIndex]!.unavailable === undefined ? score : -infinity));

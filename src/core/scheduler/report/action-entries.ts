@@ -126,7 +126,8 @@ function stopEntries(
   stopping: readonly Presence[],
   migrationSource: Presence | undefined,
 ): ActionEntry[] {
-  // If the primitive has an assigned node and only its start is blocked, one entry covers all nodes, unless it is promoted.
+  // If the primitive has an assigned node and only its start is blocked, one entry covers all nodes, unless it is
+  // promoted.
   const listsEveryNode = assignment.node === undefined || active.some(({ role }) => role === promoted);
   const listed = listsEveryNode ? stopping : [migrationSource ?? stopping[0]!];
   // That single entry is shown as blocked if the stop is blocked on a node where the primitive has failed.
@@ -157,7 +158,10 @@ function startEntries({ primitive, names, assignment, outcome }: PrimitivePlan):
   return [{ action: task, ...names, from: null, to, ...roles, ...blockedFlag(outcome(task) === 'blocked') }];
 }
 
-/** Returns the entry for a primitive that keeps running on its node: `promote`, `demote`, `re-promote`, `reload` or none. */
+/**
+ * Returns the entry for a primitive that keeps running on its node: `promote`, `demote`, `re-promote`, `reload` or
+ * none.
+ */
 function inPlaceEntries(
   { primitive, names, assignment, outcome }: PrimitivePlan,
   { node, role }: Presence,

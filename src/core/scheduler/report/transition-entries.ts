@@ -1,6 +1,6 @@
 /**
- * Lists the scheduled actions of a decision in the order of execution, as the `transition` of a simulation report. The names follow
- * `crm_simulate`: pseudo-actions and actions that fencing implies appear as `{ pseudo: 'grp_start_0' }`.
+ * Lists the scheduled actions of a decision in the order of execution, as the `transition` of a simulation report. The
+ * names follow `crm_simulate`: pseudo-actions and actions that fencing implies appear as `{ pseudo: 'grp_start_0' }`.
  */
 
 import { fenceActionOf } from '../actions/fencing.ts';

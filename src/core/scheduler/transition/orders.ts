@@ -45,7 +45,10 @@ export function addOrderDependencies(graph: GraphBuilder): void {
 const isInterleaved = (order: Order, first: Clone, then: Clone): boolean =>
   !order.anyOf && (isStartOrPromote(order.thenAction) ? then : first).interleave;
 
-/** Orders each instance of `then` after the instance of `first` on its node. The clones' pseudo-actions are only sequenced. */
+/**
+ * Orders each instance of `then` after the instance of `first` on its node. The clones' pseudo-actions are only
+ * sequenced.
+ */
 function addInterleavedOrder(
   graph: GraphBuilder,
   order: Order,
@@ -109,9 +112,9 @@ function addOrder(
 }
 
 /**
- * Returns lists of actions. Of each list, `minimum` actions must be possible. A single resource must complete the task on every
- * node, so each of its actions is a list of its own. A promotion always gives one list, which is empty, and so unsatisfiable, for
- * a resource without a promoted role.
+ * Returns lists of actions. Of each list, `minimum` actions must be possible. A single resource must complete the task
+ * on every node, so each of its actions is a list of its own. A promotion always gives one list, which is empty, and so
+ * unsatisfiable, for a resource without a promoted role.
  */
 function prerequisitesOf(
   graph: GraphBuilder,
@@ -151,7 +154,10 @@ const isImpossibleForAll = (graph: GraphBuilder, resource: Resource, task: Order
 const regularInstancesOf = (resource: Resource): Resource[] =>
   resource.kind === 'clone' ? resource.instances.slice(0, resource.max) : [];
 
-/** Returns the instances that would perform `task` on `node`: those assigned to it for a start, those running there for a stop. */
+/**
+ * Returns the instances that would perform `task` on `node`: those assigned to it for a start, those running there for
+ * a stop.
+ */
 function instancesOn(graph: GraphBuilder, clone: Clone, task: OrderedAction, node?: Node): readonly Resource[] {
   if (node === undefined) return [];
   if (isStartOrPromote(task))
@@ -169,8 +175,8 @@ const assignedOrCurrentNode = (graph: GraphBuilder, resource: Resource): Node | 
   assignedNode(graph, resource) ?? currentNode(resource);
 
 /**
- * Returns the actions of `first` that trigger `undo`, and so restart `then`. If `first` is a clone, it affects another clone as a
- * whole. Any other resource is affected only by the instance on its own node.
+ * Returns the actions of `first` that trigger `undo`, and so restart `then`. If `first` is a clone, it affects another
+ * clone as a whole. Any other resource is affected only by the instance on its own node.
  */
 function triggersOf(
   graph: GraphBuilder,

@@ -68,7 +68,10 @@ export function resolveActions(
   return new Map(actions.map((action) => [action, resolutionOf(states.get(action) as ActionState)]));
 }
 
-/** Registers a dependency with the actions that it watches. It fires at once if it has fewer `others` than its `minimum`. */
+/**
+ * Registers a dependency with the actions that it watches. It fires at once if it has fewer `others` than its
+ * `minimum`.
+ */
 function addWatcher(dependency: Dependency, states: ReadonlyMap<Action, ActionState>, updates: FlagUpdate[]): void {
   const { kind, others, minimum = 1 } = dependency;
   const flag = kind === 'triggered-by' || kind === 'if-blocked' ? 'needed' : 'prevented';
@@ -124,8 +127,9 @@ function resolutionOf({ needed, prevented, action }: ActionState): Resolution {
 }
 
 /**
- * Returns whether a prevented action is dropped silently rather than reported as blocked. That is so if another action replaces
- * it, or if it requires an action that does not exist, such as the start of an interleaved instance on its node.
+ * Returns whether a prevented action is dropped silently rather than reported as blocked. That is so if another action
+ * replaces it, or if it requires an action that does not exist, such as the start of an interleaved instance on its
+ * node.
  */
 function isDropped(action: Action, cause: Cause): boolean {
   if (cause === undefined || !('kind' in cause)) return false;

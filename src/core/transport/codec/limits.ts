@@ -8,7 +8,9 @@ export const wireLimits = {
   receivedBytes: 65_536,
   /** Fits into one IPv4 datagram (65,507 bytes), with a margin. */
   sentBytes: 60_000,
-  /** The UDP payload that fits an MTU of 1280 under IPv6, and so under IPv4. Larger messages travel in parts (parts.ts). */
+  /**
+   * The UDP payload that fits an MTU of 1280 under IPv6, and so under IPv4. Larger messages travel in parts (parts.ts).
+   */
   datagramBytes: 1232,
   /** The same for an MTU of 576 under IPv4, used on links that drop the usual size (path-probe.ts). */
   smallDatagramBytes: 548,

@@ -5,10 +5,10 @@
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. The fields with `pb`
  * are Pairbeat's additions: `pbver` its protocol version, `pbcaps` its capabilities, `pbto` the peer generation that it
- * has accepted, `pbsees` how it sees the peer, `pbkeys` its key fingerprints, `pblife` the IDs of both incarnations, and
- * `pbinc` the name under which this node's guardian reports if the daemon dies. The refusal fields are rare: `pbold`
- * tells the peer that it is rejected as outdated, and `pbread` confirms such a rejection. `pbshort` marks a short
- * keepalive that precedes one which needs several datagrams.
+ * has accepted, `pbsees` how it sees the peer, `pbkeys` its key fingerprints, `pblife` the IDs of both incarnations,
+ * and `pbinc` the name under which this node's guardian reports if the daemon dies. The refusal fields are rare:
+ * `pbold` tells the peer that it is rejected as outdated, and `pbread` confirms such a rejection. `pbshort` marks a
+ * short keepalive that precedes one which needs several datagrams.
  */
 
 import { encodeHead } from '../auth/packet.ts';
@@ -34,7 +34,8 @@ export function keepaliveHead(state: TransportState): KeepaliveHead {
   };
   const known = state.keepaliveHead;
   if (known !== undefined && hasSameInputs(known.from, from)) {
-    // `encoded` is the finished form for sending, and is worth building only for a head that repeats. `bytes` is a size.
+    // `encoded` is the finished form for sending, and is worth building only for a head that repeats. `bytes` is a
+    // size.
     known.encoded ??= encodeHead(known.fields);
     return known;
   }

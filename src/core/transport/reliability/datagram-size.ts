@@ -51,8 +51,8 @@ export function sizeSuspicionUs({ options, peer, ownDeadtime }: TransportState):
 }
 
 /**
- * Whether a short status precedes a status of this size. It does if the status takes several datagrams. It also does while the nodes
- * do not hear each other, since the cause may be a path that carries only small datagrams.
+ * Whether a short status precedes a status of this size. It does if the status takes several datagrams. It also does
+ * while the nodes do not hear each other, since the cause may be a path that carries only small datagrams.
  */
 export function needsShortStatus(state: TransportState, statusBytes: number): boolean {
   if (statusBytes <= wireLimits.smallDatagramBytes) return false;

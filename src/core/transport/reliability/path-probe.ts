@@ -1,8 +1,9 @@
 /**
- * Finds links whose MTU is below 1280, so that send.ts uses smaller datagrams on them. Only the receiver can notice that datagrams are missing, so it asks for small ones. The
- * sender complies at once, and goes back to the usual size when a probe of that size is answered. After an ordinary outage that
- * takes one round trip. If statuses still fit, the receiver only asks for the same large message again and again, and the sender
- * treats that as a request for small datagrams on every link.
+ * Finds links whose MTU is below 1280, so that send.ts uses smaller datagrams on them. Only the receiver can notice
+ * that datagrams are missing, so it asks for small ones. The sender complies at once, and goes back to the usual size
+ * when a probe of that size is answered. After an ordinary outage that takes one round trip. If statuses still fit, the
+ * receiver only asks for the same large message again and again, and the sender treats that as a request for small
+ * datagrams on every link.
  *
  *   NS_pbsize  size=small: no complete status arrives on this link; size=probe: padded to the usual size; size=fits: the answer
  *              token: identifies the probe

@@ -8,7 +8,10 @@
 import type { Microseconds } from '../../base/types.ts';
 
 export interface Path {
-  /** Set while this node sends small datagrams on the link, because the peer has asked for them or keeps missing a large message. */
+  /**
+   * Set while this node sends small datagrams on the link, because the peer has asked for them or keeps missing a large
+   * message.
+   */
   narrow: Attempts | undefined;
   /** When the peer last asked for small datagrams. */
   askedUs: Microseconds;

@@ -109,7 +109,10 @@ function setAgentName(group: GroupState, name: string): void {
   setResources(group, named);
 }
 
-/** Returns the name of a clone instance, such as `db:1`, as the agent of `group` knows it. `group` is an instance or its role. */
+/**
+ * Returns the name of a clone instance, such as `db:1`, as the agent of `group` knows it. `group` is an instance or its
+ * role.
+ */
 export function instanceNameForAgent(state: NodeState, group: GroupState, instanceName: string): string {
   const instance = findGroup(state, group.configuration.roleOf) ?? group;
   const former = formerNameOf(instance);
@@ -117,7 +120,10 @@ export function instanceNameForAgent(state: NodeState, group: GroupState, instan
   return `${former}${instanceName.slice(instance.key.length)}`;
 }
 
-/** Returns whether another group in the inventory was started under this name. A probe would then report on that group instead. */
+/**
+ * Returns whether another group in the inventory was started under this name. A probe would then report on that group
+ * instead.
+ */
 export function isAgentNameInInventory(inventory: readonly InventoryEntry[], key: string): boolean {
   return inventory.some(({ group, resource }) => group !== key && resource.kind === 'call' && resource.written === key);
 }

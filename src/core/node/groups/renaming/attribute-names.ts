@@ -1,9 +1,11 @@
 /**
- * Translates the node attributes of renamed resources for the scheduler. The planner calls this when it builds the status section of the
- * CIB. It imports this file directly and not through identity.ts, so that it does not load the node machine.
+ * Translates the node attributes of renamed resources for the scheduler. The planner calls this when it builds the
+ * status section of the CIB. It imports this file directly and not through identity.ts, so that it does not load the
+ * node machine.
  *
- * Agents name attributes after their resource, as in `master-NAME` or `NAME-status`. The agent of a resource that was renamed while it
- * ran still receives the former name (agent-names.ts), but the scheduler looks for attributes under the current one.
+ * Agents name attributes after their resource, as in `master-NAME` or `NAME-status`. The agent of a resource that was
+ * renamed while it ran still receives the former name (agent-names.ts), but the scheduler looks for attributes under
+ * the current one.
  *
  * The planner is the process that stores the CIB and runs the scheduler.
  */
@@ -15,8 +17,8 @@ interface AttributeSet {
 }
 
 /**
- * Returns a copy, under the current name, of each attribute whose name begins with `FORMER-` or ends with `-FORMER`. `formerNames` maps
- * the current name of a resource to its former one. A transient attribute overrides a permanent one.
+ * Returns a copy, under the current name, of each attribute whose name begins with `FORMER-` or ends with `-FORMER`.
+ * `formerNames` maps the current name of a resource to its former one. A transient attribute overrides a permanent one.
  */
 export function attributesUnderCurrentNames(
   permanent: readonly AttributeSet[],

@@ -1,6 +1,6 @@
 /**
- * The entry type of `NodeState.formerGroups`, the table of group names that the configuration no longer uses. former-names.ts maintains
- * the table, and only the files of this folder read it.
+ * The entry type of `NodeState.formerGroups`, the table of group names that the configuration no longer uses.
+ * former-names.ts maintains the table, and only the files of this folder read it.
  *
  * A group is a line of haresources, or one resource or Promoted role in crm mode.
  */
@@ -13,6 +13,9 @@ export interface FormerGroup {
    * definition without the name, so it shows which group has the same resource now.
    */
   readonly ids: readonly string[];
-  /** In crm mode, the name that the same resource has in the current configuration. It is absent if the resource was removed. */
+  /**
+   * In crm mode, the name that the same resource has in the current configuration. It is absent if the resource was
+   * removed.
+   */
   readonly name?: string;
 }

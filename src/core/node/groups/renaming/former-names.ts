@@ -41,8 +41,9 @@ import type { FormerGroup } from './former-group.ts';
 const formerGroupsMax = 1000;
 
 /**
- * Resolves the names of a new configuration, which is already in `state.options`. It records which groups of `before` were renamed, calls
- * `applyGroups` to update `state.groups`, and carries over what is known about the peer before any new group can start.
+ * Resolves the names of a new configuration, which is already in `state.options`. It records which groups of `before`
+ * were renamed, calls `applyGroups` to update `state.groups`, and carries over what is known about the peer before any
+ * new group can start.
  */
 export function resolveConfiguration(
   state: NodeState,
@@ -54,7 +55,9 @@ export function resolveConfiguration(
   applyFormerNames(state, before);
 }
 
-/** Returns the name that the group `key` has in the current configuration, which is `key` itself unless it was renamed. */
+/**
+ * Returns the name that the group `key` has in the current configuration, which is `key` itself unless it was renamed.
+ */
 export function resolveName({ formerGroups }: NodeState, key: string): string {
   return formerGroups?.find((former) => former.key === key)?.name ?? key;
 }

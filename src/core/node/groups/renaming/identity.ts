@@ -1,9 +1,11 @@
 /**
- * The interface of this folder, which holds all the logic for renaming resources. The rest of the node machine identifies a group by its
- * `key`, and imports nothing from the folder but this file (test/tidy/shared-code.test.ts checks that).
+ * The interface of this folder, which holds all the logic for renaming resources. The rest of the node machine
+ * identifies a group by its `key`, and imports nothing from the folder but this file (test/tidy/shared-code.test.ts
+ * checks that).
  *
- * A resource whose name alone changes keeps running. For a while the peer, the peer's guardian, the agent host or the resource's own agent
- * may still use the former name. The functions here translate wherever a name crosses one of those boundaries.
+ * A resource whose name alone changes keeps running. For a while the peer, the peer's guardian, the agent host or the
+ * resource's own agent may still use the former name. The functions here translate wherever a name crosses one of those
+ * boundaries.
  *
  * Terms:
  * - The node machine is the daemon's pure state machine, which takes events and returns effects.
@@ -23,7 +25,8 @@ export {
   resetAgentName,
 } from './agent-names.ts';
 
-// Incoming names: those in a new configuration, a command, or a report of the peer or its guardian are resolved to our groups.
+// Incoming names: those in a new configuration, a command, or a report of the peer or its guardian are resolved to our
+// groups.
 export {
   isSameResourceAs,
   peerHoldOfSameResource,

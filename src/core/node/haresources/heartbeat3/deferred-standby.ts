@@ -27,7 +27,10 @@ export function deferStandby(state: NodeState, request: StandbyRequest): boolean
   return true;
 }
 
-/** Calls `ask` once the request is due. The request still counts as deferred during that call, so it is not deferred again. */
+/**
+ * Calls `ask` once the request is due. The request still counts as deferred during that call, so it is not deferred
+ * again.
+ */
 export function resumeStandby(state: NodeState, ask: (request: StandbyRequest) => void): void {
   const { deferredStandby, handover, peer } = state;
   if (deferredStandby === undefined) return;
