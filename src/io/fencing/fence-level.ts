@@ -17,6 +17,7 @@ export function createFenceLevel(
     const restoreSteps: NonNullable<FenceReport['restorePower']>[] = [];
     const withRestoreSteps = (report: Omit<FenceReport, 'restorePower'>): FenceReport =>
       restoreSteps.length === 0 ? report : { ...report, restorePower: (later) => restoreAll(later, restoreSteps) };
+    let verified = true;
     for (const { name, adapter } of parts) {
       const { restorePower, ...report } = await adapter.fence(run, action, target);
       if (restorePower !== undefined) restoreSteps.push(restorePower);
@@ -28,10 +29,12 @@ export function createFenceLevel(
           verified: false,
           detail: `${name}: rebooted, but not verified as off`,
         });
+      // The action `off` needs no verification, because the power is not restored.
+      verified &&= report.verified;
     }
     return withRestoreSteps({
       outcome: 'confirmed',
-      verified: true,
+      verified,
       detail: `powered off by ${parts.map(({ name }) => name).join(', ')}`,
     });
   }

@@ -51,3 +51,11 @@ test('is probed as a whole, and reports the first device that fails', async () =
   level();
   expect(await bench.probe()).toMatchObject({ device: 'both', ok: true });
 });
+
+test.each([
+  [all, true],
+  ['on off monitor', false],
+])('powers off with the actions "%s", and reports verified: %s', async (actions, verified) => {
+  level(actions);
+  expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed', verified });
+});
