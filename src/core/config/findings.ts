@@ -47,7 +47,8 @@ export function createReporter(): Reporter {
         code: chosen,
         file: place.file,
         line: last ? 0 : place.line,
-        column: last ? 0 : place.column,
+        // Masking a secret can shorten the displayed line.
+        column: last ? 0 : Math.min(place.column, place.source.length + 2),
         length: last ? 0 : place.length,
         source: last ? '' : place.source,
         fields: last ? { limit: maxFindings } : fields,

@@ -114,7 +114,8 @@ describe('pairbeat check', () => {
 
   test('nothing is valid in an empty directory', async () => {
     const [text, code] = await check();
-    expectGolden(golden('check-empty.txt'), text);
+    // The advice contains the path of the checkout, whose length decides where the lines wrap.
+    expectGolden(golden('check-empty.txt'), text.replace(/(?<!exist)\n {4}/g, ' '));
     expect(code).toBe(6);
   });
 

@@ -62,7 +62,7 @@ it('names the line that it cannot read, and writes nothing', async () => {
   writeFileSync(join(directory, 'haresources'), 'nodel 192.168.1.100\n');
   const { code, error } = await importing();
   expect(code).toBe(6);
-  expect(error).toMatch(/haresources:1:1: a line begins .* is not a node of ha.cf. Nodes are: node1, node2\./s);
+  expect(error).toMatch(/haresources:1:1: a line must begin .* is not a node in ha.cf. The nodes are: node1, node2\./s);
   expect(error).not.toMatch(/[|^]/);
   expect(() => readFileSync(output())).toThrow();
 });
