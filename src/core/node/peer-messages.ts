@@ -5,7 +5,7 @@
  * decisions to the rules that run afterwards.
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A manager holds the
- * rules of one mode, haresources or crm.
+ * rules of one mode, haresources or crm. Hooks are the administrator's scripts that run on cluster events.
  */
 import { type Message, textOf } from '../transport/codec/message.ts';
 import {
@@ -41,6 +41,7 @@ const handlers = new Map<string, MessageHandler>([
   // The handover of groups, and the peer's request for one.
   ['ask_resources', (state, _, event) => handoverMessage(state, event)],
   ['hb_takeover', receiveTakeoverRequest],
+  // A pair has a fixed node list, so an attempt to add a third node or to delete this one is only reported.
   ['addnode', noteNodeList],
   ['delnode', noteNodeList],
   // `cl_status clientstatus`.
@@ -82,11 +83,14 @@ const privateTypes: ReadonlySet<string> = new Set([
 
 export function handlePeerMessage(state: NodeState, event: MessageEvent, manager: Manager): void {
   const { message } = event;
-  // The peer believes that it has fenced this node, so this node releases everything and rejoins.
+  // The peer believes that it has fenced this node, so this node releases everything and rejoins. `fencedAlive` returns
+  // false if it is already leaving or paused after a hang, and the message is then handled as usual.
   if (namesUsAsFenced(state, message) && fencedAlive(state)) return;
+  // A message from a peer that was confirmed to be off only raises an alarm.
   if (isOfFencedIncarnation(state, event.generation)) return heardFencedPeer(state);
   // Updates the peer's liveness and group states. It returns false if nothing else in the message may be used.
   if (!peerMessage(state, event)) return;
+  // Heartbeat 3 reports no group states. Its joining and its resources are followed from its own message types.
   if (isHeartbeat3Peer(state)) readHeartbeat3Message(state, event);
 
   const type = textOf(message, 't') ?? '';
@@ -96,6 +100,7 @@ export function handlePeerMessage(state: NodeState, event: MessageEvent, manager
   else handler(state, message, event);
 }
 
+/** Stores the peer's node attributes, and its statement of whether it could fence this node. */
 function receiveStatus(state: NodeState, status: Message): void {
   readAttributes(state, status);
   readFencingReport(state, status);

@@ -33,6 +33,7 @@ export type GuardianVerdict = 'stopped' | 'stopping' | 'stopFailed' | 'unknown';
 export interface PeerState {
   /** `never`: not heard by this incarnation. `silent`: its deadtime has expired. `left`: it has shut down cleanly. */
   presence: 'never' | 'up' | 'silent' | 'left';
+  /** The generation of the peer's accepted incarnation, or 0 before the first contact. */
   generation: number;
   uuid: string;
   product: 'pairbeat' | 'heartbeat' | 'unknown';
@@ -44,6 +45,7 @@ export interface PeerState {
   /** When the peer returned after a silence. The resolution of a split brain uses it. */
   returnedUs: Microseconds | undefined;
   silentSinceUs: Microseconds;
+  /** The deadtime that the peer advertises, or 0 while it is unknown. */
   deadtimeMs: number;
   /** The peer's status as Heartbeat names it, such as `up` or `active`. */
   status: string;
@@ -57,6 +59,7 @@ export interface PeerState {
   latestReport: Report | undefined;
   /** Whether `report` is current: written for our incarnation, and received since the last silence. */
   fresh: boolean;
+  /** The digest of the peer's configuration, which shows whether it differs from ours. */
   configurationDigest: string | undefined;
   /** Since when the peer has reported that it does not receive our packets. */
   notReceivingSinceUs: Microseconds | undefined;
@@ -66,8 +69,8 @@ export interface PeerState {
   /** The peer has (re)joined, so auto_failback may return its groups to it. */
   failbackDue: boolean;
   /**
-   * Until this time the peer counts as alive although one node rejects the other's generation. Its silence then permits
-   * no start.
+   * Until this time the peer counts as alive although one node rejects the other's generation as outdated, as after a
+   * restore from backup. Its silence then permits no start.
    */
   refusedUntilUs?: Microseconds | undefined;
   /** The last report of the peer's guardian, after the peer's daemon has gone. */

@@ -10,6 +10,7 @@
  * - A step is the handling of one event.
  * - The held classes say whether this node runs its own groups, the peer's, both or none.
  * - A field `...AtVersion` is `unpublished` until `takeNewVersion` gives it the version that first shows the change.
+ *   Comparing it with the peer's `ack` tells whether the peer has seen that change.
  */
 
 import type { Unfinished } from '../base/types.ts';
@@ -51,6 +52,8 @@ export function publish(state: NodeState, manager: Manager): void {
     status !== state.published.status ||
     digest !== state.published.configurationDigest;
   const hasAddressChange = addressesToAdvertise(state) !== (state.published.addresses ?? '');
+  // Keepalives also carry this node's addresses, its attributes, and its ability to fence the peer. `fencingReportKey`
+  // is a text that changes whenever the last of these does.
   const hasOtherChange =
     hasAddressChange || attributesChanged(state) || fencingReportKey(state) !== state.fencing.publishedReportKey;
   const isDue = hasReportChange || hasOtherChange;
@@ -104,6 +107,7 @@ function isReportCurrent(state: NodeState, crmReport: CrmReport | undefined): bo
     return false;
   if (published.groups.length !== groups.length || !isSameReach(published.pings, reachReport(state))) return false;
   if ((published.fenced ?? 0) !== fencedGeneration(state)) return false;
+  // `lists` names the resources of each group. It is absent if their digest is enough for the peer.
   const { digest, lists } = reportedLists(state);
   if (digest !== published.lists) return false;
   if (!isSameCrmReport(published.crm, crmReport)) return false;
@@ -132,7 +136,8 @@ function isSameReach(published: Report['pings'], now: Report['pings']): boolean 
 
 /**
  * Crm mode makes no plan until all probes have finished, and there may be hundreds at startup. While many are pending,
- * each result can wait for the next keepalive.
+ * each result can wait for the next keepalive. `traitsOf` returns the properties of the current mode, haresources or
+ * crm.
  */
 const isProbingMany = (state: NodeState): boolean =>
   traitsOf(state).batchesProbeReports && state.probes.size >= manyProbes;
@@ -245,6 +250,11 @@ function statementFor(state: NodeState, group: GroupState, resources: GroupState
   return statement;
 }
 
+/**
+ * Raises the report's version, and stamps it on each change that awaits the peer's acknowledgement: the ping count that
+ * was frozen for a split brain (`disputed`), the resource lists, and a group's offer, start (`held`) or withdrawn
+ * offer.
+ */
 function takeNewVersion(state: NodeState, content: string, lists: string | undefined): void {
   state.reportVersion++;
   state.published.reportContent = content;
@@ -260,7 +270,10 @@ function takeNewVersion(state: NodeState, content: string, lists: string | undef
   }
 }
 
-/** Sends Heartbeat's `resource` message if the held classes or their stability have changed. */
+/**
+ * Sends Heartbeat's `resource` message if the held classes or their stability have changed. The report's `fields` are
+ * appended for a Pairbeat peer.
+ */
 function publishHeldClasses(state: NodeState, fields: readonly Field[]): void {
   const claim = heldClassesOf(state);
   if (claim === undefined) return;
@@ -277,9 +290,11 @@ function publishHeldClasses(state: NodeState, fields: readonly Field[]): void {
   state.effects.push({ type: 'send', message: { fields: [...messageOf('resource', claimFields).fields, ...fields] } });
 }
 
+/** Translates this node's membership stage into the status that Heartbeat's keepalive carries. */
 function wireStatus(state: NodeState): NodeStatus {
   const stage = stageOf(state);
-  // Heartbeat 3 becomes active as soon as its peer has replied, before any decision about resources.
+  // Heartbeat 3 becomes active as soon as its peer has replied, before any decision about resources. `knowsUsSince` is
+  // set once it has replied to our request for its node list.
   if (stage === 'joining' && isHeartbeat3Peer(state) && state.peer.heartbeat3.knowsUsSince !== undefined)
     return 'active';
   // Heartbeat 3 treats `dead` as a death and any later status as the end of a partition, and would restart itself.

@@ -70,6 +70,7 @@ export interface NodeState {
   bootUs: Microseconds;
   /** The start of the wait for the peer (`initdead`): the boot, or the rejoin after a stall. */
   waitingSinceUs: Microseconds;
+  /** The length of that wait. It is extended while the peer is heard but does not receive our packets. */
   waitMs: number;
   /** This node's stage: joining, member, paused (after a stall), leaving or left. Read it with `stageOf`. */
   membership: StoredSnapshot<undefined>;
@@ -95,7 +96,8 @@ export interface NodeState {
   readonly persisted: LastPersisted;
   /**
    * For each recent configuration, the groups that contained a resource, by the resource's short digest
-   * (groups/resource-lists.ts).
+   * (groups/resource-lists.ts). Two groups that had identical resources at the same time hold two resources, and not
+   * one that has moved.
    */
   resourceHolderHistory?: readonly ReadonlyMap<string, ReadonlySet<string>>[];
   /**
@@ -106,6 +108,7 @@ export interface NodeState {
   formerOrder?: StopOrderTable;
   /** The cached digest of the resource lists, which every step needs. */
   listsMemo: { readonly present: readonly (readonly ResourceConfiguration[])[]; readonly digest: string } | undefined;
+  /** Numbers the agent operations, so that each result can be matched to its request. */
   nextOperationId: number;
   /** Numbers the writes to disk. */
   nextRecordId: number;
@@ -135,6 +138,7 @@ export interface NodeState {
   readonly crm?: CrmState;
   /** This machine's addresses. Absent until they have been read, and in journals of older releases. */
   ownAddresses?: OwnAddresses;
+  /** The problems that persist until their cause ends, for the status display. */
   readonly alarms: Map<string, Alarm>;
   readonly timers: Timers;
   /** Set while the pair is idle: the last keepalive had no effect, and its repetition will have none (idle.ts). */
@@ -188,7 +192,7 @@ export const stageOf = (state: NodeState): ReportStage => state.membership.value
 
 /**
  * Returns when the wait for an unheard peer ends. The timer and the rules must share this rounding, because `waitMs`
- * may be fractional.
+ * may be fractional. Otherwise the timer could fire just before the rules consider the wait over.
  */
 export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microseconds =>
   waitingSinceUs + Math.round(waitMs * usPerMs);
@@ -216,8 +220,9 @@ export interface IdleKeepalive {
 }
 
 /**
- * Returns whether a takeover needs a confirmation that the peer is off: S8 (with fencing, silence alone permits no
- * start). `pairNeedsProof` covers fence devices that only the peer has, or that were removed while it was silent.
+ * Returns whether a takeover needs a confirmation that the peer is off: safety rule S8 (with fencing, silence alone
+ * permits no start). `pairNeedsProof` covers fence devices that only the peer has, or that were removed while it was
+ * silent.
  */
 export function needsProof({ options, fencing }: NodeState): boolean {
   return options.fencing !== undefined || fencing.pairNeedsProof;

@@ -11,6 +11,8 @@
  * - A manager holds the rules of one mode, haresources or crm.
  * - The agent host is the separate process that runs resource agents and outlives the daemon.
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
+ * - The planner is the process that stores the CIB and runs the scheduler in crm mode.
+ * - Hooks are the administrator's scripts that run on cluster events.
  */
 
 import { assert, unreachable } from '../base/assert.ts';
@@ -100,12 +102,17 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   applyEvent(state, event, manager);
   askPingNodes(state);
   if (stageOf(state) !== 'left') settle(state, manager);
+  // These end unanswered requests to outdate the peer's DRBD data, turn ping results into node attributes, and apply
+  // attribute changes whose delay has passed.
   settleDopd(state);
   settlePingd(state);
   settleAttributes(state);
+  // The peer is sent what has changed: attributes, the ping count for Heartbeat's ipfail, and the group states.
   publishAttributes(state);
   publishIpfailCount(state);
   publish(state, manager);
+  // These write what a restarted daemon must know: takeovers without fencing and failed stops on the peer, the groups
+  // under `pairbeat unmanage`, and the unmanaged resources that the peer may have left running.
   persistGroupFlags(state);
   recordUnmanaged(state);
   recordUnmanagedAtPeer(state);
@@ -115,6 +122,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   recordProof(state);
   recordRule(state);
   recordContact(state);
+  // The hooks learn of changes in the peer's status, and of the messages that this step sends.
   emitStatusChanges(state);
   emitOwnMessages(state);
   updateIdleState(state, event);
@@ -129,15 +137,19 @@ export function nodeDeadline(state: NodeState): Microseconds | undefined {
 }
 
 function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void {
+  // A paused node has hung for longer than the deadtime. It ignores the peer until it has released everything and
+  // rejoined.
   if (stageOf(state) === 'paused' && isFromPeer(event)) return;
   switch (event.type) {
     case 'boot':
       boot(state, event);
       if (event.network !== undefined) networkChanged(state, event.network);
+      // This sends the first pings to the ping nodes.
       return beginReach(state);
     case 'timer':
       return timer(state);
     case 'peerHeard':
+      // Hearing a run of the peer's daemon that was confirmed to be off only raises an alarm.
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
       peerHeard(state, event);
       if (!event.returning) return;
@@ -146,6 +158,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       republishHolds(state);
       return announceAfterReconnect(state);
     case 'peerSilent':
+      // As the only node left, this one retries the groups that it had failed to start.
       if (peerSilent(state, event)) handlePeerGone(state);
       return;
     case 'message': {
@@ -157,11 +170,14 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return;
     }
     case 'guardianReport':
+      // The peer's daemon is gone, and `holds` lists the groups that its guardian has not stopped yet.
+      // `resolveGuardianHolds` adds those of our groups that it may be listing under another name.
       return handleGuardianReport(state, { ...event, holds: resolveGuardianHolds(state, event.holds) });
     case 'peerDoesNotHearUs':
       return peerDoesNotHearUs(state);
     case 'stall':
       return handleStall(state, event);
+    // A late keepalive changes no decision.
     case 'lateHeartbeat':
       return;
     case 'linkState':
@@ -179,13 +195,16 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'operationResult':
       return operationResult(state, event.result, manager);
     case 'hostLost':
+      // The agent host is gone, so the commands that it was running to outdate DRBD data count as failed.
       dopdHostLost(state);
       return hostLost(state, event.reason);
     case 'hostReady':
       return hostReady(state, event.hello);
     case 'guardianActed':
+      // Our own guardian found this daemon hanging and is stopping its resources, so this node pauses.
       return guardianActed(state, event.inventory);
     case 'addressConflict':
+      // Another host answers for an address that this node has taken over, which raises an alarm.
       return addressConflict(state, event.conflict);
     case 'outdateDone':
       return outdateDone(state, event);
@@ -202,6 +221,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       networkChanged(state, event.reachability);
       return recheckMissingAddresses(state, event.reachability);
     case 'recordPersisted':
+      // A successful fencing takes effect only after the attempt to write it to disk has ended.
       fenceRecordWritten(state, event.recordId);
       return recordPersisted(state, event.ok);
     case 'rejoined':
@@ -214,6 +234,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       keepRule(state);
       reconfigure(state, event.settings);
       manager.reconfigured(state);
+      // A resource that is no longer unmanaged may have been started or stopped by hand, so it is probed.
       reprobeManagedAgain(state, before);
       return fenceDevicesChanged(state);
     }
@@ -228,6 +249,9 @@ function settle(state: NodeState, manager: Manager): void {
   for (let round = 0; ; round++) {
     assert(round < settleRoundsMax, 'the rules must settle within the round limit');
     const before = outlineOf(state, manager);
+    // In this order, the rules derive a Heartbeat 3 peer's group states, end an expired rejection of an outdated node,
+    // let this node join, expire the last report of the peer's guardian, fence, apply configuration changes to the
+    // groups, start and stop groups, and run the monitors that are due.
     settleHeartbeat3Peer(state);
     settleRefusal(state);
     settleMembership(state);
@@ -240,6 +264,8 @@ function settle(state: NodeState, manager: Manager): void {
     // instead.
     if (!settleHeartbeat3Split(state)) settleDisputes(state);
     manager.settle(state);
+    // These complete a shutdown or request a rejoin once the groups have stopped, and end `pairbeat unmanage` for a
+    // group that no longer runs here.
     settleLeaving(state, manager);
     settlePaused(state);
     settleUnmanaged(state);
@@ -250,8 +276,8 @@ function settle(state: NodeState, manager: Manager): void {
 /** Summarizes the decisions on which other rules depend. If the summary changes, another round follows. */
 function outlineOf(state: NodeState, manager: Manager): string {
   let states = '';
-  // `ownership` is a group's state on this node, and `?` marks an undecided probe.
-  for (const { ownership, probe: found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
+  // `ownership` is a group's state on this node, and `?` marks a probe that is running or not yet acted on.
+  for (const { ownership, probe } of state.groups) states += probe === undefined ? ownership : `${ownership}?`;
   return `${states} ${stageOf(state)} ${manager.decisionSummary(state)}`;
 }
 
@@ -259,6 +285,7 @@ function timer(state: NodeState): void {
   for (const name of takeDue(state.timers, state.nowUs)) {
     if (name.startsWith('handover')) handoverTimer(state, name);
     else if (name === 'announce') {
+      // Service addresses are announced periodically, to refresh the neighbours' ARP caches.
       announceAddresses(state, state.groups);
       armPeriodicAnnounce(state);
     } else if (name === 'fence devices') {
@@ -266,6 +293,8 @@ function timer(state: NodeState): void {
     } else if (name === 'write again') {
       writeRecordsAgain(state);
     } else if (name.startsWith('linger')) {
+      // After a clean shutdown the daemon stays briefly to repeat its farewell (`shutdone`), which may be lost. It
+      // exits at the last of these timers.
       linger(state, name, managerOf(state));
     } else if (name.startsWith('retry ')) {
       const group = findGroup(state, name.slice('retry '.length));
@@ -275,6 +304,10 @@ function timer(state: NodeState): void {
   }
 }
 
+/**
+ * Runs the monitor at once for each address that has vanished from its device. `missing` holds their positions in the
+ * group.
+ */
 function recheckMissingAddresses(state: NodeState, { groups }: NetworkReachability): void {
   for (const { key, missing } of groups) {
     const group = findGroup(state, key);
@@ -302,8 +335,7 @@ function recordPersisted(state: NodeState, ok: boolean): void {
 }
 
 /**
- * A paused node ignores these events. It has stalled for longer than the deadtime, and is releasing everything before
- * it rejoins.
+ * Returns whether the event tells of the peer's liveness, or carries a message of the peer or its guardian.
  */
 function isFromPeer(event: NodeEvent): boolean {
   return (

@@ -80,15 +80,18 @@ export interface Warning {
 
 export interface ClusterOptions {
   readonly noQuorumPolicy: 'stop' | 'freeze' | 'ignore' | 'demote' | 'suicide';
+  /** `symmetric-cluster`: a resource may run on any node, and not only where a constraint allows it. */
   readonly symmetric: boolean;
   readonly maintenance: boolean;
   readonly startupProbes: boolean;
   readonly fencing: boolean;
   readonly fencingAction: 'reboot' | 'off';
+  /** `startup-fencing`: a node that has never been seen is fenced. */
   readonly startupFencing: boolean;
   readonly haveWatchdog: boolean;
   readonly stopAll: boolean;
   readonly stopRemovedResources: boolean;
+  /** Whether a recurring operation is cancelled when it is no longer configured. */
   readonly cancelRemovedActions: boolean;
   readonly placementStrategy: 'default' | 'utilization' | 'minimal' | 'balanced';
   readonly healthStrategy: 'none' | 'migrate-on-red' | 'only-green' | 'progressive' | 'custom';
@@ -139,6 +142,7 @@ interface ResourceBase {
 
 export interface ResourceOptions {
   readonly priority: number;
+  /** The default of `influence` in colocations: whether this resource, as a dependent, can make its primary move. */
   readonly critical: boolean;
   /** The highest role that `target-role` allows. Undefined if there is no limit. */
   readonly targetRole?: Role;
@@ -213,7 +217,11 @@ export interface Clone extends ResourceBase {
   readonly instances: readonly (Primitive | Group)[];
   readonly max: number;
   readonly nodeMax: number;
+  /** `clone-min`: how many instances must be able to run before resources that are ordered after the clone start. */
   readonly min: number;
+  /**
+   * `globally-unique`: each instance has its own identity. Otherwise they are anonymous, which means interchangeable.
+   */
   readonly unique: boolean;
   readonly notify: boolean;
   readonly ordered: boolean;
@@ -258,7 +266,10 @@ export interface Presence {
   };
   /** An operation that has begun on this node and has no result yet, such as `start` or `stop`. */
   readonly pending?: string;
-  /** The resource was started, and no operation has shown its role since. */
+  /**
+   * The resource was started, and no operation has shown its role since. This affects only whether it is displayed as
+   * `Started` or `Unpromoted`.
+   */
   readonly onlyStarted?: true;
 }
 

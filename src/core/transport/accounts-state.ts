@@ -1,7 +1,7 @@
 /**
  * The only part of the transport's state that an unauthenticated packet may change: counters, log rate limits and the
  * flood limiter. It also holds what verified but unaccepted packets leave behind, such as incomplete messages and signs
- * of a stale incarnation. Keeping it apart lets tests check S15 (authenticate first) for the rest.
+ * of a stale incarnation. Keeping it apart lets tests check safety rule S15 (authenticate first) for the rest.
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A node's guardian is
  * a separate process that stops its resources if its daemon dies or hangs. A status is a keepalive message.
@@ -80,6 +80,7 @@ export interface StaleIncarnation {
   lastUs: Microseconds;
   /** To prove that it is alive, it must echo one of our sequence numbers above this. */
   sequenceBeforeChallenge: number;
+  /** When it last gave that proof. A replay cannot give it. */
   aliveUs: Microseconds | undefined;
 }
 

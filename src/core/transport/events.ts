@@ -33,7 +33,10 @@ export type TransportEvent =
     }
   /** The time returned by `transportDeadline` has passed. */
   | { readonly type: 'timer'; readonly nowUs: Microseconds }
-  /** The sockets have been drained since the `drainSockets` effect with this token, so silence may now be declared. */
+  /**
+   * The sockets have been drained since the `drainSockets` effect with this token, so silence may now be declared.
+   * Without this check, a busy daemon could declare the peer dead while its keepalives wait unread.
+   */
   | { readonly type: 'socketsDrained'; readonly nowUs: Microseconds; readonly token: number }
   /** Sends a message of the node machine. It is numbered, signed, kept for retransmission, and sent on every link. */
   | { readonly type: 'send'; readonly nowUs: Microseconds; readonly message: Message; readonly dest?: NodeName }
@@ -48,11 +51,14 @@ export type TransportEvent =
     }
   /** Starts a link test of the given duration, at an administrator's request. */
   | { readonly type: 'linkTest'; readonly nowUs: Microseconds; readonly durationMs: number }
-  /** The peer's new generation is on disk and may be accepted. */
+  /**
+   * The peer's new generation is on disk and may be accepted. Storing it first lets this node reject replays of older
+   * generations after a restart.
+   */
   | { readonly type: 'peerGenerationPersisted'; readonly nowUs: Microseconds; readonly requestId: number }
   /**
-   * The wall clock and the load average for the `ts` and `ld` fields, about once a second. No decision uses them: S22
-   * (no wall clock).
+   * The wall clock and the load average for the `ts` and `ld` fields, about once a second. No decision uses them:
+   * safety rule S22 (no wall clock).
    */
   | { readonly type: 'environment'; readonly wallSeconds: number; readonly loadAverage: string }
   /** Starts a new incarnation, usually after a stall. The new generation is already on disk. */
@@ -118,12 +124,14 @@ export type PeerEvent =
    * This node has stalled for longer than its deadtime. It must release its groups before it processes anything else.
    */
   | { readonly type: 'stall'; readonly nowUs: Microseconds; readonly gapUs: Microseconds }
+  /** A keepalive has arrived late, `intervalMs` after the previous one. This is only a warning. */
   | {
       readonly type: 'lateHeartbeat';
       readonly nowUs: Microseconds;
       readonly node: NodeName;
       readonly intervalMs: number;
     }
+  /** One link has begun or ceased to deliver the peer's packets. */
   | {
       readonly type: 'linkState';
       readonly nowUs: Microseconds;

@@ -3,9 +3,9 @@
  * hangs, and sends the list of groups that it still holds. The ownership gate uses the verdict for each group.
  *
  * While the guardian is stopping a group, this node waits, however long that takes. A group that it no longer lists has
- * stopped for good, and may start here at once. A failed stop counts like any other (S9, a failed stop blocks every
- * start). A report that is not repeated within the deadtime no longer makes this node wait, and the rules for a silent
- * peer apply.
+ * stopped for good, and may start here at once. A failed stop counts like any other (safety rule S9, a failed stop
+ * blocks every start). A report that is not repeated within the deadtime no longer makes this node wait, and the rules
+ * for a silent peer apply.
  *
  * A report is `certain` if it comes from the peer incarnation that we know, and is addressed to ours. Any other may be
  * a replay, and can only make this node wait.
@@ -40,10 +40,12 @@ export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent,
   if (!isExpected) return;
   const { generation, incarnation, certain, holds } = event;
   const before = peer.guardian;
+  // The peer's deadtime is 0 until it has advertised one, so our own is used instead.
   const untilUs = reportValidUntilUs(nowUs, peer.deadtimeMs === 0 ? state.options.deadtimeMs : peer.deadtimeMs);
   peer.guardian = { generation, incarnation, certain, holds, heardUs: nowUs, untilUs };
+  // This timer has no handler. It only makes the rules run when the report expires.
   arm(state.timers, 'guardian', untilUs);
-  // A guardian that cannot rely on its inventory does not know what was left running. Any other guardian lists the
+  // A guardian that has lost its record of what runs does not know what was left running. Any other guardian lists the
   // `unmanaged` resources that it does not stop, and they are remembered so that they do not start here.
   if (certain && !holds.some(({ key }) => key === anyGroup)) noteUnmanaged(state, event.unmanaged ?? []);
   for (const group of certain ? state.groups : []) {
@@ -98,6 +100,7 @@ export function guardianHasStoppedAll(state: NodeState): boolean {
   );
 }
 
+/** Discards the report after this node has stalled or rejoined, since it was meant for our former incarnation. */
 export function forgetGuardian(state: NodeState): void {
   state.peer.guardian = undefined;
   endAlarm(state, 'peer-still-stopping');

@@ -67,11 +67,14 @@ export interface Report {
    */
   readonly version: number;
   readonly ack: number;
-  /** The generation of the incarnation whose report version `ack` acknowledges, or 0 if the sender has seen none. */
+  /**
+   * The generation of the incarnation whose report version `ack` acknowledges, or 0 if the sender has seen none.
+   * Versions start again in each run of a daemon, so `ack` alone would be ambiguous.
+   */
   readonly ackGeneration: number;
   readonly stage: ReportStage;
   readonly groups: readonly GroupStatement[];
-  /** Present only if the sender has ping nodes. */
+  /** Present only if the sender has ping nodes: outside addresses, such as routers, that test its connectivity. */
   readonly pings?: PingReport;
   /**
    * The generation of the peer that the sender has fenced. A node that reads its own generation here knows that the
@@ -112,6 +115,7 @@ export interface NotifyCall extends CrmNotify {
  * The part of a report that exists only in crm mode. Orders are repeated in every report until they are carried out.
  */
 export interface CrmReport {
+  /** The node that the sender regards as the coordinator. */
   readonly coordinator: NodeName;
   /** Whether the sender can be the coordinator: it is a member, has a configuration, and its planner works. */
   readonly canCoordinate: boolean;

@@ -62,6 +62,7 @@ function encodeBody(report: Report): Field[] {
     { name: 'pbgrp', value: groups.join(' ') },
     ...(report.pings === undefined ? [] : [{ name: 'pbping', value: pingText(report.pings) }]),
   ];
+  // `decodeReport` does not read `pbfen`. fencing/proof.ts takes it directly from the message.
   if (report.fenced !== undefined) fields.push({ name: 'pbfen', value: report.fenced.toString(16) });
   if (report.groups.some(({ probeResult }) => probeResult !== undefined))
     fields.push({
@@ -73,6 +74,7 @@ function encodeBody(report: Report): Field[] {
   if (report.groups.some(({ staysRunning }) => staysRunning === true))
     fields.push({ name: 'pbunm', value: report.groups.map(({ staysRunning }) => (staysRunning ? 'y' : '.')).join('') });
   if (report.lists !== undefined) fields.push({ name: 'pbcfg', value: report.lists });
+  // Crm mode adds its own fields, with the scheduler's orders for the peer and this node's failures.
   if (report.crm !== undefined) fields.push(...encodeCrmReport(report.crm));
   const served = report.groups.map(carrierSignOf).join('');
   if (/[yn]/.test(served)) fields.push({ name: 'pbcar', value: served });
@@ -137,6 +139,7 @@ function decodeGroups([body = '', lists = '', served = '', found = '', staying =
   if (entries.length > groupsMax) return undefined;
   const resources = decodeLists(lists, entries.length);
   if (resources === undefined) return undefined;
+  // `found` is `pbfnd`. Each character is a probe result (state-letters.ts), or `.` for a group without one.
   if (found !== '' && (found.length !== entries.length || !/^[?as.-]+$/.test(found))) return undefined;
   if (staying !== '' && staying.length !== entries.length) return undefined;
   const groups: GroupStatement[] = [];
@@ -148,6 +151,7 @@ function decodeGroups([body = '', lists = '', served = '', found = '', staying =
     const probeResult = decodeProbeResult(found.charAt(at));
     if (probeResult !== undefined) statement.probeResult = probeResult;
     if (staying[at] === 'y') statement.staysRunning = true;
+    // This reverses the substitution that `encodeBody` makes for older releases.
     if (staying[at] === 'y' && statement.ownership === 'stopFailed') statement.ownership = 'running';
     groups.push(statement);
   }
@@ -182,6 +186,7 @@ function decodeLists(text: string | undefined, groups: number): readonly (readon
   return lists.every((list) => list !== undefined) ? lists : undefined;
 }
 
+/** Decodes one entry of `pbgrp`: `r.node1:web` is the state `r`, no flag, the owner `node1` and the key `web`. */
 function decodeStatement(entry: string): Unfinished<GroupStatement> | undefined {
   const ownership = decodeOwnership(entry.slice(0, 1));
   const sign = entry.slice(1, 2);

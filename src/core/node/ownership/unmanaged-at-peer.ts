@@ -32,6 +32,7 @@ export const unmanagedAtPeer = (state: NodeState): readonly string[] => storeOf(
 const findGroup = ({ groups }: NodeState, name: string): NodeState['groups'][number] | undefined =>
   groups.find(({ key }) => key === name);
 
+/** Returns the keys of the unmanaged resources in a report. `derived` caches the result for each argument. */
 const keysIn = derived((groups: readonly GroupStatement[]) =>
   groups.filter(({ staysRunning }) => staysRunning === true).map(({ key }) => key),
 );
@@ -44,7 +45,10 @@ export function noteUnmanagedIn(state: NodeState, report: Report | undefined): v
   noteUnmanaged(state, report === undefined ? none : keysIn(report.groups), report);
 }
 
-/** Replaces the record with `groups`. */
+/**
+ * Replaces the record with `groups`. The other resources in `report` are stored too, so that a name that the peer never
+ * listed can be told from one that it did not leave running.
+ */
 export function noteUnmanaged(state: NodeState, groups: readonly string[], report = state.peer.report): void {
   const { options } = state;
   const store = storeOf(state);
@@ -52,6 +56,7 @@ export function noteUnmanaged(state: NodeState, groups: readonly string[], repor
   const held = new Set(groups);
   const others = (report?.groups ?? []).flatMap(({ key }) => (held.has(key) ? [] : [key]));
   store.unmanagedAtPeer = groups.length === 0 ? undefined : { node: options.peer, groups, others };
+  // The empty text differs from every record, so `recordUnmanagedAtPeer` writes the file for the first time.
   store.unmanagedAtPeerRecorded ??= '';
 }
 

@@ -1,6 +1,6 @@
 /**
  * Tracks the liveness of ping nodes: addresses outside the cluster, such as routers, that show whether this node still
- * has connectivity. reach.ts connects these functions to the node machine.
+ * has connectivity. reach.ts calls these functions from the daemon's state machine, and has the pings sent.
  *
  * Each ping node is pinged once per interval. A reply from any of its addresses keeps it alive, and it is dead after
  * `deadUs` without one. Time in which this node was stalled and sent no pings does not count.
@@ -18,7 +18,10 @@ export interface PingNodeOptions {
   readonly targets: readonly PingTarget[];
   readonly intervalUs: Microseconds;
   readonly deadUs: Microseconds;
-  /** True for a ping node of ha.cf, which is listed among the nodes. False for a host that only pingd watches. */
+  /**
+   * True for a ping node of ha.cf, which is listed among the nodes. False for a host that only pingd watches, which
+   * turns the number of replying hosts into a node attribute for constraints.
+   */
   readonly listed: boolean;
 }
 
@@ -79,6 +82,7 @@ export function stepPingNodes(nodes: readonly PingNode[], nowUs: Microseconds): 
     if (lateUs > intervalUs) node.heardUs = heardAfterPause(node, nowUs, lateUs);
     if (lateUs >= 0) {
       for (const target of targets) ask.set(target.address, target);
+      // After a stall the schedule starts afresh, so that the missed pings are not sent in a burst.
       node.nextAskUs = lateUs > intervalUs ? nowUs + intervalUs : node.nextAskUs + intervalUs;
     }
     if (node.status !== 'dead' && nowUs - node.heardUs >= deadUs) changes.push(become(node, 'dead'));

@@ -22,6 +22,7 @@ import {
 } from './ping-nodes.ts';
 import type { ReachOptions } from './reach-state.ts';
 
+/** Sends the first pings. Called when the daemon starts. */
 export function beginReach(state: NodeState): void {
   beginAsking(state.reach.nodes, state.nowUs);
   askPingNodes(state);
@@ -32,7 +33,8 @@ export function changePingNodes(state: NodeState, { pingNodes }: ReachOptions): 
   const { nodes } = state.reach;
   const known = new Map(nodes.map((node) => [JSON.stringify(node.options), node]));
   const wanted = createPingNodes(pingNodes).map((node) => known.get(JSON.stringify(node.options)) ?? node);
-  // `begun`: pinging has already started, so new ping nodes must be started here.
+  // `begun`: pinging has already started, so new ping nodes must be started here. Without a former ping node to show
+  // that, it is assumed once this node has finished joining the cluster.
   const begun = nodes.length === 0 ? stageOf(state) !== 'joining' : nodes.some((node) => node.nextAskUs !== undefined);
   if (begun)
     beginAsking(
@@ -86,6 +88,7 @@ export function freezeReach({ reach }: NodeState): void {
   reach.disputedAtVersion = unpublished;
 }
 
+/** Discards the frozen count. Called when no group is held by both nodes any more. */
 export function thawReach({ reach }: NodeState): void {
   reach.disputed = undefined;
   reach.disputedAtVersion = 0;
@@ -93,7 +96,7 @@ export function thawReach({ reach }: NodeState): void {
 
 /**
  * Returns which node reached more ping nodes when the split brain was detected. It is `undecided` until both frozen
- * counts have been exchanged.
+ * counts have been exchanged, and `nobody` if they are equal or a node has no ping nodes.
  */
 export function betterReach(state: NodeState): 'ours' | 'theirs' | 'nobody' | 'undecided' {
   const { reach, peer } = state;
@@ -105,6 +108,7 @@ export function betterReach(state: NodeState): 'ours' | 'theirs' | 'nobody' | 'u
   return reach.disputed > theirs.disputed ? 'ours' : 'theirs';
 }
 
+/** Logs each change. For a ping node of ha.cf, the administrator's event scripts are notified too. */
 function reportChanges(state: NodeState, changes: readonly PingChange[]): void {
   for (const change of changes) reportPingChange(state, change);
 }

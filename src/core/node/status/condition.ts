@@ -43,7 +43,8 @@ export function conditionProblems(state: NodeState): ConditionProblem[] {
   const found = new Map<string, ConditionProblem | undefined>(
     wanted.map((group) => [group.key, groupProblem(state, group)]),
   );
-  // A role cannot run without its instance, so only the instance is reported.
+  // A role cannot run without its instance, so only the instance is reported. `roleOf` is the key of the clone instance
+  // to which a Promoted role belongs.
   const groups = wanted
     .filter(({ configuration: { roleOf = '' } }) => found.get(roleOf)?.state !== 'down')
     .map(({ key }) => found.get(key));
@@ -94,12 +95,15 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
     return problemOf('down', `condition-${statement.ownership === 'starting' ? 'starting' : 'stopping'}`, {
       node: peer,
     });
+  // The absent peer left this resource running as unmanaged, so it probably still serves there.
   if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
   // A resource that is configured to be stopped is not a problem.
   if (crmResource(state.options.crm, key)?.isDisabled === true) return undefined;
   // After a reload, the group's resources may still run in a group with another name.
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
+  // `traitsOf` returns the properties of the current mode. `explainsIdleResources` is set in crm mode, where the
+  // scheduler can say why a resource is stopped. In haresources mode, only a failed start gives a reason.
   const why =
     whyIdle(state, key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
   // These fields select the advice in the message: `crm explain`, a cleanup, or a look at both nodes.
@@ -134,6 +138,7 @@ function localGroupProblem(
     ({ lastResult, proven, unreliable }) =>
       proven && !unreliable && (lastResult === 'stopped' || lastResult === 'failed'),
   );
+  // Under `pairbeat unmanage`, the administrator may stop a resource on purpose. `written` is its configured text.
   if (dead !== undefined && group.unmanaged === undefined)
     return problemOf('down', 'condition-resource-dead', { node, resource: dead.written });
   // `leftOut` are resources that a reload added, but that did not start.

@@ -17,7 +17,7 @@ import { type NodeState, needsProof, stageOf } from '../state.ts';
 
 export interface ProtectionView {
   readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
-  /** The problem code of the reason. The catalogue has an explanation and advice for each. */
+  /** The problem code of the reason. src/messages has an explanation and advice for each. */
   readonly code: string;
   readonly fields: Readonly<Record<string, string | number>>;
 }
@@ -57,6 +57,7 @@ function findGroupIn(
   for (const group of state.groups) {
     const { key } = group.configuration;
     if (group.ownership === ownership) return { group: key, node: self };
+    // If the peer's report does not mention the group, a failed stop that is remembered from earlier still counts.
     const peerOwnership =
       peerStatementOf(state, group)?.ownership ?? (group.stopFailedAtPeer ? 'stopFailed' : undefined);
     if (peerOwnership === ownership) return { group: key, node: peer };
@@ -96,6 +97,7 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
     fencingWeakness(ours, self, peer) ??
     (theirs.ability === 'untold' ? undefined : fencingWeakness(theirs, peer, self));
   if (weak !== undefined) return cannot(weak.code, weak.fields);
+  // This node can fence the peer, but nothing shows that the peer could fence this node.
   if (theirs.ability === 'untold')
     return { state: 'UNPROTECTED', code: 'protection-peer-untold', fields: { peer, self } };
   return { state: 'PROTECTED', code: 'protection-fenced', fields: { peer, self } };
@@ -120,13 +122,16 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   const { proof } = fencing;
   // The peer was confirmed off, but a device has since reported power.
   if (hasPowerAgain(state)) return cannot('protection-peer-has-power', { device: fencing.power?.device ?? '' });
+  // The device has power-cycled the peer, so it is expected to rejoin by itself.
   if (proof?.action === 'reset') return cannot('protection-peer-was-reset', { device: proof.name });
   if (proof !== undefined) return cannot('protection-peer-fenced');
   const taken = peer.presence === 'silent' ? tookOver(state) : undefined;
   if (taken !== undefined) return taken;
+  // Without fencing (`needsProof` is false), nothing ends a failed stop on the silent peer except a cleanup.
   const stopFailed = state.groups.find((group) => group.stopFailedAtPeer);
   if (stopFailed !== undefined && !needsProof(state))
     return cannot('protection-stuck-at-peer', { group: stopFailed.configuration.key });
+  // The peer has not been seen since this node started, so nothing starts until it appears or is confirmed off.
   if (hasAlarm(state, 'waiting-for-peer')) return cannot('protection-waiting-for-peer');
   // This node is trying to fence the peer.
   if (fencePhaseOf(fencing) !== 'idle') {

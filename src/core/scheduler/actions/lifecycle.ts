@@ -83,9 +83,11 @@ export function addStopOrDemote(
 ): Action {
   // Fencing a node stops everything on it.
   const implied = graph.fences.has(node);
+  // A `pending` node has only partly joined, and cannot run agents yet.
   const isReachable = implied || (node.online && !node.pending);
   const impossible = untouchableReason(resource) ?? (isReachable ? undefined : { rule: 'offline', by: node.name });
   const action = addAction(graph, { task, resource, node, required: why !== undefined, implied, impossible, why });
+  // The action is blocked if the fencing cannot happen. If the resource requires fencing, it also waits for it.
   if (implied) implyByFencing(graph, action, resource, node);
   return action;
 }
@@ -97,6 +99,8 @@ export function addStopOrDemote(
 function reasonToStop(primitive: Primitive, presence: Presence, assignment: Assignment): Reason | undefined {
   const { node, role, failure, migrating } = presence;
   const { blocked } = primitive;
+  // The stop of a blocked primitive is impossible. It is still required where the primitive has failed, so that it
+  // blocks the actions that wait for it.
   if (blocked !== undefined) return failure === undefined || blocked.rule === 'multiple-active' ? undefined : blocked;
   if (primitive.options.unmanaged !== undefined) return undefined;
   if (assignment.node !== node || migrating?.arrived) return assignment.why ?? { rule: 'placement' };
@@ -181,6 +185,7 @@ function addStart(
   // it.
   const required = !isRunning || isBlockedOrFrozen(resource) || needsRecovery;
   const start = addAction(graph, { task: 'start', resource, node, required, impossible });
+  // If the resource requires fencing, its start waits for the nodes that are to be fenced.
   requireFencingBefore(graph, start, resource);
 
   if (resource.active.some((presence) => presence.node === node && presence.pending === 'start')) {
@@ -241,6 +246,7 @@ function isPromotedRoleNeeded({ orders }: ClusterState, primitive: Primitive): b
   if (primitive.operations.some(({ role, intervalMs }) => role === promoted && intervalMs > 0)) return true;
   const clone = topLevelOf(primitive);
   return orders.some(({ kind, reverse, first, firstAction, then, thenAction }) => {
+    // `reverse` marks the opposite order that a symmetrical constraint implies.
     if (kind !== 'mandatory' || reverse) return false;
     if (then === clone) return thenAction === 'promote' || thenAction === 'demote';
     return firstAction === 'promote' && first.includes(clone);

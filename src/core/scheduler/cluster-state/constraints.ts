@@ -74,6 +74,7 @@ class ConstraintReader {
   }
 
   read(constraint: Constraint): void {
+    // A constraint with a `<lifetime>` applies only while at least one of its rules holds.
     const lifetime = 'lifetime' in constraint ? constraint.lifetime : undefined;
     if (lifetime?.some((rule) => ruleHolds(rule, this.#cibReader.context)) === false) return;
     if (constraint.kind === 'location') this.#readLocation(constraint);
@@ -108,6 +109,7 @@ class ConstraintReader {
     return enclosingClone(resource) ?? resource;
   }
 
+  /** Returns a set with its members as resources. A set with `id-ref` stands for the set that has that ID. */
   #set(written: ResourceSet): ResolvedSet {
     const set =
       written.idRef === undefined ? written : (this.#cibReader.references.get<never>(written.idRef) ?? written);
@@ -124,6 +126,10 @@ class ConstraintReader {
       for (const member of set.resources) this.#addLocation(constraint, member, set.role ?? roleName);
   }
 
+  /**
+   * Returns the top-level resources that match `rsc-pattern`. A leading `!` inverts it, and an invalid one matches
+   * none.
+   */
   #matching(pattern: string | undefined): Resource[] {
     if (pattern === undefined) return [];
     const inverted = pattern.startsWith('!');
@@ -139,6 +145,7 @@ class ConstraintReader {
     const discovery = resourceDiscovery === 'never' || resourceDiscovery === 'exclusive' ? resourceDiscovery : 'always';
     const add = (scores: Map<Node, number>, locationRole: string | undefined): void => {
       const promotedOnly = parseRole(locationRole) === 'Promoted';
+      // `resource-discovery=exclusive` restricts the resource to the named nodes, so it matters even if none matches.
       if (scores.size > 0 || discovery === 'exclusive')
         this.constraints.locations.push({ id, resource, promotedOnly, scores, discovery });
     };
@@ -170,6 +177,7 @@ class ConstraintReader {
 
   #params({ name }: Resource): ReadonlyMap<string, string> {
     const written = this.#cibReader.cib.configuration.resources.flatMap(primitivesIn).find(({ id }) => id === name);
+    // `pairs` evaluates the attribute sets and their rules into one map of names and values.
     return this.#cibReader.pairs(written?.params ?? []);
   }
 
@@ -227,6 +235,7 @@ class ConstraintReader {
       ...optional('primaryRole', roleLimitOf(primaryRoleName)),
       score,
       attribute: constraint.nodeAttribute ?? '#uname',
+      // With `influence`, the dependent's preferences count when the primary is placed.
       influence: parseBoolean(constraint.influence) ?? dependent.options.critical,
     });
   }
@@ -292,6 +301,7 @@ class ConstraintReader {
         firstAction: opposite[thenAction],
         then: member,
         thenAction: opposite[firstAction],
+        // With require-all=false, another alternative may still be running, so stopping one must not force a stop.
         kind: about.anyOf && !about.cloneMin ? 'optional' : about.kind,
         anyOf: false,
         reverse: true,
@@ -305,6 +315,7 @@ class ConstraintReader {
     const add = (resource: Resource, roleName: string | undefined): void => {
       const role = roleName === undefined ? undefined : rolesByName[parseRole(roleName) ?? 'Started'];
       const policy = constraint.lossPolicy?.toLowerCase();
+      // `loss-policy=fence` falls back to a stop if fencing is disabled, as does an unknown policy.
       const canFence = policy === 'fence' && this.#cibReader.options.fencing;
       const onLoss = canFence || policy === 'freeze' || policy === 'demote' ? policy : 'stop';
       this.constraints.tickets.push({
@@ -334,6 +345,7 @@ function actionOf(text: string | undefined): OrderedAction | undefined {
   return text !== undefined && Object.hasOwn(opposite, text) ? (text as OrderedAction) : undefined;
 }
 
+/** Without `kind`, the legacy `score` decides: an order with a score of zero or less is optional. */
 function kindOf({ orderKind, score }: Pick<OrderConstraint, 'orderKind' | 'score'>): Order['kind'] {
   const kind = orderKind?.toLowerCase();
   if (kind === 'optional' || kind === 'serialize') return kind;

@@ -5,6 +5,10 @@
  *
  * For example, a successful start followed by a monitor that returns 7 (not running) gives the role `started` with a
  * failure: the resource counts as active until it has been stopped.
+ *
+ * `HistoryRules` answers questions about the resource's configuration, such as an operation's `on-fail`, or whether
+ * recorded parameters are still the configured ones (`isCurrent`). A `NodeDraft` is a node that may still be changed
+ * while the CIB is read.
  */
 
 import type { Attributes, RecordedOperation, ResourceHistory } from '../../cib/model.ts';
@@ -82,7 +86,10 @@ export interface HistorySummary {
   onlyStarted?: boolean;
   /** The time of the last operation other than a monitor, or of the last monitor that found the resource stopped. */
   sinceS?: number;
-  /** The time of a successful stop, if only monitors have run since. */
+  /**
+   * The time of a successful stop, if only monitors have run since, or 0 after any other operation.
+   * partial-migrations.ts uses it to compare the two ends of a migration.
+   */
   stoppedS?: number;
 }
 
@@ -109,6 +116,7 @@ interface CompletedOperation {
   readonly intervalMs: number;
   readonly code: number;
   readonly endedS: number;
+  /** What the result says: the state that it shows, whether it is an error, and where a retry is pointless. */
   readonly meaning: ResultMeaning;
   readonly isProbe: boolean;
   /** Whether the result is the one that the cluster expected. Any other result is a failure. */
@@ -152,6 +160,7 @@ function parseOperation({ id, attributes }: RecordedOperation): CompletedOperati
 
   const endedS = parseInteger(attributes['last-rc-change']) ?? 0;
   const expected = expectedCode(attributes['transition-key'], isProbe);
+  // A probe only asks for the state, so every result that shows one is acceptable.
   const isAcceptable =
     code === expected || showsSameState(meaning, expected) || (isProbe && meaning.state !== undefined);
   return {
@@ -261,6 +270,7 @@ function staysUnresolved({ operation, code }: CompletedOperation, onFail: OnFail
  */
 function hasExpired({ endedS, isProbe, code }: CompletedOperation, node: NodeDraft, rules: HistoryRules): boolean {
   if (isProbe && code === ocfExit.success) return false;
+  // `overdueS` is the time since the failure expired. It is negative if it has not expired, or never does.
   return rules.overdueS(endedS) >= 0 && !rules.failuresOn(node)?.failCount;
 }
 
@@ -296,6 +306,7 @@ function noteHardError(
     };
 }
 
+/** Remembers the latest migration step on this node. A later start there makes a `migrate_to` irrelevant. */
 function noteMigration(
   summary: HistorySummary,
   { operation, attributes, endedS, isExpected }: CompletedOperation,
@@ -346,6 +357,8 @@ function applyFailure(
   const isInconclusive = code === ocfExit.unimplemented || code === ocfExit.insufficientPrivileges;
   if (isProbe && meaning.hardError === 'here' && !isInconclusive) return;
 
+  // After a failure, the resource counts as active, so that recovery stops it. A failed promotion may have taken
+  // effect, so it counts as promoted.
   if (operation === 'demote') summary.role = onFail === 'block' ? promoted : started;
   else if (meaning.state === 'promoted' || operation === 'promote') summary.role = promoted;
   else if (summary.role === stopped) summary.role = started;
@@ -363,6 +376,7 @@ function applyFailure(
  */
 function definitionOf(attributes: Attributes, node: NodeDraft, rules: HistoryRules): NodeHistory['definition'] {
   if (rules.isCurrent(attributes, node, 0, 'start')) return 'current';
+  // `op-force-restart` lists the parameters that cannot be reloaded, and `op-restart-digest` is their digest.
   const nonReloadable = attributes['op-force-restart'];
   if (nonReloadable === undefined) return 'restart';
   return attributes['op-restart-digest'] === rules.digestOf(node, 0, 'start', nonReloadable) ? 'reload' : 'restart';

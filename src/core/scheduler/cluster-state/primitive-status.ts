@@ -7,7 +7,7 @@
  *
  * A summary is the result of replaying one node's history (`history.ts`). A presence (an entry of `active`) is the
  * state of a primitive on one node where it runs. `halted` is a failure with `on-fail=stop`, and `blocked` forbids
- * every action until a cleanup.
+ * every action until a cleanup. `optional(key, value)` yields that field only if the value is defined.
  */
 
 import type { RecordedOperation, ResourceHistory } from '../../cib/model.ts';
@@ -106,6 +106,7 @@ function summarizeNodes(
     }
 
     const summary = summarizeHistory(record, rules);
+    // Another instance's pending operation or failed stop must not be attributed to this one.
     if (ofOtherInstance) {
       delete summary.anyPending;
       delete summary.unresolvedStop;
@@ -176,6 +177,7 @@ function findPresences(
     if (role === stopped) continue;
 
     const isManagedOnOfflineNode = !node.online && !node.pending && options.unmanaged === undefined;
+    // A node in maintenance may leave with its resources running, and is fenced only if one of them has failed.
     if (
       isManagedOnOfflineNode &&
       clusterOptions.fencing &&
@@ -233,6 +235,7 @@ function shutdownLockNode(
     const sinceS = Number(history.attributes['shutdown-lock'] ?? 0);
     const untilS = shutdownLockLimitS === 0 ? Number.POSITIVE_INFINITY : sinceS + shutdownLockLimitS;
     if (!(sinceS > 0) || untilS <= cibReader.environment.nowS || active.length > 0) continue;
+    // The scheduler must run again when the lock expires.
     if (Number.isFinite(untilS)) cibReader.recheck(untilS);
     return node;
   }

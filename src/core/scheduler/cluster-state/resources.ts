@@ -2,6 +2,9 @@
  * Builds the tree of resources while the scheduler reads the CIB: primitives, groups with their members, and clones
  * with their instances (`web:0`, `web:1`). Each primitive gets its options and its status. A resource that has a
  * history but is no longer configured, an orphan, is added at the end so that it can be stopped.
+ *
+ * `CibReader.pairs` evaluates attribute sets and their rules into a map. If it is given a map, it adds only the names
+ * that are still missing. `optional(key, value)` yields that field only if the value is defined.
  */
 
 import { primitivesIn } from '../../cib/ignored-settings.ts';
@@ -136,6 +139,7 @@ export class ResourceTreeReader {
       this.#nodes,
       this.#cibReader,
     );
+    // The scheduler does not control Pacemaker Remote nodes, so it leaves a resource that runs on one unmanaged.
     const remoteNode = this.#onRemoteNode.get(written.id);
     const effectiveOptions =
       remoteNode === undefined ? options : { ...options, unmanaged: reason('remote-node', remoteNode) };
@@ -154,6 +158,7 @@ export class ResourceTreeReader {
     return this.#register(primitive);
   }
 
+  /** Returns the operations of a definition. With `<operations id-ref>`, they are those of the referenced element. */
   #operationsOf({ operations, operationsIdRef }: PrimitiveDefinition | Template): readonly Operation[] {
     if (operationsIdRef === undefined) return operations;
     const { resources, templates } = this.#cibReader.cib.configuration;
@@ -253,6 +258,8 @@ export class ResourceTreeReader {
     const records = instance?.unique ? all.filter(({ number }) => (number ?? 0) === instance.number) : all;
     for (const record of records) this.#usedRecords.add(record);
     if (instance === undefined || instance.unique) return records;
+    // An anonymous instance owns at most one record, on its own node. It gets the others marked `ofOtherInstance`,
+    // because they still show which nodes have been probed.
     const onNode = records.filter(({ node }) => node === instance.node);
     const own = onNode.filter(mayBeRunning)[instance.nth ?? 0] ?? onNode.find((record) => !mayBeRunning(record));
     return records.map((record) => (record === own ? record : { ...record, ofOtherInstance: true }));
@@ -286,6 +293,7 @@ export class ResourceTreeReader {
     const clusterOptions = this.#cibReader.options;
     const roleName = parseRole(reader.raw('target-role'));
     const maintenance = clusterOptions.maintenance || reader.flag('maintenance');
+    // An orphan is left running, as unmanaged, if the cluster is configured not to stop removed resources.
     const isKept = enclosing.removed === true && !clusterOptions.stopRemovedResources;
     const unmanaged = isKept ? reason('removed') : unmanagedReason(clusterOptions, reader);
     const requires = reader.raw('requires') as ResourceOptions['requires'] | undefined;

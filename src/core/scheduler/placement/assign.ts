@@ -10,7 +10,9 @@
  * clone instances.
  *
  * A `CloneContext` holds the scores and colocations that a clone passes down to its instances. A primitive is
- * untouchable if it is unmanaged, in maintenance, or blocked by a failure.
+ * untouchable if it is unmanaged, in maintenance, or blocked by a failure. The `table` holds each resource's score on
+ * each node, with the reasons. A colocation is applicable once its primary has been assigned, unless it concerns only
+ * promotion.
  */
 
 import { infinity } from '../../cib/values.ts';
@@ -71,6 +73,7 @@ export function assignResources(cluster: ClusterState, banned: readonly Mandator
  */
 function assignmentOrder(state: PlacementState): readonly Resource[] {
   const { cluster, capacity, colocations } = state;
+  // `capacity` exists only if `placement-strategy` takes utilization into account.
   if (capacity === undefined) return sortedBy(cluster.resources, ({ options }) => [-options.priority]);
   const nodeIndexes = [...cluster.nodes.keys()];
   if (cluster.options.placementStrategy === 'balanced') nodeIndexes.sort(capacity.mostFreeFirst);
@@ -111,6 +114,7 @@ class Placer {
       const { node, why } = this.#state.assignments.get(dependent) ?? {};
       // An assignment with both a node and a reason belongs to a resource that must not be touched.
       if (node === undefined || why !== undefined) return false;
+      // There is one list of nodes for each instance of the primary. It is empty if that instance cannot be joined.
       return primaryLocations(this.#state, colocation).every((location) => location.length === 0);
     });
   }
@@ -198,10 +202,13 @@ function assignmentFor(
       ? { role: stopped, why: untouchable }
       : { node: current.node, role: current.role, why: untouchable };
 
+  // `tickets.stopped` holds the resources that must stop because a ticket is not granted.
   const restriction = reasonToStayStopped(primitive, state.cluster) ?? restrictionOn(state.tickets.stopped, primitive);
   if (restriction !== undefined) return { role: stopped, why: restriction };
 
   const isHealthyInstance = context !== undefined && !hasFailed(primitive);
+  // The last argument lets the current node win a tie. A healthy clone instance has already had its chance to keep its
+  // node, in clones.ts.
   const nodeIndex = chooseNode(state, evaluation, current?.node, !isHealthyInstance);
   if (nodeIndex !== undefined) return { node: state.cluster.nodes[nodeIndex]!, role: started };
   const noNode: Reason = context === undefined ? { rule: 'no-node' } : { rule: 'clone-node-max', by: context.clone.id };

@@ -54,6 +54,7 @@ export function choosePromotions(state: PlacementState, context: CloneContext, c
   for (const candidate of rankedCandidates(state, context, cloneScores)) {
     const { instance, node } = candidate;
     const promotedOnNode = promotedByNode.get(node) ?? 0;
+    // `tickets.unpromoted` holds the resources that must not be promoted because a ticket is not granted.
     const obstacle =
       restrictionOn(state.tickets.unpromoted, clone) ??
       reasonNotToPromote(clone, candidate, promotedCount, promotedOnNode);
@@ -79,6 +80,8 @@ function rankedCandidates(state: PlacementState, context: CloneContext, cloneSco
   const candidates = sortedBy(initial, ({ score }) => [-score]).map((candidate) =>
     candidate.score < 0 ? candidate : { ...candidate, score: totals[state.table.nodeIndexes.get(candidate.node)!]! },
   );
+  // An instance that cannot be demoted comes first, because it uses up a promotion in any case. `promotionRank` then
+  // prefers the higher score, an instance that is already promoted, and one without a failure.
   return sortedBy(candidates, ({ instance, score }) => [
     !isUntouchablyPromoted(instance),
     ...promotionRank(instance, score),
@@ -149,6 +152,7 @@ function instanceScore(
 
   for (const colocation of primaries.filter(isAboutPromotion)) {
     if (instance.kind === 'group' && colocation.dependentRole !== promoted) continue;
+    // These are the indexes of the nodes that count as being with the primary, in the role that the colocation names.
     const primaryNodes = primaryLocations(state, colocation).flat();
     // A colocation of the unpromoted role counts for promotion with the opposite sign.
     const weight = colocation.dependentRole === promoted ? colocation.score : -colocation.score;
@@ -184,11 +188,14 @@ function nodeTotals(
       totals,
       colocations.weighted(colocation, colocations.currentScores(colocation.primary)),
     );
+    // A primary's scores are left out if they would leave no available node for the promotion.
     if (table.withUnavailableBanned(changed).some(isEligible)) totals = changed;
   }
   const zeros = cloneScores.map(() => 0);
   for (const colocation of colocations.dependentsOf(clone)) {
     if (colocation.primaryRole !== promoted) continue;
+    // Given zeros, `addColocated` returns only the weighted scores of the dependent and of those that depend on it.
+    // Its last argument names the receiver of the scores, and ends the recursion in a cycle.
     const changed = addNodeScores(totals, colocations.addColocated(colocation, zeros, clone.instances.slice(0, 1)));
     // A node on which the dependent cannot run becomes the last choice, but stays possible.
     totals = changed.map((score, nodeIndex) => (score < 0 ? Math.min(totals[nodeIndex]!, 1) : score));

@@ -1,8 +1,8 @@
 /**
- * Decides whether a datagram is worth a MAC computation, so that a flood cannot delay keepalives: L5 (flood
- * resistance). receive.ts asks before it verifies anything. Only useless packets, which are invalid or duplicates, are
- * charged. Each source has a token bucket, and all sources that never sent anything useful share another, because
- * addresses are easy to forge.
+ * Decides whether a datagram is worth a MAC computation, so that a flood cannot delay keepalives: liveness rule L5
+ * (flood resistance). receive.ts asks before it verifies anything. Only useless packets, which are invalid or
+ * duplicates, are charged. Each source has a token bucket, and all sources that never sent anything useful share
+ * another, because addresses are easy to forge.
  *
  * A source over its budget is not blocked, or forging the peer's address would silence the peer. Its packets are still
  * verified if their unverified header claims to be new (unverified-header.ts). Two more buckets limit packets whose age
@@ -45,6 +45,7 @@ const unknownPerSecond = 500;
  * An attacker who forges more, with the peer's next sequence numbers, can still crowd the peer out.
  */
 export const largeNewBytesPerSecond = 8 * 1024 * 1024;
+/** For this long after a useful packet, a source is exempt from the bucket that untrusted sources share. */
 const trustUs = 60 * usPerSecond;
 const smallPacketBytes = 2_048;
 const maximumSources = 64;
@@ -111,7 +112,10 @@ function spend(bucket: Bucket, perSecond: number, cost: number, nowUs: Microseco
   return true;
 }
 
-/** The cost of a MAC grows with the length. An encrypted packet with a new salt takes four times as long. */
+/**
+ * The cost of a MAC grows with the length. An encrypted packet with a new salt takes four times as long, because its
+ * key must be derived first. Every encrypted packet is charged that much.
+ */
 function costOf(packet: Uint8Array): number {
   const weight = hasTextAt(packet, 0, encryptedStart) ? 4 : 1;
   return weight * (1 + Math.floor(packet.length / smallPacketBytes));

@@ -1,7 +1,7 @@
 /**
  * Encrypts and decrypts packets between Pairbeat nodes, with AES-256-GCM or ChaCha20-Poly1305. packet.ts uses it if
- * authkeys names such a method, and store-messages.ts always does. Only the version, the key index and the nonce are in
- * the clear:
+ * authkeys names such a method, and store-messages.ts always does, because the CIB that it replicates contains
+ * passwords. Only the version, the key index and the nonce are in the clear:
  *
  *      @@@⏎
  *      <length>:<version 1><key index 1><salt 16><counter 8><ciphertext><tag 16>,
@@ -93,6 +93,7 @@ export function clearPartOf(bytes: Uint8Array): { readonly salt: Uint8Array; rea
 export function decryptBytes(packet: EncryptedPacket, key: EncryptionKey, hashes: Hashes): Uint8Array | undefined {
   const salt = packet.clear.subarray(2, 2 + saltBytes);
   const nonce = nonceOf(packet.clear.subarray(2 + saltBytes));
+  // `hashes` supplies the cryptographic functions. `open` checks the tag, which also covers `clear`, and decrypts.
   return hashes.open(key.method, deriveKey(key, salt, hashes), nonce, packet.ciphertext, packet.clear);
 }
 

@@ -3,7 +3,7 @@
  * encodes and then signs or encrypts. It supports the netstring, classic and encrypted formats.
  *
  * Opening follows a fixed order: size, framing, key index, MAC or tag over the raw bytes, and only then the fields.
- * That is S15 (authenticate first).
+ * That is safety rule S15 (authenticate first).
  *
  * A status is a keepalive message.
  */
@@ -67,7 +67,7 @@ export interface OpenedPacket {
 export interface PacketMemo extends FieldMemo {
   authentication: Authentication | undefined;
   opened: OpenedPacket | undefined;
-  /** The header of `opened`. */
+  /** The parsed header of `opened`. It is cleared here, and stored by the receiving code once that has read it. */
   header: VerifiedPacket | undefined;
 }
 
@@ -154,6 +154,7 @@ function openEncrypted(bytes: Uint8Array, authentication: Authentication, hashes
   const { keyIndex } = found.value;
   const key = keyOf(authentication, keyIndex);
   if (key === undefined) return failure('unknown-key');
+  // The sender encrypts under an index that is a signing key here, so the two authkeys files disagree.
   if (!isEncryptionKey(key)) return failure('bad-mac');
   const plain = decryptBytes(found.value, key, hashes);
   if (plain === undefined) return failure('bad-mac');
@@ -186,6 +187,7 @@ export function encodePacket(
 /** Returns an upper bound of the bytes that `encodePacket` adds to the netstring fields. */
 export function envelopeBytes(authentication: Authentication, format: PacketFormat): number {
   const key = keyOf(authentication, authentication.sendIndex);
+  // Encryption adds a nonce, a tag and framing. A signature adds its MAC and framing, twice with an inner `auth`.
   if (key === undefined || !isSigningKey(key)) return 64;
   const macBytes = Math.max(8, macDigits[key.method]);
   return 16 + macBytes + (format === 'netstring' ? 0 : 16 + macBytes);

@@ -5,8 +5,9 @@
  *
  * A generation is the increasing number of one run of a daemon.
  *
- * A fingerprint is computed from the secret and a `binding`: the sender's UUID and both nodes' generations. A status is
- * a keepalive, and `peer.accepted` means that one has been accepted from the peer's current generation.
+ * A fingerprint is computed from the secret and a `binding`: the sender's UUID and both nodes' generations. It
+ * therefore reveals only whether both nodes have the same secret now. A status is a keepalive, and `peer.accepted`
+ * means that one has been accepted from the peer's current generation.
  */
 
 import type { AuthenticationKey } from '../../config/configuration.ts';
@@ -29,7 +30,10 @@ export interface PeerKeysView {
   readonly accepts?: readonly { readonly index: number; readonly method: string; readonly agreement: KeyAgreement }[];
 }
 
-/** Reads the key information of an accepted status. */
+/**
+ * Stores which key signed an accepted status, and the statement in it. A missing or malformed statement leaves the
+ * previous one in place.
+ */
 export function noteKeysOf(peer: TransportPeer, packet: VerifiedPacket): void {
   peer.signsWith = packet.keyIndex;
   const text = textOf(packet.message, 'pbkeys');
@@ -37,6 +41,7 @@ export function noteKeysOf(peer: TransportPeer, packet: VerifiedPacket): void {
   const statement = decodeKeyStatement(text);
   if (statement === undefined) return;
   const { uuid, generation, forPairbeat } = packet;
+  // The peer computed its fingerprints with the generation of ours that it has accepted, or 0 if there is none.
   const receiverGeneration = forPairbeat?.acceptedGeneration ?? 0;
   peer.keys = { text, statement, binding: { uuid, generation, receiverGeneration } };
 }

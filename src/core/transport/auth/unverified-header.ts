@@ -45,6 +45,7 @@ export function claimedAgeOf(state: TransportState, link: LinkId, bytes: Uint8Ar
   const { peer } = state;
   if (peer === undefined) return 'unknown';
   const peerLink = peer.links.get(link);
+  // The peer is not tracked on this link, so the packet is not worth verifying during a flood.
   if (peerLink === undefined) return 'old';
   if (hasTextAt(bytes, 0, netstringStart)) return ageFromFields(peer, peerLink, bytes, netstrings);
   if (hasTextAt(bytes, 0, classicStart)) return ageFromFields(peer, peerLink, bytes, classicLines);
@@ -80,6 +81,7 @@ function ageFromFields(peer: TransportPeer, link: PeerLink, bytes: Uint8Array, f
   const generation = parseHexNumber(fieldValue(text, 'hg', form));
   const sequence = parseHexNumber(fieldValue(text, 'seq', form));
   if (generation === undefined || generation < peer.generation) return 'old';
+  // A restarted peer numbers its packets afresh, and control messages have no number, so neither can be compared.
   if (generation > peer.generation || sequence === undefined) return 'unknown';
   // `missing` holds the skipped sequence numbers, whose retransmission is awaited.
   return peer.window.missing.has(sequence) ? 'new' : ageOfNumber(link.highestSequence, sequence);

@@ -10,6 +10,7 @@ const endMagic = 0x177245385090;
 const blockUnitBytes = 100_000;
 const symbolsPerSelector = 50;
 const longestCode = 20;
+/** These two symbols are the digits 1 and 2 of a run's length in base 2, least significant first. */
 const runA = 0;
 const runB = 1;
 
@@ -41,6 +42,7 @@ function decode(bits: BitReader, limit: number): Uint8Array {
     }
     expect(marker === blockMagic);
     const stored = bits.read32();
+    // This bit marks a randomized block, an obsolete feature that is not supported.
     expect(bits.read(1) === 0);
     output.beginBlock();
     writeBlock(readBlock(bits, buffer), output);
@@ -52,6 +54,7 @@ function decode(bits: BitReader, limit: number): Uint8Array {
 interface Block {
   /** The output of the Burrows-Wheeler transform. */
   readonly bytes: Uint8Array;
+  /** The position of the original text among its sorted rotations, where the inverse transform begins. */
   readonly origin: number;
 }
 
@@ -91,6 +94,7 @@ function readBlock(bits: BitReader, bytes: Uint8Array): Block {
   return { bytes: bytes.subarray(0, count), origin };
 }
 
+/** Reads which byte values occur: a bitmap of 16 ranges, then a bitmap of 16 values for each range that is used. */
 function readUsedBytes(bits: BitReader): number[] {
   const ranges = bits.read(16);
   const used: number[] = [];
@@ -103,6 +107,9 @@ function readUsedBytes(bits: BitReader): number[] {
   return used;
 }
 
+/**
+ * Reads which Huffman table applies to each run of 50 symbols. The choices are unary numbers in move-to-front coding.
+ */
 function readSelectors(bits: BitReader, tableCount: number): Uint8Array {
   const selectors = new Uint8Array(bits.read(15));
   expect(selectors.length > 0);

@@ -59,6 +59,7 @@ export class ByteBuilder {
   }
 
   text(text: string): this {
+    // One UTF-16 code unit takes at most three bytes in UTF-8.
     this.reserve(text.length * 3);
     const start = this.length;
     if (text.length > longText) {
@@ -151,7 +152,8 @@ export function bytesFromHex(text: string): Uint8Array {
 }
 
 /**
- * Parses a counter of the wire format. Returns `undefined` unless it has 1 to 12 hexadecimal digits, in either case.
+ * Parses a counter of the wire format, which stays exact as a JavaScript number. Returns `undefined` unless it has 1 to
+ * 12 hexadecimal digits, in either case.
  */
 export function parseHexNumber(text: string | undefined): number | undefined {
   if (text === undefined || text.length < 1 || text.length > 12) return undefined;

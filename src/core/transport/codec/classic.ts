@@ -3,7 +3,7 @@
  * `<<<\n`. Heartbeat uses it on its FIFO and on serial links, and accepts it on the network.
  *
  * The MAC is a field named `auth` that covers the lines of all other fields. Before it is verified, the only processing
- * is a bounded scan for that line: S15 (authenticate first).
+ * is a bounded scan for that line: safety rule S15 (authenticate first).
  */
 import { failure, type Result, success } from '../../base/result.ts';
 import { decodeBase64, encodeBase64 } from './base64.ts';
@@ -39,6 +39,7 @@ export function findClassicSignature(bytes: Uint8Array): Result<ClassicSignature
     }
     at = lineEnd + 1;
   }
+  // The line consists of `auth=` (5 bytes), the value and a newline.
   if (found === undefined || found.end - found.start > wireLimits.macTextBytes + 6) return failure('malformed');
   const claim = parseAuthValue(decodeText(bytes, found.start + 5, found.end - 1));
   if (claim === undefined) return failure('malformed');
@@ -59,8 +60,8 @@ function withoutRange(bytes: Uint8Array, from: number, range: { start: number; e
 }
 
 /**
- * Returns the lines that an `auth` field covers. Opaque fields have no known classic form, and Pairbeat never sends
- * any.
+ * Returns the lines that an `auth` field covers. Opaque fields (Heartbeat's structures and lists, kept as raw bytes)
+ * have no known classic form, and Pairbeat never sends any.
  */
 export function classicLines(fields: readonly Field[]): Uint8Array {
   const output = new ByteBuilder();

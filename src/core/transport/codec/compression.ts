@@ -32,6 +32,7 @@ export function expandMessage(message: Message, zlib: Zlib): Message | undefined
   const decompress = (bytes: Uint8Array, limit: number): Uint8Array | undefined => {
     const expanded =
       algorithm === 'zlib' ? zlib.decompress(bytes, limit) : algorithm === 'bz2' ? bunzip2(bytes, limit) : undefined;
+    // Heartbeat compresses a C string together with its terminating NUL, which is not part of the message.
     return expanded?.at(-1) === 0 ? expanded.subarray(0, -1) : expanded;
   };
   const payload = bytesOf(message, payloadName);
@@ -40,7 +41,10 @@ export function expandMessage(message: Message, zlib: Zlib): Message | undefined
   return text === undefined ? undefined : decodeText(text);
 }
 
-/** Expands the compressed fields. Structures remain opaque bytes. */
+/**
+ * Expands the compressed fields. Structures (Heartbeat's nested messages) remain raw bytes. `opaqueType` is a field's
+ * type on the wire, and all fields share one size limit.
+ */
 function expandFields(
   message: Message,
   decompress: (bytes: Uint8Array, limit: number) => Uint8Array | undefined,

@@ -2,8 +2,8 @@
  * Encodes and decodes the format in which Heartbeat 3 sends messages over UDP: `###\n`, one netstring per field,
  * `%%%\n`, and a netstring with the MAC of everything before it. auth/packet.ts calls it.
  *
- * The MAC is located from the end, so no field is parsed before verification: S15 (authenticate first). Consecutive
- * keepalives are nearly identical, so the decoder reuses the unchanged fields of the last one.
+ * The MAC is located from the end, so no field is parsed before verification: safety rule S15 (authenticate first).
+ * Consecutive keepalives are nearly identical, so the decoder reuses the unchanged fields of the last one.
  *
  * A status is a keepalive message.
  */
@@ -47,6 +47,7 @@ export interface NetstringSignature extends MacClaim {
 /** Locates the MAC at the end of a datagram. It reads only about the last 140 bytes. */
 export function findNetstringSignature(bytes: Uint8Array): Result<NetstringSignature> {
   if (bytes[bytes.length - 1] !== comma) return failure('truncated');
+  // The search stops where the longest signature would begin. The extra bytes allow for its framing.
   const lowest = Math.max(netstringStart.length, bytes.length - wireLimits.macTextBytes - 10);
   // The common case is a MAC of 64 digits with a one-digit key index.
   const usual = bytes.length - usualSignatureBytes - netstringEnd.length;
@@ -111,6 +112,7 @@ export function netstringBytes(fields: readonly Field[]): number {
 
 function appendField(output: ByteBuilder, { name, value, opaqueType }: Field): void {
   const isText = typeof value === 'string';
+  // The four extra bytes are the type marker, such as `(0)`, and the `=`.
   const length = textLength(name) + (isText ? textLength(value) : value.length) + 4;
   output.number(length).text(isText ? ':(0)' : `:(${opaqueType ?? 1})`);
   output.text(name).text('=');
@@ -182,6 +184,7 @@ export interface FieldMemo {
 
 export const createFieldMemo = (): FieldMemo => ({ bytes: new Uint8Array(0), ends: [], fields: [], numberAt: -1 });
 
+/** Compares the same range of two buffers. A caller can pass a faster function than `compareBytewise`. */
 export type SameBytes = (left: Uint8Array, right: Uint8Array, start: number, end: number) => boolean;
 
 export const compareBytewise: SameBytes = (left, right, start, end) => {
@@ -247,7 +250,10 @@ function readLength(
   return { bytes: value, contentStart: at + 1 };
 }
 
-/** Decodes `(<type digit>)<name>=<value>`. */
+/**
+ * Decodes `(<type digit>)<name>=<value>`. Type 0 is text and 1 is binary. Types 2 to 5 are Heartbeat's structures and
+ * lists, which are kept as raw bytes (`opaqueType`).
+ */
 function decodeField(bytes: Uint8Array, start: number, end: number): Field | undefined {
   if (end - start < 5 || bytes[start] !== 0x28 || bytes[start + 2] !== 0x29) return undefined;
   const type = bytes[start + 1]! - 0x30;

@@ -37,7 +37,7 @@ export interface PairbeatFields {
   readonly acceptedGeneration: number;
   /**
    * The sender's random incarnation ID, and the one of ours that it has accepted (`pblife`). Older releases send
-   * neither.
+   * neither. The IDs tell apart two runs with the same generation, as on cloned machines.
    */
   readonly incarnationId: string | undefined;
   readonly acceptedIncarnationId: string | undefined;
@@ -77,7 +77,7 @@ export function readHeader(
   };
 }
 
-/** Returns the header of a status that differs from `known` only in its sequence number. */
+/** Returns the header of a keepalive (type `status`) that differs from `known` only in its sequence number. */
 export function reuseHeader(
   link: LinkId,
   known: VerifiedPacket,
@@ -94,7 +94,10 @@ export function isTransportType(type: string): boolean {
   return type.startsWith('NS_');
 }
 
-/** Returns `undefined` for a Heartbeat 3 sender, which has no `pbver`, and `null` if `pbto` is missing or malformed. */
+/**
+ * Returns `undefined` for a Heartbeat 3 sender, which has no `pbver`, and `null` if `pbto` is missing or malformed.
+ * `pbver` is Pairbeat's protocol version, and `pbto` the generation of ours that the sender has accepted.
+ */
 function readPairbeatFields(message: Message): PairbeatFields | undefined | null {
   if (textOf(message, 'pbver') === undefined) return undefined;
   const acceptedGeneration = parseHexNumber(textOf(message, 'pbto'));

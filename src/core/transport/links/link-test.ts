@@ -111,6 +111,7 @@ export function answerProbe(context: StepContext, peer: TransportPeer, packet: V
   const counted = probes.links.get(link) ?? { got: 0, last: -1 };
   if (number <= counted.last || (!probes.links.has(link) && probes.links.size === linksMax)) return;
   probes.links.set(link, { got: counted.got + 1, last: number });
+  // Replies are rate-limited. The probe has been counted, so a later reply still reports it.
   if (!maySend(context, 'answers')) return;
   const got = [...probes.links]
     .filter(([name]) => !name.endsWith(sizeSuffix))
@@ -131,6 +132,7 @@ export function noteEcho(context: StepContext, packet: VerifiedPacket): void {
   noteReached(linkTest, textOf(packet.message, 'got') ?? '');
   const name = textOf(packet.message, 'link') ?? '';
   const number = parseDecimalNumber(textOf(packet.message, 'number'));
+  // A size probe carries its link's name with a suffix, so that it is counted apart from the ordinary probes.
   const padded = name.endsWith(sizeSuffix)
     ? linkTest.links.get(name.slice(0, -sizeSuffix.length) as LinkId)
     : undefined;
@@ -185,6 +187,7 @@ export interface TestedLink {
 export function linkTestView({ linkTest, peer, options }: TransportState): LinkTestView | undefined {
   if (linkTest === undefined || peer === undefined) return undefined;
   const isSameGeneration = peer.generation === linkTest.peerGeneration;
+  // Sequence numbers restart with the peer's daemon. After a restart, the best link gives the expected count.
   const passed = isSameGeneration ? peer.window.last - linkTest.sequenceAtStart : 0;
   const expected = Math.max(0, passed, ...[...linkTest.links.values()].map(({ heard }) => heard));
   // Every reply lists all links on which a probe arrived, so an unlisted link delivered none.
@@ -192,6 +195,7 @@ export function linkTestView({ linkTest, peer, options }: TransportState): LinkT
   const links = [...linkTest.links].map(([link, probed]): TestedLink => {
     const sorted = [...probed.roundTripsUs].sort((left, right) => left - right);
     const [least, median, most] = [sorted[0], sorted[Math.floor(sorted.length / 2)], sorted.at(-1)];
+    // The loss rate of the small probes is passed in, so that random loss is not mistaken for a size limit.
     const sizeLimit = sizeLimitOf(probed.sizes, 1 - sorted.length / Math.max(1, probed.sentUs.length));
     return {
       link,

@@ -38,10 +38,11 @@ export function frameForSerial(packet: Uint8Array): Uint8Array {
   return new ByteBuilder().text(encryptedFrameStart).text(encodeBase64(packet)).text(frameEnd).finish();
 }
 
-/** Consumes the bytes, and returns the packets that they complete, ready for `openPacket`. */
+/** Consumes the bytes, and returns the packets that they complete, ready to be authenticated and decoded. */
 export function readSerial(reader: SerialReader, bytes: Uint8Array): Uint8Array[] {
   const frames: Uint8Array[] = [];
   for (const byte of bytes) {
+    // A terminal driver may send CR LF for a newline, and the CR is not part of the packet.
     if (byte === carriageReturn) continue;
     if (byte !== newline) {
       reader.line.push(byte);

@@ -6,11 +6,13 @@
  * The detour ends when a configured link works again. It does not end when the peer replies, because after a one-way
  * failure the peer would then get no more replies.
  *
- *  pbdetour  marks every packet on the detour: `ask` requests a reply, `answer` and `also` do not
+ *  pbdetour  marks every packet on the detour: `ask` on a status, which requests a reply; `answer` on that reply;
+ *            `also` on any other message
  *  pbpad     pads an `ask`, so that the reply is never larger than the request
  *
- * A status is a keepalive message. A short status is one without the resource states. A reply is never larger than its
- * request, so that a forged source address cannot amplify traffic.
+ * A status is a keepalive message. A short status is one without the resource states, sent just before a full status
+ * that needs several datagrams. A reply is never larger than its request, so that a forged source address cannot
+ * amplify traffic.
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import { wireLimits } from '../codec/limits.ts';
@@ -96,9 +98,11 @@ export function reportDetour(context: StepContext, peer: TransportPeer): void {
 
 /** Stores the peer's addresses from its status. A peer that lists none does not use the detour. */
 export function noteAddresses(peer: TransportPeer, packet: VerifiedPacket): void {
+  // A short status may omit the addresses, which does not withdraw them.
   if (isShortStatus(packet.message) && textOf(packet.message, 'pbaddr') === undefined) return;
   // If the padding counted, the requests of two nodes that both ask would grow with every keepalive.
   if (!isShortStatus(packet.message)) peer.statusBytes = packet.bytes - (textOf(packet.message, 'pbpad')?.length ?? 0);
+  // `forPairbeat` is undefined if the sender runs Heartbeat 3, which has no detour.
   const addressesText = packet.forPairbeat === undefined ? '' : (textOf(packet.message, 'pbaddr') ?? '');
   if (addressesText === peer.addressesText) return;
   peer.addressesText = addressesText;

@@ -1,10 +1,12 @@
 /**
  * Decides which incarnation of the peer is accepted, for receive.ts. An incarnation is one run of the peer's daemon,
  * and its generation is a number that grows with each. A higher generation is accepted only from a status, and only
- * after it has been written to disk, so that this node rejects older packets even after a restart: S16 (no replay).
+ * after it has been written to disk, so that this node rejects older packets even after a restart: safety rule S16 (no
+ * replay).
  *
  * A status is a keepalive message. The incarnation ID is a random name that tells apart two runs with the same
- * generation, for example on cloned machines.
+ * generation, for example on cloned machines. `refuse` counts and logs a rejected packet. `noteStaleIncarnation`
+ * remembers a rejected sender, so that our keepalives can tell it so and it can prove that it is alive.
  */
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { count, logLimited, refuse } from '../accounts.ts';
@@ -69,6 +71,7 @@ function holdNewGeneration(context: StepContext, peer: TransportPeer, packet: Ve
     pending.heardUs = context.nowUs;
     if (pending.askedUs !== undefined) logSlowDisk(context, peer, packet);
     // A peer that has just restarted also waits here, so waiting alone does not indicate a second machine.
+    // `hasSentSince` does: the accepted incarnation has kept sending since the new one appeared.
     else if (hasSentSince(context.state, peer, pending.sinceUs))
       noteStaleIncarnation(context, peer, packet, pending.sinceUs);
     retryPersist(context, peer, pending);
@@ -164,11 +167,14 @@ export function acceptPersistedGeneration(
   peer.addresses = [];
   peer.capabilities = '';
   peer.probes = undefined;
+  // A generation that is newer than the stored one was never accepted before, so its status need not name our own
+  // generation to rule out a replay.
   peer.confirmationRequired = false;
   peer.window = createSequenceWindow(0);
   peer.lastStatusSequence = 0;
   peer.acknowledged = 0;
   peer.acknowledgementDue = false;
+  // Retransmission is requested from the first message that arrived during the wait.
   peer.refused = pending.refused;
   forgetLinkSequences(peer);
   return pending.held;

@@ -10,7 +10,7 @@
  *
  * A report ends its incarnation, whose later packets are rejected, and is void once a newer incarnation is heard. Only
  * a node that was in contact with that daemon can trust it. For a node that has restarted since, it may be a replay,
- * which can only make it wait: S16 (no replay).
+ * which can only make it wait: safety rule S16 (no replay).
  *
  * Terms:
  * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
@@ -40,7 +40,10 @@ export const anyGroup = '*';
 const noAddresses: readonly string[] = [];
 const holdsMax = 512;
 
-/** Sends the guardian a new identity if any of its inputs has changed. Called at the end of every step. */
+/**
+ * Sends the guardian a new identity if any of its inputs has changed. The identity is what the guardian needs to
+ * address its reports once this daemon is gone. Called after every event.
+ */
 export function updateGuardianIdentity(context: StepContext): void {
   const { state } = context;
   if (!state.started) return;
@@ -128,7 +131,8 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
   }
   const known = context.state.persistedGenerations.get(packet.uuid) ?? 0;
   const isPresent = packet.uuid === peer.uuid && packet.generation === peer.generation;
-  // A newer incarnation is accepted or pending, which makes the report void.
+  // A newer incarnation is accepted or pending, which makes the report void. A report of another incarnation than the
+  // accepted one is also void if its generation is not above the stored one, or the peer's daemon is being heard.
   const isPast = isPresent ? peer.pending !== undefined : packet.generation <= known || peer.heard === 'up';
   if (isPast) {
     refuse(context, 'stale-generation', packet.link);
@@ -151,6 +155,7 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
   peer.incarnation = { ...incarnation, lastReportNumber: report.number };
   deliverReport(context, peer, packet, report, true);
   // The silence is declared after the report, so that the resource logic knows the report when it decides on starts.
+  // The report proves that the daemon is gone, so the deadtime is not awaited.
   if (peer.heard === 'up') declareSilent(context, peer);
   return true;
 }
@@ -173,6 +178,7 @@ function receiveUnconfirmed(
   const last = accounts.unconfirmedGuardianReport;
   const isNew =
     packet.generation > last.generation || (packet.generation === last.generation && report.number > last.number);
+  // A report that lists nothing gives no reason to wait, and is not trusted to permit a start.
   if (!isNew || report.holds.length === 0) {
     refuse(context, 'unconfirmed', packet.link);
     return false;

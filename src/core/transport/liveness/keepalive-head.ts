@@ -22,6 +22,7 @@ import { refusalFields } from './stale-incarnation.ts';
 export function keepaliveHead(state: TransportState): KeepaliveHead {
   const { advertised, options, generation } = state;
   const keys = ownKeyStatement(state);
+  // This text serves only to detect changes. It includes the refusal fields, so that they too rebuild the head.
   const incarnationIds = `${incarnationIdsOf(state)}${refusalFields(state).map(({ value }) => ` ${value}`)}`;
   const from = {
     advertised,
@@ -48,6 +49,8 @@ export function keepaliveHead(state: TransportState): KeepaliveHead {
  * Returns the fields of a keepalive. `extra` holds the fields of the resource logic, such as the states of the groups.
  */
 export function keepaliveFields(state: TransportState, extra: readonly Field[]): Field[] {
+  // `advertised` is what the resource logic last asked to have sent. Heartbeat calls the status `st` and the deadtime
+  // `dt`.
   const { status, deadtimeMs } = state.advertised;
   return [
     { name: 't', value: 'status' },
