@@ -53,7 +53,9 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
     entropy: inputs.entropy,
     zlib: nodeZlib,
     ...(configuration.compression === undefined ? {} : { compression: configuration.compression }),
-    // The protocol extensions that this node announces to the peer.
+    // The protocol extensions that this node announces to the peer: states for each group, showing configuration
+    // differences, two kinds of compression, the probes of `link-test`, reports about a dead daemon from its guardian
+    // process, and messages that are split into several datagrams.
     capabilities: ['groups', configurationCapability, 'zlib', 'bz2', 'probe', guardianCapability, partsCapability],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,
@@ -78,6 +80,7 @@ export function transportSettings(configuration: Configuration): TransportSettin
     serialLinks: links.filter(({ kind }) => kind === 'serial').map(({ id }) => id),
     timing,
     messageFormat,
+    // `hopfudge` and the number of ping nodes go into the hop limit (`ttl`) of each packet, as in Heartbeat.
     hopfudge,
     pingNodes: pingNodes.length,
     maxRexmitDelayMs,
@@ -88,7 +91,7 @@ export function transportSettings(configuration: Configuration): TransportSettin
 
 /**
  * Returns the node machine's settings. At a reload, `before` has the previous fence devices, so that new and changed
- * ones can be flagged.
+ * ones can be flagged with `isNew` and tested again.
  */
 export function nodeSettings(configuration: Configuration, before?: readonly FenceDevice[]): NodeSettings {
   const { timing, tuning } = configuration;
@@ -138,6 +141,8 @@ function fencingSettings(
     }),
     action: tuning.fenceAction,
     timeoutMs: tuning.fenceTimeoutMs,
+    // So that the nodes do not power each other off, the one that runs fewer groups waits `delayMs` before it fences.
+    // `fixedDelayMs` is a delay for this node that replaces that comparison.
     delayMs: tuning.fenceDelayMs,
     ...(tuning.fenceFixedDelayMs === undefined ? {} : { fixedDelayMs: tuning.fenceFixedDelayMs }),
     ...tuningFor('fencing', tuning),

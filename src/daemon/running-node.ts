@@ -94,14 +94,18 @@ export class RunningNode {
   readonly #parts: NodeParts;
   readonly #driver: Driver;
   readonly #hooks: Hooks;
+  /** Runs the optional script `resource.d/startstop` before and after the daemon's start and stop. */
   readonly #startStop: StartStop;
+  /** Heartbeat's file `hostcache`, with the weight and site of each node. */
   readonly #hostCache: HostCache;
   readonly #hostEvents: AgentHostEvents;
   readonly #administration: Administration;
   readonly #failedLinks = new Set<string>();
   readonly #pidFiles: readonly string[];
+  /** Looks after the respawn programs, the watchdog device and the scheduling priority. */
   readonly #supervision: MachineSupervision;
   readonly #fenceProber: FenceProber;
+  /** Carries out reloads and restarts in place. */
   readonly #change: ConfigurationChange;
   readonly #networkEvents: NetworkEvents;
   #control: ControlServer | undefined;
@@ -116,6 +120,7 @@ export class RunningNode {
     this.#hooks = createHooks({
       configuration: () => parts.configuration,
       host: parts.host,
+      // Without a peer, the hooks in rc.d get HA_DONTASK, so that they do not wait for its answer.
       alone: () => parts.engine.node.peer.presence !== 'up',
       log: parts.log,
     });
@@ -133,6 +138,7 @@ export class RunningNode {
     const alerts = new AlertWatcher(parts.engine, deferredAlerts(sendAlert, parts.log));
     this.#driver = createDriver(parts.engine, {
       ...parts,
+      // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => parts.crm?.afterStep()),
       loadAverage: () => readLoadAverage(),
       // The guardian needs the deadtime that the peer applies to this node, and the identity under which it reports to
@@ -204,10 +210,12 @@ export class RunningNode {
     const promisedMs = connected.value.promisedDeadtimeMs ?? 0;
     const isLonger = promisedMs > this.#parts.configuration.timing.deadtimeMs;
     if (isLonger) this.#change.advertise(promisedMs);
+    // `begin` records that this daemon runs, and returns whether the previous one crashed, stopped or restarted.
     const persisted = { ...this.#parts.records, predecessor: this.#parts.runRecord.begin() };
     this.#driver.boot(connected.value, persisted, this.#networkEvents.open());
     if (isLonger) this.#change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
+    // The agent host's reports were queued until the boot, and are delivered now.
     this.#hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
     this.#openScriptFifo();
@@ -215,6 +223,7 @@ export class RunningNode {
     // A `heartbeat` command that started the daemon in the background returns when it finds the pid file.
     writePidFiles(this.#pidFiles, this.#parts.log);
     notifyServiceManager(`READY=1\nSTATUS=${this.#parts.configuration.localNode} is up`);
+    // The 0 is the exit code of the start, which the script receives as it did from Heartbeat's init script.
     if (!connected.value.adopted) void this.#startStop.run('post-start', 0);
     return success(undefined);
   }
@@ -289,6 +298,7 @@ export class RunningNode {
       syncLog: () => log.save(),
     };
     try {
+      // systemd's start timeout is extended during this wait. `connect` detects by itself if the agent host is stuck.
       const hello = await withoutStartTimeout(host.connect(guardianSettingsOf(configuration), handlers));
       this.#hostPid = hello.hostPid;
       return success(hello);

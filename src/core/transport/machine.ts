@@ -46,6 +46,7 @@ export function step(state: TransportState, event: TransportEvent): TransportEff
     case 'rejoin':
       rejoin(context, event.generation);
       break;
+    // The node machine has changed what the keepalives say about this node.
     case 'advertise':
       advertise(context, event);
       break;
@@ -67,6 +68,7 @@ export function step(state: TransportState, event: TransportEvent): TransportEff
     case 'timer':
       if (isActive(context)) runTimers(context);
       break;
+    // All packets that were waiting in the sockets have been read. Only now may the peer be declared silent.
     case 'socketsDrained':
       if (isActive(context)) judgeAfterDrain(context, event.token);
       break;
@@ -89,6 +91,7 @@ export function transportDeadline(state: TransportState): Microseconds | undefin
   if (silence !== undefined && silence < deadline) deadline = silence;
   const detour = detourDeadline(state);
   if (detour !== undefined && detour < deadline) deadline = detour;
+  // A new generation of the peer may be waiting for the previous incarnation to end, before it is written to disk.
   const pending = pendingDeadline(state);
   if (pending !== undefined && pending < deadline) deadline = pending;
   const probe = nextProbeUs(state);
@@ -129,6 +132,7 @@ function enterStall(context: StepContext): void {
   const { state, nowUs } = context;
   const gapUs = nowUs - state.lastKeepaliveUs;
   state.paused = true;
+  // A running check for the peer's silence is cancelled, because it was this node that did not listen.
   state.drain = undefined;
   context.effects.push({ type: 'toNode', event: { type: 'stall', nowUs, gapUs } });
 }
@@ -139,6 +143,7 @@ function enterStall(context: StepContext): void {
  */
 function advertise(context: StepContext, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
   const active = isActive(context);
+  // A longer deadtime counts for the detection of stalls only after the peer has acknowledged it.
   advertiseDeadtime(context, event.deadtimeMs);
   // A change of this node's status, such as to `dead`, refills the rate limit (0 means full): that is rare, and the
   // peer must learn at once that this node has left.
@@ -160,11 +165,13 @@ function rejoin(context: StepContext, generation: number): void {
   const { state, nowUs } = context;
   state.generation = generation;
   Object.assign(state, incarnationNames(state));
+  // If the peer rejected our previous incarnation as outdated, that does not apply to the new one.
   state.accounts.refusal = undefined;
   state.paused = false;
   state.sequence = 0;
   const { wallSeconds } = state.environment;
   state.nonces = createNonceSequence(state.options.hashes, state.options.entropy, { generation, nowUs, wallSeconds });
+  // A longer deadtime that the peer has not acknowledged must be announced again under the new sequence numbers.
   resetPendingDeadtime(context);
   state.history = new Array(historyLength).fill(undefined);
   state.outbox = emptyOutbox();
@@ -181,6 +188,7 @@ function rejoin(context: StepContext, generation: number): void {
     // not name our new generation, since they could be replays.
     peer.confirmationRequired = peer.confirmationRequired || peer.accepted;
     peer.accepted = false;
+    // Forget a new generation that waited for the disk, and the messages that came before the peer's first keepalive.
     peer.pending = undefined;
     peer.refused = undefined;
     peer.acknowledged = 0;
@@ -207,6 +215,7 @@ function runTimers(context: StepContext): void {
   if (sendDueKeepalive(context)) checkPaths(context);
   flushOutbox(context);
   sendDueProbes(context);
+  // If the peer seems silent, the daemon is asked to read all waiting packets first, and answers with `socketsDrained`.
   askForDrain(context);
   if (context.state.peer !== undefined) requestMissing(context, context.state.peer);
 }

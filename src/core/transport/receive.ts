@@ -51,6 +51,8 @@ export function receiveDatagram(context: StepContext, link: LinkId, bytes: Uint8
   const { state } = context;
   const { admission } = state.accounts;
   count(context, 'received');
+  // Each source address has a budget for invalid and duplicate packets, which `chargeUseless` draws on. Beyond it, the
+  // MAC is computed mainly for packets whose unverified header claims to be new (`claimedAgeOf`).
   if (!isAdmitted(admission, source, bytes, context.nowUs, () => claimedAgeOf(state, link, bytes))) {
     refuse(context, 'rate-limited', link, source);
     return;
@@ -64,8 +66,10 @@ export function receiveDatagram(context: StepContext, link: LinkId, bytes: Uint8
   }
   if (!receiveOpened(context, link, opened.value, { source, bytes: bytes.length }))
     return chargeUseless(admission, source, bytes, context.nowUs);
+  // A source that has sent a new, valid packet no longer depends on the budget that all unknown sources share.
   trustSource(admission, source, context.nowUs);
   const peerLink = state.peer?.links.get(link);
+  // An encrypted header is unreadable, so `claimedAgeOf` compares the counter in the next nonce with this one.
   if (peerLink !== undefined) rememberNonce(peerLink, bytes);
 }
 
@@ -89,9 +93,11 @@ function receiveOpened(
     return false;
   }
   const peer = identifySender(context, packet);
+  // Packets are ignored if they are not from the peer, or if they took the detour although it is turned off here.
   if (peer === undefined || isRefusedDetour(context, packet)) return false;
   if (packet.type === partType) {
     const outcome = receivePart(context, peer, packet);
+    // A stored part counts as new only if it names the current generations of both nodes.
     if (outcome.kind !== 'complete') return outcome.kind === 'stored' && isExpectedPart(context, peer, packet);
     const whole: OpenedPacket = { message: outcome.message, keyIndex: opened.keyIndex, format: opened.format };
     return receiveOpened(context, link, whole, { source, bytes: outcome.bytes, isReassembled: true });
@@ -107,6 +113,8 @@ function receiveOpened(
   // The peer may say that it rejects this node as outdated. The first such message is answered at once, because the
   // peer may be about to take over.
   if (readRefusal(context, peer, packet)) sendKeepalive(context);
+  // A status on the detour asks for one in reply. Even a rejected incarnation gets it, to learn that this node is
+  // alive.
   answerDetourRequest(context, packet, source, bytes);
   return isNew;
 }
@@ -119,6 +127,7 @@ function readPacket(
   bytes: number,
 ): VerifiedPacket | undefined {
   const { lastStatus } = context.state.accounts;
+  // `opened.again` is the header of the last status, and is set only if this packet repeats that status.
   const again = opened.again === undefined ? undefined : reuseHeader(link, opened.again, opened, bytes);
   const message = again === undefined ? expanded(context, opened.message) : opened.message;
   if (message === undefined) return undefined;
@@ -134,7 +143,9 @@ function expanded({ state }: StepContext, message: Message): Message | undefined
 
 /** Processes a packet of the accepted incarnation. Returns whether it was new, for its link or for this node. */
 export function receivePacket(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
+  // A peer that has not accepted our incarnation may send only a status, and only one that cannot be a replay.
   if (!isFresh(context, peer, packet)) return false;
+  // Control messages (`NS_...`) have no sequence number and may be replays, so they never count as new.
   if (isTransportType(packet.type)) {
     if (!isAddressedToUs(context, packet)) return false;
     // Messages about the datagram size count even from a silent peer, since the size may be the cause of the silence.
@@ -145,14 +156,17 @@ export function receivePacket(context: StepContext, peer: TransportPeer, packet:
   if (peer.heard !== 'up' && !establishContact(context, peer, packet)) return false;
   const isNewOnLink = noteLinkHeard(context, peer, packet);
   if (isNewOnLink) noteHeardInTest(context.state, packet.link);
+  // A full status shows that the link's datagram size works, so this node stops asking for smaller datagrams.
   if (isNewOnLink && packet.type === 'status' && !isShortStatus(packet.message))
     noteCompleteStatus(context, packet.link);
+  // Tells the node machine if the detour has become, or has ceased to be, the only path to the peer.
   reportDetour(context, peer);
   // S16 (no replay): each sequence number takes effect once. `lost-track` means that too many numbers were skipped to
   // request them all.
   const verdict = takeSequence(peer.window, packet.sequence, () => firstRequestUs(context, peer));
   if (verdict === 'duplicate') {
-    // A retransmission arrives once on each link, and once for each address on the detour.
+    // A retransmission arrives once on each link, and once for each address on the detour. `filled` has the numbers
+    // that were recently retransmitted.
     if (isNewOnLink || packet.link === detourLink || peer.window.filled.has(packet.sequence))
       count(context, 'duplicate');
     else refuse(context, 'replay', packet.link);
@@ -198,6 +212,7 @@ function establishContact(context: StepContext, peer: TransportPeer, packet: Ver
   }
   if (packet.type !== 'status') {
     count(context, 'unheard');
+    // Remember the lowest rejected sequence number, from which retransmission is requested once a status has arrived.
     peer.refused = lowerRefused(recent(context, peer.refused), packet, context);
     return false;
   }
@@ -217,6 +232,7 @@ function establishContact(context: StepContext, peer: TransportPeer, packet: Ver
   peer.readsParts = supportsParts(textOf(packet.message, 'pbcaps'));
   // Set now, so that the keepalive below uses a format that the peer can verify.
   peer.signsWith = packet.keyIndex;
+  // Contact now works both ways, so the time of the last status from a peer that did not hear us is cleared.
   context.state.accounts.oneWayStatus = { ...context.state.accounts.oneWayStatus, atUs: undefined };
   peer.lastStatusUs = context.nowUs;
   context.state.linkViewVersion++;
@@ -262,6 +278,7 @@ function applyStatus(context: StepContext, peer: TransportPeer, packet: Verified
   const deadtimeMs = parseHexNumber(textOf(packet.message, 'dt'));
   if (deadtimeMs !== undefined && deadtimeMs > 0) peer.deadtimeMs = Math.min(deadtimeMs, longestDeadtimeMs);
   if (packet.forPairbeat !== undefined) peer.pairbeat = true;
+  // Store which keys the peer uses and accepts, and the addresses at which the detour can reach it.
   noteKeysOf(peer, packet);
   noteAddresses(peer, packet);
   if (cannotReadUs(context.state)) {
@@ -271,6 +288,7 @@ function applyStatus(context: StepContext, peer: TransportPeer, packet: Verified
   peer.capabilities = textOf(packet.message, 'pbcaps') ?? '';
   // `pbsees` is how the peer sees this node.
   peer.hearsUs = textOf(packet.message, 'pbsees') === 'up';
+  // Store the random name of the peer's incarnation, by which a later report of its guardian is recognized.
   noteIncarnation(peer, packet);
   // A short status goes to the node machine only to signal that the last report is older than a deadtime.
   if (isShortStatus(packet.message)) return context.nowUs - peer.completeStatusUs >= peer.deadtimeMs * usPerMs;
@@ -278,6 +296,7 @@ function applyStatus(context: StepContext, peer: TransportPeer, packet: Verified
   return true;
 }
 
+/** Reports a late heartbeat if more than `warntime` has passed since the previous status. */
 function noteInterval(context: StepContext, peer: TransportPeer): void {
   const { nowUs, state } = context;
   const intervalUs = nowUs - peer.lastStatusUs;

@@ -65,6 +65,8 @@ function sendStatus(context: StepContext, isKeepalive: boolean): void {
   // Until the peer is heard, it is unknown whether it reads parts. A large status then waits, and only the short one is
   // sent.
   const isWithheld = bytes > wireLimits.datagramBytes && largeMessages(state) === 'withheld';
+  // A short status fits into one datagram. It goes first if the full one must be split or may be too large for the
+  // path, so that the loss of a part does not make this node look dead.
   const isShortSent =
     (isKeepalive || isWithheld) && needsShortStatus(state, bytes) && sendNumbered(context, shortened(head.fields));
   // If the node machine's fields make the keepalive too large, it is sent without them.
@@ -74,6 +76,8 @@ function sendStatus(context: StepContext, isKeepalive: boolean): void {
   if (!isSent && !isShortSent) return;
   state.outbox.isStatusDue = false;
   state.lastKeepaliveUs = context.nowUs;
+  // If this is the first status with a longer deadtime, its sequence number is kept to await the peer's
+  // acknowledgement.
   noteDeadtimeSent(context);
   count(context, 'keepalives');
   context.effects.push({ type: 'keepaliveSent', sentUs: context.nowUs });
@@ -120,6 +124,7 @@ export function sendDueKeepalive(context: StepContext): boolean {
  */
 export function keepaliveIntervalUs({ options, ownDeadtime }: TransportState): number {
   const { keepaliveMs, deadtimeMs } = options.timing;
+  // At least three keepalives must fit into the deadtime that the peer applies (`ownDeadtime`).
   const mostMs = ownDeadtime.deadtimeMs < deadtimeMs ? Math.floor(ownDeadtime.deadtimeMs / 3) : keepaliveMs;
   return Math.max(1, Math.min(keepaliveMs, mostMs)) * usPerMs;
 }
@@ -134,6 +139,8 @@ export function sendMessage(context: StepContext, message: Message, dest: NodeNa
     return;
   }
   const addressed: Field[] = dest === undefined ? [] : [{ name: 'dest', value: dest }];
+  // `withoutStamped` removes the reserved fields. `pairbeatFields` adds the capabilities and the incarnations of both
+  // nodes, which Heartbeat ignores.
   const fieldsToSend = [
     first!,
     ...addressed,
@@ -193,7 +200,10 @@ function controlMessage(context: StepContext, type: string, dest: NodeName, fiel
   return { fields: [...fieldsToSend, ...stamp(context, undefined)] };
 }
 
-/** Signs the message and sends it on the links. A retransmission is signed again, because the key may have changed. */
+/**
+ * Signs the message and sends it on the links. A retransmission is signed again, because the key may have changed.
+ * `head` is the cached encoding of a keepalive's leading fields. Returns false if the message cannot be encoded.
+ */
 export function transmit(
   context: StepContext,
   plain: Message,
@@ -295,6 +305,7 @@ function smallCopyOf(context: StepContext, outgoing: Outgoing, limitBytes: numbe
 function transmitByDetour(context: StepContext, message: Message, linkBytes: number): void {
   const addresses = detourAddresses(context.state);
   if (addresses.length === 0) return;
+  // A status on the detour asks for a reply, which may not be larger than the request. `forDetour` pads it for that.
   const plain = forDetour(context.state, message, linkBytes);
   const packet = tryEncode(context, plain);
   if (packet === undefined) return;
@@ -304,17 +315,19 @@ function transmitByDetour(context: StepContext, message: Message, linkBytes: num
 }
 
 /**
- * Replies to a detour request with a status of at most `maxBytes`. If the full status is too large, a short one is
- * sent.
+ * Replies to a detour request with a status of at most `maxBytes`. That is the size of the request, so a forged source
+ * address cannot amplify traffic. If the full status is too large, a short one is sent.
  */
 export function answerKeepalive(context: StepContext, to: string, maxBytes: number, readsParts: boolean): void {
   const { state } = context;
   const { fields } = state.advertised;
   const large = readsParts && largeMessages(state) !== 'whole' ? 'parts' : 'whole';
+  // `pbaddr` lists this node's addresses, which the peer needs for the detour.
   const short = [shortField, ...fields.filter(({ name }) => name === 'pbaddr')];
   for (const fieldsToSend of [keepaliveFields(state, fields), [...keepaliveFields(state, []), ...short]]) {
     const sequence = state.sequence + 1;
     const message = { fields: [...fieldsToSend, ...stamp(context, sequence)] };
+    // `answerField` marks the status as a reply, so that the peer does not answer it in turn.
     const plain = { fields: [...message.fields, answerField] };
     const packet = tryEncode(context, plain);
     if (packet === undefined || packet.length > maxBytes) continue;

@@ -38,7 +38,7 @@ export interface TransportState {
   /** `options.localUuid` as the bytes on the wire. */
   readonly localUuid: Uint8Array;
   authentication: Authentication;
-  /** The cached `pbkeys` field and its inputs. */
+  /** The cached `pbkeys` field, which tells the peer which keys this node accepts, and its inputs. */
   ownKeyStatement: OwnKeyStatement | undefined;
   /** The current generation, and the first one of this process. Packets within that range are our own. */
   generation: number;
@@ -80,7 +80,10 @@ export interface TransportState {
   linkTest: LinkTest | undefined;
   /** The highest generation on disk for each peer UUID. Older packets are rejected. */
   readonly persistedGenerations: Map<string, number>;
-  /** The inputs of the identity that the guardian was last given. */
+  /**
+   * The guardian needs this node's identity to report to the peer after the daemon has died. These are the values from
+   * which it was last built, kept to detect a change.
+   */
   guardianCredentials: IdentityInputs | undefined;
   /** Set while the driver drains the sockets before silence is declared. */
   drain: { readonly token: number; readonly askedUs: Microseconds } | undefined;
@@ -110,6 +113,7 @@ export interface Outbox {
   readonly messages: {
     readonly message: Message;
     readonly dest: NodeName | undefined;
+    /** The peer's generation when the message was queued. The message is dropped if the peer has restarted since. */
     readonly peerGeneration: number;
   }[];
   /** The latest period in which sending was delayed. */
@@ -184,8 +188,11 @@ export interface TransportPeer {
   /** Its `pbaddr` field, and the addresses in it as `address:port`. */
   addressesText: string;
   addresses: readonly string[];
-  /** The size of its last status, without padding. */
+  /**
+   * The size of its last full status, without padding. Requests on the detour are padded to allow a reply that large.
+   */
   statusBytes: number;
+  /** A restarted peer is accepted only once its generation is on disk, so that its older packets stay rejected. */
   pending: PendingGeneration | undefined;
   /** The accepted incarnation's name, and whether its guardian has reported its end. */
   incarnation: PeerIncarnation | undefined;
@@ -216,7 +223,9 @@ export interface PendingGeneration {
   readonly sinceUs: Microseconds;
   /** When the write was last requested. That happens only after the accepted incarnation has ended. */
   askedUs: Microseconds | undefined;
+  /** When the last status of this generation arrived. It keeps the peer from being declared silent during the wait. */
   heardUs: Microseconds;
+  /** The lowest message that was rejected during the wait, to be requested again afterwards. */
   refused: RefusedMessage | undefined;
 }
 
@@ -325,6 +334,7 @@ function createPeer(options: TransportOptions, name: NodeName, persisted: Readon
   };
 }
 
+/** The leading fields of a keepalive, which rarely change and are therefore cached. */
 export interface KeepaliveHead {
   readonly fields: readonly Field[];
   /** Encoded only when the head is sent a second time. */
@@ -335,8 +345,10 @@ export interface KeepaliveHead {
   readonly from: {
     readonly advertised: Advertised;
     readonly options: TransportOptions;
+    /** The generation of the peer that this node has accepted. */
     readonly accepted: number;
     readonly seen: PeerVisibility;
+    /** The text of the `pbkeys` field. */
     readonly keys: string;
     readonly generation: number;
     readonly incarnationIds: string;
@@ -346,13 +358,20 @@ export interface KeepaliveHead {
 /** This node's view of the peer, for the `pbsees` field. */
 export type PeerVisibility = 'init' | 'up' | 'dead';
 
+/**
+ * The deadtime that the peer applies to this node. A longer one counts only once the peer has acknowledged a status
+ * that announced it. `sinceSequence` is the number of the first such status.
+ */
 export interface OwnDeadtime {
   readonly deadtimeMs: number;
   /** A longer deadtime that the peer has not acknowledged yet. */
   readonly longer: { readonly deadtimeMs: number; readonly sinceSequence: number | undefined } | undefined;
 }
 
-/** The peer's last `pbkeys`, with the generations to which its fingerprints are bound. */
+/**
+ * The peer's last `pbkeys`, which lists a fingerprint of each key that it accepts. `binding` has the generations that
+ * went into the fingerprints, and is needed to compare them with our own keys.
+ */
 export interface PeerKeyStatement {
   readonly text: string;
   readonly statement: KeyStatement;

@@ -13,6 +13,7 @@ import type { TransportState } from './state.ts';
 
 export interface TransportView {
   readonly generation: number;
+  /** The sequence number of the last message that this node sent. */
   readonly sequence: number;
   /** The daemon has stalled, and has not rejoined yet. */
   readonly paused: boolean;
@@ -44,6 +45,7 @@ export interface PeerView {
   /** Empty until known. */
   readonly uuid: string;
   readonly generation: number;
+  /** `never` means not since this node's incarnation began. `silent` means heard before, but not for a deadtime. */
   readonly heard: 'never' | 'up' | 'silent';
   /** The state that the peer last announced, such as `up` or `active`. */
   readonly status: string;
@@ -51,10 +53,11 @@ export interface PeerView {
   readonly deadtimeMs: number;
   readonly lastStatusUs: Microseconds | undefined;
   /**
-   * The time of the last status that did not acknowledge our current incarnation (a one-way link). Journals store this
-   * name.
+   * The time of the last status that did not acknowledge our current incarnation (a one-way link). Such a peer is
+   * alive, but does not hear this node. The field cannot be renamed, because journal files contain it.
    */
   readonly lastDeafStatusUs: Microseconds | undefined;
+  /** The number of the peer's messages that were skipped and whose retransmission is still awaited. */
   readonly missingMessages: number;
   /**
    * Absent until a status of the peer has been accepted. It says which key the peer signs with, and which of its keys
@@ -73,6 +76,7 @@ export function transportView(state: TransportState): TransportView {
   const { generation, sequence, paused, linkViewVersion, peer, options, accounts } = state;
   const links = options.links.map((link): LinkView => {
     const known = peer?.links.get(link);
+    // A time of 0 means that nothing has arrived on the link yet.
     return { link, up: known?.up ?? false, lastHeardUs: known?.lastHeardUs || undefined };
   });
   return {

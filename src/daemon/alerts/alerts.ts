@@ -22,6 +22,7 @@ export interface AlertsOptions {
 }
 
 export function createAlerts(options: AlertsOptions): (alert: Alert) => void {
+  // The alerts of this daemon are numbered, so that a recipient can put them in order.
   let sequence = 0;
   return (alert) => {
     const configuration = options.configuration();
@@ -71,6 +72,7 @@ function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);
 }
 
+/** Names the recipient's queue in the agent host. Programs in the same queue run one after another. */
 const queueOf = (target: AlertTarget): string => `alert ${JSON.stringify(target)}`;
 
 function agentCall(
@@ -87,6 +89,7 @@ function agentCall(
     return undefined;
   }
   const { timeoutMs = configuration().alerting.timeoutMs } = target;
+  // As in Pacemaker, the agent gets the alert in `CRM_alert_*` environment variables.
   return { file: target.file, args: [], environment: agentVariables(context, target), timeoutMs };
 }
 

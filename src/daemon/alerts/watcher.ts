@@ -1,7 +1,8 @@
 /**
  * Detects what administrators want to be alerted about: the peer joining or being lost, resource operations, fencing,
- * attribute changes and alarms. It wraps the driver's journal, and so sees every event that enters the core and every
- * effect that leaves it. It changes nothing, and `alerts.ts` sends the alerts.
+ * attribute changes and alarms. It wraps the driver's journal, the interface that records the daemon's activity, and so
+ * sees every event that enters the core and every effect that leaves it. It changes nothing, and `alerts.ts` sends the
+ * alerts.
  *
  * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. The driver is the loop
  * around it. An alarm is a lasting problem that the status shows.
@@ -94,8 +95,8 @@ export class AlertWatcher {
   }
 
   /**
-   * Derives alerts from the core's log messages. A status result alone is not enough, because only the core knows
-   * whether an agent's status is reliable.
+   * Derives alerts from the core's log messages. The result of a resource's `status` operation alone is not enough,
+   * because only the core knows whether an agent's status is reliable.
    */
   #onLog({ code, fields }: Problem): void {
     const { self: node } = this.#engine.node.options;
@@ -136,6 +137,7 @@ export class AlertWatcher {
     this.#send(resourceAlert(this.#engine.node.options.self, operation, result));
   }
 
+  /** Sends an alert for each alarm that the core has raised or cleared since the last call. */
   #compareAlarms(): void {
     const { alarms, options } = this.#engine.node;
     if (alarms.size === 0 && this.#alarms.size === 0) return;
@@ -172,9 +174,12 @@ function resourceAlert(node: string, { action, resource }: Operation, result: Op
   return {
     kind: 'resource',
     node,
+    // `written` is the resource as the configuration spells it, such as `IPaddr2::10.0.0.1`.
     resource: resource.written,
     task: action === 'stop' ? 'stop' : 'start',
     outcome: done || outcome === 'timeout' || outcome === 'unknown' ? outcome : 'failed',
+    // A result without an exit code, as after a timeout, is reported with OCF's code for success or for a generic
+    // error.
     exitCode: result.exitCode ?? (done ? 0 : 1),
     tookMs: Math.max(0, Math.round((finishedUs - startedUs) / 1000)),
     text: `${resource.written} on ${node}: ${action} ${outcome}${why}`,

@@ -26,7 +26,7 @@ export interface LoadOptions {
   readonly node?: string;
   /** True if the files are a copy that no daemon runs with, so that the owner and mode of authkeys are not checked. */
   readonly isCopy?: boolean;
-  /** Link devices that need not exist yet. Default: none. */
+  /** Network devices of heartbeat links whose absence is not an error, because they may still appear. Default: none. */
   readonly awaitedDevices?: AwaitedDevices;
 }
 
@@ -54,6 +54,7 @@ export async function loadConfiguration(
   const parsed = parseConfiguration(texts, {
     nodeName: node,
     directory,
+    // The directory with the sample files, to which the parser's messages can refer.
     examples: productFile('ha.d'),
     awaitedDevices: options.awaitedDevices ?? [],
     sha256: (text) => createHash('sha256').update(text).digest('hex'),
@@ -78,6 +79,7 @@ async function localNodeName(directory: string): Promise<string> {
 
 async function readText(path: string): Promise<FileText | undefined> {
   try {
+    // Without O_NONBLOCK, opening a FIFO at this path would wait for a writer forever.
     const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK);
     try {
       return await readBounded(file, maxFileBytes);
@@ -93,6 +95,7 @@ async function readBounded(file: Awaited<ReturnType<typeof open>>, limit: number
   const status = await file.stat();
   if (!status.isFile()) return { unreadable: 'it is not a regular file' };
   if (status.size > limit) return { tooLarge: status.size };
+  // The extra byte reveals a file that has grown beyond the limit since the `stat`.
   const buffer = Buffer.alloc(limit + 1);
   let length = 0;
   while (length < buffer.length) {
@@ -123,6 +126,7 @@ async function readAuthkeys(path: string): Promise<{ text?: FileText; file?: Aut
     }
   } catch (error) {
     if (isMissing(error)) return {};
+    // With O_NOFOLLOW, ELOOP means that authkeys is a symbolic link. The parser reports that from the file's `kind`.
     if ((error as NodeJS.ErrnoException).code !== 'ELOOP') return { text: { unreadable: reasonOf(error) } };
     return { file: { kind: 'symlink', mode: 0, ownerId: 0, runningId, size: 0 } };
   }

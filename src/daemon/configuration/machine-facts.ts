@@ -1,7 +1,8 @@
 /**
  * Collects the facts about this machine that the configuration parser checks against (`HostFacts`): network devices,
- * addresses, users, groups, installed scripts and the service port. It runs at each load of the configuration. It reads
- * only local files and never queries a name server, which could block the daemon during a network failure.
+ * addresses, users, groups, installed scripts and the service port. It runs at each load of the configuration. It asks
+ * only local files and the kernel, and never queries a name server, which could block the daemon during a network
+ * failure.
  */
 import { accessSync, constants, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
@@ -55,11 +56,14 @@ export function machineFacts(haDirectory: string): MachineFacts {
     ...(usesOnlyFiles() ? { userExists: (name) => users.has(name), groupExists: (name) => groups.has(name) } : {}),
     ...haCfMode(haDirectory),
     fenceProgramMissing: (type) => missingFenceProgram(type, haDirectory),
+    // Reads the parameter file that a `stonith` line of ha.cf names.
     fenceFile: readFenceFile,
     scriptExists: (type) => builtInAgentTypes.includes(type) || scriptOf(haDirectory, type) !== undefined,
     // The OCF agent or systemd unit that runs instead of a missing script.
     fallbackAgent: (resource) => installedFallbackFor(resource),
+    // All known names, from which a correction for a misspelt one is suggested.
     scriptNames: () => [...builtInAgentTypes, ...scriptDirectories(haDirectory).flatMap(namesIn)],
+    // A dependency is the script's interpreter, or a file that the script sources.
     missingScriptDependency(type) {
       const script = scriptOf(haDirectory, type);
       return script === undefined ? undefined : missingDependency(script, haDirectory);
@@ -142,6 +146,7 @@ function readInterfaces(): string[] {
   return [...names].sort();
 }
 
+/** Returns the UDP port of the service `ha-cluster` in /etc/services, which is the default for `udpport`. */
 function readServicePort(lines: readonly string[]): number | undefined {
   for (const line of lines) {
     const match = /^(\S+)\s+(\d{1,5})\/udp\b(.*)$/.exec(line.replace(/#.*/, ''));

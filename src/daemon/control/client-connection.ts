@@ -29,7 +29,7 @@ export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
   readonly tally: { slowReaders: number; unreadable: number; idle: number };
 }
 
-/** A larger request counts as several in the rate limit. */
+/** A request costs one unit of the rate limit, and one more for each multiple of this size. */
 const ordinaryRequestBytes = 8192;
 
 export function serveClient(client: Socket, socket: ControlSocket, service: ClientService): void {
@@ -80,6 +80,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
     tally.unreadable += 1;
     write(answerOf(noRequest, unreadable, false));
     client.end();
+    // Further input is read and discarded, so that the client's end of the stream is still noticed.
     client.removeAllListeners('data').resume();
   };
   /**
@@ -96,6 +97,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
       refuse(frame);
       return 0;
     }
+    // An empty line has no message and gets no answer.
     if (frame.value.message !== undefined) handleFrame(frame.value.message);
     return 1 + Math.floor(frame.value.bytes / ordinaryRequestBytes);
   };
@@ -104,6 +106,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
   client.on('data', (chunk: Buffer) => {
     client.pause();
     requests.feed(chunk);
+    // The queue is shared by all clients, and calls `serveNext` as the rate limit permits.
     service.requestQueue.enqueue(socket.name, requestSource);
   });
   client.on('end', () => {
@@ -117,6 +120,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
     tally.idle += 1;
     client.destroy();
   });
+  // The daemon speaks first: its greeting names the protocol versions that it supports and the rights of this socket.
   const { min, max } = protocolVersion;
   write({
     hello: { min, max, product: 'pairbeat', version: service.version, node: service.node, rights: socket.rights },
@@ -154,6 +158,7 @@ function admit(
     return failure('cib-root-needed');
   // `access` holds the `apiauth` rules of ha.cf, which name the users and groups that may run each client program.
   if (access === undefined) return request;
+  // `client` is the program name that the request claims. Without one, the rule for `anon` applies.
   const { client = anonymousClient, verb } = request.value;
   const user = credentials === undefined ? undefined : { uid: credentials.uid, gids: credentials.gids ?? [] };
   const admitted = admitClient(access, { client, verb, reads: needed === 'read' }, user);
@@ -180,6 +185,7 @@ async function answerRequest(
       write(answerOf(id, item, item.ok));
       if (!item.ok) return;
     }
+    // An answer without `more` and without a result ends the stream.
     write({ v: protocolVersion.max, id, ok: true });
   } catch (error) {
     write(answerOf(id, failure('internal-fault', { verb }), false));

@@ -1,7 +1,8 @@
 /**
  * Carries out Heartbeat's node administration commands `hb_setweight`, `hb_setsite`, `hb_addnode` and `hb_delnode`,
- * whether they arrive on a control socket or through the FIFO. A pair always has two nodes, so adding a node is refused
- * with the reason. Only a dead peer can be deleted, which removes its entry from the host cache.
+ * whether they arrive on a control socket or through the FIFO to which scripts write messages. A pair always has two
+ * nodes, so adding a node is refused with the reason. Only a dead peer can be deleted, which removes its entry from the
+ * host cache.
  *
  * The host cache is Heartbeat's file `hostcache`, with the weight and site of each node.
  */
@@ -19,6 +20,7 @@ export interface AdministrationOptions {
   /** Returns the peer's status as `cl_status nodestatus` prints it. */
   readonly peerStatus: () => string;
   readonly hostCache: HostCache;
+  /** Passes a command to the daemon's main loop. `who` describes the caller for the log. */
   readonly command: (command: NodeCommand, who: string) => CommandProgress;
   readonly log: Log;
 }
@@ -60,7 +62,8 @@ export function createAdministration(options: AdministrationOptions): Administra
         weight === undefined
           ? messageOf('setsite', { node: name, site: site ?? '' })
           : messageOf('setweight', { node: name, weight });
-      // `say` sends the message to the cluster. Both nodes update their host cache from it.
+      // `say` sends the message to the cluster. Both nodes update their host cache from it. `accepted` resolves with
+      // the reason for a refusal, or with undefined.
       const refused = await options.command({ verb: 'say', message }, who).accepted;
       if (refused !== undefined) return { ok: false, problem: refused };
       const weightAndSite = hostCache.weightAndSiteOf(name);

@@ -93,7 +93,8 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
       case 'outdatePeer':
         return outdatePeer(options, args, caller.who);
       case 'cleanup': {
-        // `looks` is the protocol's name for probing the resource again. A cleanup without a group covers everything.
+        // `looks` is the protocol's name for probing the resource again. A cleanup clears recorded failures. Without a
+        // group it covers everything, including the respawn programs.
         const { looks: reprobe, ...target } = args;
         if (target.group === undefined) options.retryRespawnPrograms?.();
         return runCommand({ verb, ...target, ...(reprobe === undefined ? {} : { reprobe }) }, caller);
@@ -103,6 +104,8 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
       // Sets the fail count of a resource, in crm mode.
       case 'failures':
         return runCommand({ verb, ...args }, caller);
+      // Stops managing a group without stopping it, until `manage`. The time is read here, because the core has no
+      // clock.
       case 'unmanage': {
         const at = `${new Date().toISOString().slice(0, 19)}Z`;
         return runCommand({ verb, group: args.group, at }, caller);
@@ -146,6 +149,10 @@ async function switchOn(
   return done.ok ? success({ state: 'done' }) : done;
 }
 
+/**
+ * Waits until the core has accepted the command, and with `wait` also until it has finished. Both promises of
+ * `progress` resolve with a problem, or with undefined for success.
+ */
 async function awaitCommand(
   options: ControlHandlerOptions,
   progress: CommandProgress,
@@ -169,6 +176,8 @@ async function clientStatus(
   const name = node.toLowerCase();
   if (name === self) return success({ state: hasClient(client) ? 'online' : 'offline' });
   if (name !== peer) return failure('node-unknown', { node, nodes: `${self} ${peer}` });
+  // The core asks the peer. The command succeeds if the program is online there, and fails with `client-offline` if
+  // not.
   const { finished } = driver.command({ verb: 'askClient', client }, 'cl_status');
   const timeoutAbort = new AbortController();
   const silence = pause(timeoutMs, 'silent' as const, { signal: timeoutAbort.signal, ref: false }).catch(
@@ -183,6 +192,7 @@ async function clientStatus(
 
 /**
  * Asks the peer to mark its DRBD copy as outdated. DRBD names the peer by its host name, which may include a domain.
+ * The answer waits for the outcome, because DRBD acts on it.
  */
 function outdatePeer(
   options: ControlHandlerOptions,

@@ -20,8 +20,8 @@ import { createRequestQueue } from './request-queue.ts';
 export interface Caller {
   readonly rights: RightsClass;
   /**
-   * True for root, the daemon's user and members of the operators' group, and for any caller on a socket other than the
-   * public one.
+   * True for root, the daemon's user and members of the operators' group, and for any caller on a socket other than
+   * status.sock, which every user may open. Only operators see confidential details in answers.
    */
   readonly isOperator: boolean;
   /** A description for the log and the journal, such as `root (pid 4711) on admin.sock`. No decision depends on it. */
@@ -67,6 +67,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
   const prepared = prepareRunDirectory(options.runDir);
   if (!prepared.ok) return prepared;
   const limits = { ...defaultLimits, ...options.limits };
+  // All connections share this queue, which limits the rate of requests so that clients cannot delay keepalives.
   const requestQueue = createRequestQueue(limits);
   const tally = { refused: 0, slowReaders: 0, unreadable: 0, idle: 0 };
   const open: { readonly server: Server; readonly path: string; readonly clients: Set<Socket> }[] = [];
@@ -90,6 +91,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
   for (const socket of Object.values(controlSockets) as ControlSocket[]) {
     const path = join(options.runDir, socket.name);
     const clients = new Set<Socket>();
+    // `allowHalfOpen` lets a client close its sending side after the request and still receive the answer.
     const server = createServer({ allowHalfOpen: true }, (client) => {
       // Each socket has its own limit, so that filling the public socket cannot lock the administrator out.
       if (clients.size >= limits.clientsPerSocket) return rejectClient(client, limits, tally);
@@ -97,6 +99,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
       client.once('close', () => clients.delete(client));
       serveClient(client, socket, { ...options, limits, requestQueue, tally, operators });
     });
+    // Removes a socket file that a dead daemon left, and fails if a process still listens on it.
     const cleared = await clearStaleSocket(path);
     const listening = cleared.ok ? await listenAt(server, path, socket, groupId) : cleared;
     if (!listening.ok) {
@@ -122,6 +125,7 @@ function rejectClient(client: Socket, limits: ControlLimits, tally: { refused: n
   tally.refused += 1;
   const problem = failure('too-many-clients', { limit: limits.clientsPerSocket }).problem;
   client.on('error', () => {});
+  // `v` is the protocol version, and the ID 0 marks an answer that belongs to no request.
   client.end(`${JSON.stringify({ v: 1, id: 0, ok: false, problem })}\n`);
   // A client that does not close its end is disconnected, because each half-open connection costs a descriptor.
   client.setTimeout(1000, () => client.destroy());

@@ -44,6 +44,7 @@ export function createFenceProber(
 ): FenceProber {
   const waiting = new Map<string, ((result: FenceProbeResult | undefined) => void)[]>();
 
+  /** Sends one request to the device. Resolves with its next result, or with undefined if none arrives in time. */
   const ask = (
     device: string,
     timeoutMs: number,
@@ -79,6 +80,7 @@ export function createFenceProber(
           return { name, type, ok: result?.ok ?? false, detail: result?.detail ?? notAnswered, ...took };
         }),
       );
+      // `delayMs` is how long one node waits before it fences, so that the two do not power each other off.
       return success({ node: localNode, peer, devices, delayMs: tuning.fenceDelayMs });
     },
     async switchOn() {
@@ -130,6 +132,7 @@ export async function probeFenceDevicesWithoutDaemon(
   const prober = createFenceProber(configuration, peer, {
     probeFenceDevice: (probe) =>
       void fencer.probe(probe).then((result) => {
+        // The result is undefined if a fencing attempt on the same device has interrupted the test.
         if (result !== undefined) prober.answered(result);
       }),
   });

@@ -30,6 +30,7 @@ export function createLinkTester(
       running = true;
       try {
         begin(durationMs);
+        // The extra time lets the replies to the last probes arrive.
         await pause(durationMs + answerTimeoutUs / usPerMs);
         return success(linkTestReport(configuration, transport));
       } finally {
@@ -42,6 +43,7 @@ export function createLinkTester(
 export function linkTestReport(configuration: Configuration, transport: TransportState): LinkTestReport {
   const view = linkTestView(transport);
   const { peer } = transportView(transport);
+  /** Converts to milliseconds with two decimals. */
   const ms = (us: number): number => Math.round(us / 10) / 100;
   return {
     node: configuration.localNode,
@@ -56,6 +58,7 @@ export function linkTestReport(configuration: Configuration, transport: Transpor
     links: (view?.links ?? []).map(({ link, reached, roundTripsUs, ...counts }) => ({
       link,
       device: configuration.links.find(({ id }) => id === link)?.device ?? '',
+      // The link's remaining results, such as its numbers of probes and replies, go into the report unchanged.
       ...counts,
       // The number of probes that the peer has received. It is unknown if no reply came back.
       ...(reached === undefined ? {} : { reached }),

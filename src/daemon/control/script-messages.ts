@@ -31,7 +31,7 @@ export interface ScriptMessagesOptions {
   readonly file: string;
   readonly driver: Pick<Driver, 'command'>;
   readonly administration: Administration;
-  /** Queues a permanent attribute for the CIB. Undefined in haresources mode. */
+  /** Queues a permanent attribute for the CIB, and returns whether it was accepted. Undefined in haresources mode. */
   readonly keepPermanent: ((request: PermanentChange) => boolean) | undefined;
   /** Called when a command that carried a `receipt` has been accepted. */
   readonly received: (receipt: string) => void;
@@ -81,11 +81,13 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
   const { file, log } = options;
   const stream = createClassicStream();
   let incompleteTimer: NodeJS.Timeout | undefined;
+  // The rate limit counts per second: the current second, the messages received in it, and those that were dropped.
   let second = 0;
   let taken = 0;
   let dropped = 0;
 
   function handleItem(item: ClassicItem): void {
+    // The stream's parser has skipped text that is not a valid message.
     if (item.kind === 'refused') {
       log.write('warning', { code: 'fifo-text-refused', fields: { file, bytes: item.bytes, reason: item.reason } });
       return;
@@ -112,7 +114,7 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
   }
 
   async function execute(request: Command, receipt: string | undefined): Promise<void> {
-    const problem = await problemOf(request);
+    const problem = await submit(request);
     if (problem === undefined) return receipt === undefined ? undefined : options.received(receipt);
 
     log.write('warning', {
@@ -121,7 +123,8 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     });
   }
 
-  function problemOf(request: Command): Promise<Problem | undefined> {
+  /** Passes the request on to be carried out. Resolves with the reason for a refusal, or with undefined. */
+  function submit(request: Command): Promise<Problem | undefined> {
     const { administration } = options;
     // A `command` goes to the daemon's main loop, `node` sets a node's weight or site, and `nodes` adds or deletes
     // nodes.

@@ -83,6 +83,7 @@ export class CrmMode {
       // The situation is the current state of both nodes and their resources, in the form of a request for a plan.
       situation: () => this.#situation(),
       ask: (question) => parts.planner.requestPlan(question),
+      // The cache plans ahead for the loss of the peer, and must know whether this node alone would have quorum.
       isTwoNode: () => this.#running?.live.configuration.tuning.twoNode === true,
       nowMs: () => parts.nowUs() / usPerMs,
     });
@@ -141,6 +142,7 @@ export class CrmMode {
     });
   }
 
+  /** Stores the configuration. Earlier calls are kept, because a removed or changed resource must still be stopped. */
   #remember(configured: Configured): void {
     this.#configured = configured;
     this.#calls = { ...this.#calls, ...configured.calls };
@@ -183,6 +185,7 @@ export class CrmMode {
   #activateConfiguration(): void {
     if (this.#running === undefined) return;
     const { host, live } = this.#running;
+    // These are the fence devices before the change, from which `nodeSettings` tells which ones are new.
     const devices = live.configuration.fencing?.devices ?? [];
     live.replace(this.apply(live.configuration));
     const { crm, fencing } = live.configuration;
@@ -224,6 +227,7 @@ export class CrmMode {
     return isTaken;
   }
 
+  /** Makes the planner read the CIB again, after a reload of the daemon's files. */
   reload(): void {
     this.#parts.planner.reload();
   }
@@ -279,5 +283,7 @@ function resourceEntryFor({ id, agent, call, address, clusterAddress, roleOf }: 
     };
   if (address !== undefined)
     return { written: `IPaddr2::${address}`, kind: 'script', type: 'IPaddr2', args: [address] };
+  // `written` is the name that messages show. With `kind: 'call'`, the agent host looks up the agent's parameters under
+  // the first argument, so that they stay out of the core.
   return { written: id, kind: 'call', type: agent, args: roleOf === undefined ? [call] : [call, promotedRole] };
 }

@@ -45,6 +45,7 @@ export class StoreLink {
   reportPairState(): void {
     const { engine, planner } = this.#parts;
     const { peer, fencing, groups } = engine.node;
+    // A peer that runs Heartbeat has no store, and counts as absent.
     const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
     const pairState: PairState = {
       // The generation numbers the runs of the peer's daemon, so the planner notices a restart. Empty means no peer.
@@ -66,6 +67,7 @@ export class StoreLink {
   toPeer(body: Uint8Array): void {
     const { engine, hashes, driver, nowUs } = this.#parts;
     const message = wrapStoreMessage(body, engine.transport.authentication, hashes, nextNonce(this.#nonces));
+    // Nothing is sent if the sending key in authkeys is too weak to encrypt with.
     if (message === undefined) return;
     driver.feed({ to: 'transport', event: { type: 'send', nowUs: nowUs(), message, dest: engine.node.options.peer } });
   }
@@ -73,6 +75,7 @@ export class StoreLink {
   fromPeer(message: Message): void {
     const { engine, hashes, planner } = this.#parts;
     const body = unwrapStoreMessage(message, engine.transport.authentication, hashes);
+    // A message that is malformed, fails authentication, or uses an unknown or weak key is dropped.
     if (body !== undefined) planner.fromPeer(body);
   }
 }

@@ -22,7 +22,7 @@ import type { HostHello } from '../../ports/agents.ts';
 export interface PersistedState {
   /** True if no daemon has run with this state directory before. */
   readonly firstStart?: boolean;
-  /** The peers whose packets have ever been accepted. */
+  /** The peers whose packets have ever been accepted. Here it matters only whether there is any. */
   readonly persistedPeers?: readonly unknown[];
   /** The groups whose stop has failed on this node since the machine booted. */
   readonly stickyStopFailures: readonly string[];
@@ -37,11 +37,14 @@ export interface PersistedState {
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
   /** Crm mode: the resource failures and fail counts of this node. */
   readonly crmFailures?: readonly OwnFailure[];
-  /** The confirmation that the peer is off. */
+  /** The confirmation, by a fence device or an administrator, that the peer is off. It permits starting its groups. */
   readonly fencedPeer: FenceProof | undefined;
-  /** Whether a takeover requires fencing, and which devices are distrusted. */
+  /**
+   * Whether a takeover requires fencing, and which fence devices are distrusted because they reported a running peer as
+   * off.
+   */
   readonly fencingRule: FencingRule | undefined;
-  /** The previous daemon's last contact with the peer. */
+  /** Whether the previous daemon knew the peer's state, or had lost the peer and had not fenced it yet. */
   readonly peerContact?: PeerContact | undefined;
   /** How the previous daemon ended: by a crash, a stop or a restart. */
   readonly predecessor?: Predecessor | undefined;
@@ -54,7 +57,7 @@ export interface BootInputs {
   readonly generation: number;
   readonly hello: HostHello;
   readonly persisted: PersistedState;
-  /** Undefined if the kernel's network state cannot be read. */
+  /** Which devices of the links and resources are usable. Undefined if the kernel's network state cannot be read. */
   readonly network: NetworkReachability | undefined;
 }
 

@@ -24,6 +24,7 @@ export interface DriverPorts {
   readonly clock: Clock;
   readonly network: Network;
   readonly host: AgentHost;
+  /** Sends ICMP echo requests to the ping nodes of ha.cf. */
   readonly ping: Pick<Ping, 'send'>;
   readonly log: Log;
   readonly records: DurableRecords;
@@ -40,7 +41,10 @@ export interface DriverPorts {
   readonly storeMessage?: (message: Message) => void;
   /** Called after each keepalive, which shows that the daemon is working. */
   readonly keepaliveSent?: () => void;
-  /** Reports a change of the deadtime that the peer applies to this node. The guardian's deadline is based on it. */
+  /**
+   * Reports a change of the deadtime that the peer applies to this node. The guardian must stop the resources before
+   * that time has passed, because the peer may then start them.
+   */
   readonly ownDeadtime: (deadtimeMs: number) => void;
   /** Passes on the data that the guardian needs to send reports to the peer after this daemon has died. */
   readonly guardianIdentity: (identity: GuardianIdentity) => void;
@@ -58,6 +62,7 @@ export interface DurableRecords {
    * Stores the peer's newest generation, so that replayed packets of its earlier runs are rejected after a restart too.
    */
   savePeerGeneration(node: string, uuid: string, generation: number, incarnationId?: string): Promise<Result<void>>;
+  /** Replaces the named record, such as the list of failed stops, and resolves when it is on disk. */
   save(name: string, content: string): Promise<Result<void>>;
   /**
    * Stores and returns a new generation for this node. It is not below `atLeast`, which is based on what the peer has
@@ -66,6 +71,7 @@ export interface DurableRecords {
   nextGeneration(atLeast?: number): Promise<Result<number>>;
 }
 
+/** Sees the events that enter the core and the effects that leave it, for the journal file and for alerts. */
 export interface DriverJournal {
   event(nowUs: number, event: EngineEvent): void;
   effect(nowUs: number, effect: EngineEffect): void;

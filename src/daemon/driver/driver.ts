@@ -35,7 +35,10 @@ export interface Driver {
    */
   boot(hello: HostHello, persisted: PersistedState, network?: NetworkReachability): void;
   feed(event: EngineEvent): void;
-  /** Passes an operator's command to the core. `who` describes the caller for the log. */
+  /**
+   * Passes an operator's command to the core. `who` describes the caller for the log. The result has one promise for
+   * the command's acceptance and one for its end.
+   */
   command(command: NodeCommand, who: string): CommandProgress;
   /** Asks the node to hand its resources over and leave the cluster. */
   requestStop(): void;
@@ -88,7 +91,8 @@ class EventLoop {
     });
     this.#timer = new DeadlineTimer(engine, ports.clock, {
       expired: () => this.#runStep(() => this.#runTimers()),
-      // An empty step is enough, because the timer is armed again after every step.
+      // The timer has fired before the core's deadline. An empty step is enough, because the timer is armed again after
+      // every step.
       wokeEarly: () => this.#runStep(() => undefined),
     });
   }
@@ -142,9 +146,11 @@ class EventLoop {
         this.#executeOverdueEffects();
       }
       if (!this.#isClosed) {
+        // No step is waiting, so schedule the next deferred effect, and set the timer to the core's next deadline.
         this.#deferred.scheduleNext();
         this.#timer.arm();
       }
+      // The journal and its listeners may now do slower work.
       this.#ports.journal.settled(nowUs);
     } catch (error) {
       this.#fail(error);
@@ -162,6 +168,7 @@ class EventLoop {
     runEngine(this.#engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, this.#effects);
   }
 
+  /** Executes the deferred effects that cannot wait for an idle moment: too many have piled up, or the daemon exits. */
   #executeOverdueEffects(): void {
     for (let effect = this.#deferred.takeOverdue(); effect !== undefined; effect = this.#deferred.takeOverdue())
       this.#executor.execute(effect);
@@ -171,7 +178,7 @@ class EventLoop {
     if (this.#isClosed) return;
     if (!deferrableEffectTypes.has(effect.type)) return this.#executor.execute(effect);
     // A deferred effect is recorded now, so that alerts, which watch the journal, keep the order in which things
-    // happened.
+    // happened. Pings are routine, and are not recorded.
     if (effect.type !== 'ping') this.#executor.record(effect);
     this.#deferred.add(effect);
   }

@@ -1,6 +1,6 @@
 /**
  * Executes the effects that the core returns, by calling the matching port: a packet goes to the network, a resource
- * operation to the agent host, a record to the disk. The driver decides when an effect is executed; this file knows
+ * operation to the agent host, a state file to the disk. The driver decides when an effect is executed; this file knows
  * how. The outcome of an effect returns to the core later, as an event.
  *
  * The core is the daemon's pure logic, which takes events and returns effects. It has two state machines: the transport
@@ -71,7 +71,7 @@ export class EffectExecutor {
         return ports.guardianIdentity(effect.identity);
       // These go to the agent host. `endFence` cancels a fencing attempt, `outdate` marks a DRBD copy as outdated,
       // `keep` registers resources that already run, and `regroup` and `rename` change a running group's order and
-      // name.
+      // name. `releaseAddresses` removes all service addresses at once.
       case 'fence':
       case 'endFence':
       case 'probeFenceDevice':
@@ -83,7 +83,8 @@ export class EffectExecutor {
       case 'releaseAddresses':
         this.record(effect);
         return sendToAgentHost(ports.host, effect);
-      // Before the peer is declared silent, packets that are already waiting are read.
+      // Before the peer is declared silent, packets that are already waiting are read. The token lets the transport
+      // match the answer to its request.
       case 'drainSockets':
         return ports.network.drain(() => {
           this.#parts.feed({
@@ -93,7 +94,8 @@ export class EffectExecutor {
         });
       case 'log':
         return ports.log.write(effect.level, effect.message);
-      // A milestone of a failover. Log lines and hooks then wait a moment, so that an address moves first.
+      // A milestone of a failover, for its timeline; the name is unrelated to the method `record`. Log lines and hooks
+      // then wait a moment, so that an address moves first.
       case 'record':
         deferred.holdBackFrom(effect.record.us);
         return ports.journal.milestone(effect.record);
@@ -109,6 +111,7 @@ export class EffectExecutor {
         // `keepHost`, that process stays for the next daemon.
         deferred.makeAllOverdue();
         return ports.exit(effect.code, effect.keepHost);
+      // The remaining effects write to the state directory, and report back with an event.
       default:
         this.record(effect);
         this.#executeDiskEffect(effect).catch(this.#parts.fail);
@@ -127,8 +130,9 @@ export class EffectExecutor {
   }
 
   /**
-   * Stores the peer's generation. If the write fails, the transport gets no confirmation. `unwritten` marks a
-   * generation that is implausibly far ahead, which is confirmed without being stored.
+   * Stores the peer's generation. If the write fails, the transport gets no confirmation, and so does not accept that
+   * generation yet. `unwritten` marks a generation that is implausibly far ahead, which is confirmed without being
+   * stored.
    */
   async #persistPeerGeneration(effect: EffectOf<'persistPeerGeneration'>): Promise<void> {
     const { ports, feed } = this.#parts;
@@ -153,8 +157,9 @@ export class EffectExecutor {
   }
 
   /**
-   * Stores a new generation for this node and lets it rejoin as a new incarnation. `atLeast` is the lowest generation
-   * that the peer would accept. If the write fails, the daemon ends.
+   * Stores a new generation for this node and lets it rejoin as a new incarnation. That is needed after the daemon has
+   * hung for longer than the deadtime, or when the peer rejects its generation as outdated. `atLeast` is the lowest
+   * generation that the peer would accept. If the write fails, the daemon ends.
    */
   async #rejoin(effect: EffectOf<'rejoin'>): Promise<void> {
     const { ports, feed, fail } = this.#parts;

@@ -35,6 +35,7 @@ export interface NetworkEvents {
 }
 
 export function createNetworkEvents({ watch, configuration, driver, clock, log }: NetworkEventsParts): NetworkEvents {
+  // The kernel's latest devices and addresses, followed by the last reported results as text, to detect a change.
   let view = emptyView;
   let lastReachability = '';
   let lastAddresses = '';
@@ -55,8 +56,10 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
 
   function changed(now: NetworkView): void {
     view = now;
+    // No event is sent before `open` has succeeded or after `close`.
     if (!isOpen) return;
     reportAddresses();
+    // The reachability says which of the devices that the links and resources need are usable.
     const reachability = reachabilityOf(view, configuration);
     const text = JSON.stringify(reachability);
     if (text === lastReachability) return;

@@ -28,7 +28,9 @@ import { newVerdicts } from './packet-verdicts.ts';
 export interface FlightRecorder extends DriverJournal {
   /** The observer that the engine calls at every step of the node machine. */
   readonly witness: StepObserver;
-  /** Returns the checkpoint with which a new segment begins. */
+  /**
+   * Returns a snapshot of the state. Each file of the journal (a segment) begins with one, so a replay can start there.
+   */
   checkpoint(): CheckpointContent;
   /** Appends the buffered steps. */
   flush(): void;
@@ -79,6 +81,9 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     episodes = observe(episodes, record);
     sink.append(record);
   };
+  /**
+   * Runs a part of the step recording. After one error all later ones are skipped, since a replay cannot cross a gap.
+   */
   const guarded = (write: () => void): void => {
     if (broken) return;
     try {
@@ -89,6 +94,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     }
   };
   const writePackets = (nowUs: Microseconds): void => {
+    // `verdicts` has the increase of those counters since the last packet record.
     const { verdicts, counters } = newVerdicts(engine.transport.accounts.counters, countedVerdicts);
     countedVerdicts = counters;
     sink.append({
@@ -142,6 +148,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
       after: (state, event, effects) => guarded(() => steps.after(state, event, effects)),
     },
     checkpoint: () => checkpointOf(engine, steps),
+    // No event is waiting, so there is time to write a digest of the state, against which a replay is checked.
     settled: (nowUs) => guarded(() => steps.settled(engine.node, nowUs)),
     flush: () => guarded(() => steps.flush()),
     event(nowUs, { to, event }) {
@@ -212,6 +219,7 @@ function tally(
   counted.lastReceivedUs = nowUs;
 }
 
+/** Returns the packet counts of the period that has ended, and resets them for the next. */
 function packetsRecord(
   nowUs: Microseconds,
   beganUs: Microseconds,

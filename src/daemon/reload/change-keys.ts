@@ -1,7 +1,8 @@
 /**
  * Reads authkeys again while the daemon runs, for the `reloadKeys` request and as part of a reload. Either the whole
  * file takes effect, or nothing changes and the reason is returned. No packet is lost, because the keys are replaced
- * between two events of the daemon's main loop, and outgoing packets are signed again with the new key.
+ * between two events of the daemon's main loop, and even a retransmission of an earlier message is signed with the new
+ * key.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -45,11 +46,13 @@ async function readAndChange(parts: ChangeKeysParts, options: ChangeKeysOptions)
   const { engine, feed, log } = parts;
   const { authentication, findings } = await loadAuthkeys(parts.haDir);
   if (authentication === undefined) return failure('authkeys-invalid', firstError(findings));
+  // The new keys may use another method, so its implementation is checked against known results first.
   const selfTest = testAuthentication(authentication, nodeHashes);
   if (!selfTest.ok) return selfTest;
   // There is no `await` from here on, so the check is still valid when the keys change.
   const { transport } = engine;
-  // The transport, the daemon's state machine for packets, refuses keys with which the nodes would lose contact.
+  // The transport, the daemon's state machine for packets, refuses keys with which the nodes would lose contact: they
+  // drop the key that the peer signs with, or sign with one that it is not known to accept.
   const judged = checkKeyChange(transport, authentication);
   if (!judged.ok && options.force !== true) return judged;
   const before = transport.authentication;

@@ -64,9 +64,11 @@ const lastAnswerMs = 20;
 
 export function createConfigurationChange(parts: ConfigurationChangeParts): ConfigurationChange {
   const { configuration, directories, clock, driver } = parts;
+  // This function checks a resource without starting it, and returns the reason if it could not start here.
   const whyCannotStart = createStartCheck(directories.haDir);
   let before: Promise<void> = Promise.resolve();
 
+  /** Runs `work` after all earlier requests have ended. An exception in it ends the daemon, through `fault`. */
   function serialized<Value>(work: () => Promise<Value>): Promise<Value> {
     const done = before.then(work);
     before = done.then(() => undefined, parts.fault);
@@ -138,6 +140,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
  */
 function reexecute(parts: ConfigurationChangeParts): void {
   const { driver, host, network, journal, log, pidFiles, fault } = parts;
+  // This record tells the next daemon that its predecessor did not crash.
   parts.runRecord.end('restart');
   driver.close();
   // `true` tells the agent host to stay for the next daemon.
@@ -146,8 +149,11 @@ function reexecute(parts: ConfigurationChangeParts): void {
   for (const file of pidFiles) rmSync(file, { force: true });
   journal.flushSync();
   log.flushSync();
+  // The new daemon must not inherit real-time scheduling for its start. The argument lets its children inherit the nice
+  // value.
   setNormalPriority('for its children too');
   execAgain(process.argv[1] ?? '', process.argv.slice(2));
+  // `execAgain` calls execve, and returns only if that has failed.
   log.write('critical', { code: 'restart-failed', fields: {} });
   fault(new Error('execve failed'));
 }

@@ -19,9 +19,11 @@ import type { ReloadStartReport } from '../../protocol/schemas.ts';
 
 /** The simulated time. Later starts are not attributed to the reload. */
 const horizonUs = 30 * usPerSecond;
+/** Limits the work of one simulation, because it blocks the daemon. */
 const stepsMax = 2000;
 
 export function previewStarts(node: NodeState, settings: NodeSettings, nowUs: Microseconds): ReloadStartReport[] {
+  // Each `restoreNode` builds an independent copy from this snapshot.
   const before = dumpNode(node);
   const startsWithoutReload = simulateStarts(restoreNode(before), { type: 'timer', nowUs });
   const startsWithReload = simulateStarts(restoreNode(before), { type: 'reconfigure', nowUs, settings });
@@ -37,6 +39,7 @@ function simulateStarts(node: NodeState, first: NodeEvent): ReloadStartReport[] 
   for (let steps = 0; steps < stepsMax; steps++) {
     const event = queue.shift();
     if (event === undefined) {
+      // No event is waiting, so time jumps to the node machine's next timer.
       const dueUs = nodeDeadline(node);
       if (dueUs === undefined || dueUs > untilUs) break;
       nowUs = Math.max(nowUs, dueUs);
@@ -85,6 +88,7 @@ function answerTo(effect: NodeEffect, nowUs: Microseconds): NodeEvent | undefine
       const power = effect.power === true ? { power: 'off' as const } : {};
       return { type: 'fenceDeviceProbed', nowUs, device: effect.device, ok: true, detail: '', ...power };
     }
+    // The node machine waits for the confirmation that a state file has been written.
     case 'persist':
       return { type: 'recordPersisted', nowUs, recordId: effect.recordId, ok: true };
     default:

@@ -75,11 +75,13 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   const obstacle = await findObstacle(parts.engine.node, after.groups, parts.whyCannotStart);
   if (obstacle !== undefined)
     return refuse(parts, options, failure('reload-cannot-start', { who: options.who, ...obstacle }));
+  // The keys are only checked here, so that a bad authkeys file refuses the reload before anything has changed.
   const keys = await parts.reloadKeys({ ...options, dryRun: true });
   if (!keys.ok) return keys;
   const changes = configurationChanges(before, after);
   const report: ReloadReport = {
     changes,
+    // For the user: which resources of each group the reload stops, restarts or starts.
     groups: groupPlan(parts.engine, after.groups),
     keysChanged: keys.value.changed,
     dryRun: options.dryRun === true,
@@ -100,6 +102,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
       fields: { text: `${sign} ${line}${effect === 'restart' ? ' (applied only by "heartbeat -R")' : ''}` },
     });
   if (keys.value.changed) await parts.reloadKeys({ who });
+  // `reloadableConfiguration` is `after`, with the old values of the settings that need a restart.
   apply(parts, before, reloadableConfiguration(before, after));
   return success(report);
 }
@@ -107,10 +110,12 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
 function apply(parts: ReloadParts, before: Configuration, after: Configuration): void {
   const { driver, network, live, host, log } = parts;
   // The links that the new configuration drops stay open until the end of this function.
-  const kept = before.links.filter((link) => !after.links.some(({ id }) => id === link.id));
-  const opened = network.change([...after.links, ...kept]);
+  const dropped = before.links.filter((link) => !after.links.some(({ id }) => id === link.id));
+  // `change` opens and closes sockets to match the list, and returns the problems of links that it could not open.
+  const opened = network.change([...after.links, ...dropped]);
   for (const { link, problem } of opened)
     log.write('warning', { code: problem.code, fields: { ...problem.fields, link } });
+  // These are the fence devices before the change, from which `nodeSettings` tells which ones are new.
   const fenceDevices = live.configuration.fencing?.devices ?? [];
   live.replace(after);
   driver.feed({

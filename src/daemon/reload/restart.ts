@@ -27,6 +27,7 @@ export interface RestartParts {
 
 /** The time that a start takes on a slow and busy machine, with a generous margin. */
 const neededMs = 10_000;
+/** The deadtime is extended by this much for the restart. */
 const extraMs = 30_000;
 const pollMs = 20;
 /**
@@ -55,6 +56,7 @@ export async function prepareRestart(parts: RestartParts): Promise<Result<void>>
     isIdle(engine)
   )
     return success(undefined);
+  // The peer did not acknowledge in time, or an operation has begun meanwhile, so the extension is withdrawn.
   parts.advertise(deadtimeMs);
   return failure('restart-not-covered', { deadtimeMs });
 }
@@ -78,6 +80,7 @@ async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
   return failure('restart-busy', {});
 }
 
+/** Returns the time that the new daemon has before the guardian acts. A configured margin of 0 selects the default. */
 function leftAfterMargin({ configuration }: RestartParts, deadtimeMs: number): number {
   const { guardianMarginMs: configured } = configuration().tuning;
   return deadtimeMs - (configured > 0 ? configured : guardianMarginMs(deadtimeMs));
@@ -105,6 +108,8 @@ function hasTimeToRestart(parts: RestartParts): boolean {
  */
 function isIdle({ node }: Engine): boolean {
   const areGroupsIdle = node.groups.every((group) => group.inFlight === undefined && !isInTransition(group.ownership));
+  // `joining` is the initial wait for the peer, and `member` is normal operation. A restart is refused in any other
+  // stage.
   return areGroupsIdle && !isHandingOver(node) && (stageOf(node) === 'member' || stageOf(node) === 'joining');
 }
 

@@ -22,10 +22,13 @@ import type { StartCheck } from './obstacles.ts';
 const systemctlTimeoutMs = 5000;
 
 export function createStartCheck(haDir: string): StartCheck {
+  // `isHeldHere` means that the address belongs to a configured group, so its presence on this machine is expected.
   return async (resource, isHeldHere) => {
     if (addressTypes.includes(resource.type)) return whyNoAddress(resource, isHeldHere);
     if (builtInAgentTypes.includes(resource.type)) return undefined;
     const places = { haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' };
+    // A built-in agent stands in for a missing script. Then only its objection to the arguments (`refusal`) can prevent
+    // the start. The final full stop is removed, because the reason becomes part of a longer sentence.
     if (builtInAgentFor(resource, places) !== undefined)
       return installedFallbackFor(resource)?.refusal?.replace(/\.$/, '');
     const found = findAgentFile(resource, places);
@@ -33,6 +36,7 @@ export function createStartCheck(haDir: string): StartCheck {
       const hint = found.problem.code === 'agent-missing' ? spellingHint(resource, haDir) : '';
       return `${explainLookupFailure(found.problem).replace(/\.$/, '')}${hint}`;
     }
+    // The lookup has found either a systemd unit, whose name is then in `file`, or an executable.
     return found.value.convention === 'unit' ? whyNoUnit(found.value) : whyNoScript(found.value);
   };
 }
@@ -57,10 +61,12 @@ function whyNoScript({ file }: AgentFile): string | undefined {
 }
 
 async function whyNoUnit({ file }: AgentFile): Promise<string | undefined> {
-  // Loading execa would block the daemon for about 30 ms, which is longer than a short deadtime.
+  // `execFile` is used because loading the process library execa would block the daemon for about 30 ms, which is
+  // longer than a short deadtime.
   const output = await new Promise<string>((resolve) => {
     execFile('systemctl', loadStateArguments(file), { timeout: systemctlTimeoutMs }, (_error, text) => resolve(text));
   });
+  // This is the unit's load state if it prevents a start, such as `masked`, and otherwise undefined.
   const state = refusedLoadState(output);
   return state === undefined ? undefined : `systemd reports the load state ${state} for ${file}`;
 }

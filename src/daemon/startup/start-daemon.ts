@@ -66,7 +66,8 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const prepared = prepareRunDirectory(directories.runDir);
   if (!prepared.ok) return prepared;
   mkdirSync(directories.stateDir, { recursive: true, mode: 0o755 });
-  // This check comes first, so that a second daemon never touches the generation, ports or agent host of a running one.
+  // This check precedes the creation of all parts, so that a second daemon never touches the generation, ports or agent
+  // host of a running one.
   const free = await findRunningDaemon(directories.runDir);
   if (!free.ok) return free;
   const clock = createClock();
@@ -76,11 +77,14 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     identifier: 'heartbeat',
   });
   for (const warning of options.warnings) log.write('warning', warning);
+  // The cryptographic functions are checked against known results, because a broken library could accept any packet.
   const selfTest = testAuthentication(options.configuration.authentication, nodeHashes);
   if (!selfTest.ok) return refuse(log, selfTest.problem);
   const crm = await openCrmMode(options, log, () => clock.nowUs());
+  // All parts share this one configuration object, which a reload updates in place.
   const live = createLiveConfiguration(crm?.apply(options.configuration) ?? options.configuration);
   const { configuration } = live;
+  // With `hbgenmethod time` (`fromClock`), the generation is raised to the wall clock if that is higher.
   const numbering = { wallSeconds: () => clock.wallSeconds(), fromClock: configuration.generationFromClock };
   const firstStart = !(await readIdentity(directories.stateDir)).ok;
   const identity = await retryWhileDiskFull(directories.stateDir, log, () =>
@@ -93,6 +97,8 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const disk = createDurableFiles(directories.stateDir, {
     onDamage: (problem) => log.child('disk').write('error', problem),
   });
+  // The records are what earlier daemons stored, such as failed stops. The callback is for later: a running daemon
+  // needs another generation after it has hung for a deadtime, or when the peer demands one of `atLeast`.
   const records = await openRecords(disk, async (atLeast = 0) => {
     const next = await nextGeneration(directories.stateDir, { ...numbering, atLeast });
     return next.ok ? success(next.value.generation) : next;
@@ -145,6 +151,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     describeLine,
     onFault: (problem) => log.child('journal').write('error', problem),
   });
+  // Each journal file begins with a snapshot of the core's state, from which a replay can start.
   journal.checkpoint(() => recorder.checkpoint());
   journal.beforeFlush(() => recorder.flush());
   // The core calls this observer at each step, so that the journal can be replayed.
@@ -161,15 +168,20 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     networkWatch: createNetworkWatch(),
     host,
     ping: createPing(),
+    // `inherited` has this node's attributes as an earlier daemon of this boot left them.
     records: { ...records.value, firstStart, attributes: attributes.inherited },
+    // The run record is a file from which the next daemon learns whether this one crashed or ended on purpose.
     runRecord: createRunRecord({ runDir: directories.runDir, bootId: readBootId(), processStartedUs, clock, log }),
     engine: engine.value,
     journal,
     recorder,
     attributeChanged: attributes.write,
+    // A receipt tells a waiting script that its attribute change has been applied.
     attributeReceived: attributes.writeReceipt,
     ...(crm === undefined ? {} : { crm }),
   });
+  // Creates a file that reserves disk space. A later start on a full disk deletes it, to be able to store its
+  // generation.
   keepReserve(directories.stateDir);
   const up = await node.bringUp();
   return up.ok ? up : refuse(log, up.problem);

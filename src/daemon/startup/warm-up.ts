@@ -56,6 +56,7 @@ export async function warmUp(configuration: Configuration, pause: () => Promise<
   if (other === undefined) return;
   // In crm mode a handover is just another plan, and every round executes plans anyway.
   const moves = configuration.crm === undefined ? [commandTrigger('standby'), commandTrigger('takeover')] : [];
+  // The rounds take these in turn. Each lists what happens to the owner, in order.
   const scenarios = [[...moves, crash], [crash], [stop]];
   for (let round = 0; round < rounds; round++) {
     const [owner, taker] = [
@@ -73,6 +74,7 @@ async function runRound(
   pause: () => Promise<void>,
 ): Promise<void> {
   const [owner, taker] = pair;
+  // The simulated clock begins at an arbitrary time, far from the 0 that the core uses for "never".
   let nowUs = 1_000_000_000;
   let triggered = 0;
   const waitUs = taker.engine.node.options.deadtimeMs * usPerMs;
@@ -104,6 +106,7 @@ async function runRound(
     nowUs = Math.max(nowUs, Math.min(...deadlines));
     for (const node of pair)
       if (node.alive) deliver(stepTimers(node.engine, nowUs), node, node === owner ? taker : owner, nowUs);
+    // The round is over once the taker runs all groups. `snapshot` is the current state of a group's state machine.
     if (!owner.alive && taker.engine.node.groups.every((group) => group.snapshot.value === 'running')) return;
   }
 }
@@ -166,6 +169,7 @@ function planFor({ id, nodes: [self] }: CrmQuestion): CrmPlan {
     task: 'start' as const,
     resource,
     node: self!.name,
+    // `after` lists the positions of the tasks that must finish first.
     after: at === 0 ? [] : [at - 1],
   }));
   return { id, tasks, idle: [] };
@@ -194,6 +198,7 @@ function createScratchNode(configuration: Configuration, localNode: NodeName, ro
     },
   );
   if (!engine.ok) return undefined;
+  // The recorder writes the journal during a real takeover, so it is warmed up too. Its output is discarded.
   const recorder = createFlightRecorder({
     self: localNode,
     engine: engine.value,

@@ -49,8 +49,10 @@ export function createHostCache(options: HostCacheOptions): HostCache {
   const removedPath = join(stateDir, 'delhostcache');
   const byNode = new Map<string, WeightAndSite>();
   const removed = new Set<string>();
+  /** The UUIDs from the files, which are used until a node has been heard. */
   const uuids = new Map<string, string>();
   const uuidOf = (name: string): string => options.uuidOf(name) || (uuids.get(name) ?? '');
+  /** The last queued write. Each waits for the one before, so that older content never replaces newer. */
   let writing: Promise<void> = Promise.resolve();
 
   for (const { name, uuid, weightAndSite } of readLines(path)) {
@@ -74,6 +76,7 @@ export function createHostCache(options: HostCacheOptions): HostCache {
       const { weight, site } = byNode.get(name) ?? defaultWeightAndSite;
       return `${name}\t${withDashes(uuidOf(name))}\t${weight}\t${site}\n`;
     };
+    // The format requires a UUID, so the values of a node that was never heard are kept only in memory.
     const kept = nodes.filter((name) => !removed.has(name) && uuidOf(name) !== '');
     const contents: [string, string][] = [
       [path, kept.map(line).join('')],

@@ -71,13 +71,20 @@ export const parseUnmanaged: JsonParser<WrittenInBoot & { readonly unmanaged: re
   },
 );
 
-/** Parses what the peer last reported: `groups` are unmanaged there, and `others` are its remaining ones. */
+/**
+ * Parses what the peer last reported: `groups` are unmanaged there, and `others` are the other resources that it
+ * listed. Unmanaged resources outlive the peer's daemon, so this record keeps them from being started here too.
+ */
 export const parseUnmanagedAtPeer: JsonParser<UnmanagedAtPeer> = jsonParser({
   type: 'object',
   properties: { node: text, groups: texts, others: texts },
   required: ['node', 'groups', 'others'],
 });
 
+/**
+ * Parses the resource failures of this node in crm mode. `task` and `intervalMs` identify the failed operation, `count`
+ * is its fail count, and `lastUs` the time of its last failure.
+ */
 export const parseCrmFailures: JsonParser<WrittenInBoot & { readonly failures: readonly OwnFailure[] }> = jsonParser({
   type: 'object',
   properties: {
@@ -103,7 +110,8 @@ export const parseCrmFailures: JsonParser<WrittenInBoot & { readonly failures: r
 /**
  * Parses the fencing confirmation. `fenced` is absent once the peer is no longer known to be off. `name` is the fence
  * device or the operator that confirmed it, at the time `confirmedUs`. `verified` means that the device also reported
- * the power as off when it was queried afterwards.
+ * the power as off when it was queried afterwards. `peerGeneration` is the fenced incarnation; the confirmation ends
+ * when a newer one is heard.
  */
 export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: FenceProof }> = jsonParser({
   type: 'object',

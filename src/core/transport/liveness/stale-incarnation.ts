@@ -68,6 +68,7 @@ export function noteStaleIncarnation(
 /** Returns the `pbold` and `pbread` fields for our status, while either node rejects the other. */
 export function refusalFields(state: TransportState): Field[] {
   const { peer, accounts, nowUs } = state;
+  // `refusal` is the peer's rejection of this node. `refused`, below, is the peer's incarnation that we reject.
   const { refusal } = accounts;
   const fields: Field[] = [];
   const refused = peer === undefined ? undefined : presentRefusal(state, peer);
@@ -92,6 +93,7 @@ export function readRefusal(context: StepContext, peer: TransportPeer, packet: V
   const before = state.accounts.refusal;
   if (before?.generation === packet.generation && before.sequence >= packet.sequence) return false;
   state.accounts.refusal = { generation: packet.generation, sequence: packet.sequence, atUs: nowUs };
+  // `twin` says that another machine is sending under this node's identity, so no new generation is offered.
   const invited = suffix === 'twin' ? undefined : parseHexNumber(suffix);
   const event = { type: 'refusedHere', nowUs, node: peer.name, isDuplicate: suffix === 'twin' } as const;
   context.effects.push({ type: 'toNode', event: invited === undefined ? event : { ...event, invited } });
@@ -116,6 +118,7 @@ function presentRefusal(state: TransportState, peer: TransportPeer): StaleIncarn
  * identity.
  */
 export function hasSentSince({ options }: TransportState, peer: TransportPeer, otherSinceUs: Microseconds): boolean {
+  // The margin of one keepalive interval allows for a last status that was still on its way during a restart.
   return peer.heard === 'up' && peer.lastStatusUs > otherSinceUs + options.timing.keepaliveMs * usPerMs;
 }
 
@@ -131,6 +134,7 @@ function invitationSuffix(state: TransportState, peer: TransportPeer, refused: S
   return ` ${(Math.max(known, refused.generation) + 1).toString(16)}`;
 }
 
+/** Returns how long a rejection, by either node, is still announced after the last status that renewed it. */
 const refusalLifetimeUs = ({ options }: TransportState): Microseconds => 2 * options.timing.deadtimeMs * usPerMs;
 
 const numbersIn = (text = ''): (number | undefined)[] => text.split(' ').map((token) => parseHexNumber(token));

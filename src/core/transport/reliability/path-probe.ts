@@ -42,6 +42,7 @@ export function checkPaths(context: StepContext): void {
   const { peer, options } = state;
   if (peer?.accepted !== true || largeMessages(state) !== 'parts') return;
   for (const link of options.links) {
+    // A serial line is a byte stream, and has no MTU.
     if (options.serialLinks?.includes(link) === true) continue;
     const path = pathOf(context, link);
     if (nowUs - Math.max(path.completeStatusUs, peer.contactSinceUs) >= sizeSuspicionUs(state))
@@ -70,6 +71,7 @@ export function noteRetransmission(context: StepContext, peer: TransportPeer, me
   for (const link of state.options.links) {
     if (state.options.serialLinks?.includes(link) === true) continue;
     const path = pathOf(context, link);
+    // `answers` is the rate limit for packets that the peer can provoke, and `maySend` takes one token from it.
     if (path.narrow !== undefined || !maySend(context, 'answers')) continue;
     path.narrow = { sinceUs: nowUs, count: 0, nextUs: nowUs };
     probe(context, peer, link, path.narrow);
@@ -84,17 +86,20 @@ export function receiveSizeMessage(context: StepContext, peer: TransportPeer, { 
   const size = textOf(message, 'size');
   const token = textOf(message, 'token') ?? '';
   if (size === 'fits' && path.narrow !== undefined && token === tokenOf(path.narrow)) path.narrow = undefined;
+  // The token is echoed, so its length is limited to keep the answer small.
   if (size === 'probe' && token.length <= 20 && maySend(context, 'answers'))
     sendControl(context, sizeType, peer.name, sizeFields('fits', token), [link]);
   if (size === 'small') path.askedUs = nowUs;
   if (size !== 'small' || path.narrow !== undefined || !maySend(context, 'answers')) return;
   path.narrow = { sinceUs: nowUs, count: 0, nextUs: nowUs };
+  // The peer has been missing our statuses, so it gets one in small datagrams at once.
   sendKeepalive(context);
   probe(context, peer, link, path.narrow);
 }
 
 function askForSmall(context: StepContext, peer: TransportPeer, link: LinkId, path: Path): void {
   const { state, nowUs } = context;
+  // `count` is the number of requests so far, and `nextUs` the earliest time for the next. The pauses grow.
   path.asking ??= { sinceUs: nowUs, count: 0, nextUs: nowUs };
   if (nowUs < path.asking.nextUs) return;
   const keepaliveUs = state.options.timing.keepaliveMs * usPerMs;

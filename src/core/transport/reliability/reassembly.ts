@@ -24,6 +24,7 @@ export const incompleteMax = 32;
 
 export interface ReceivedPart {
   readonly link: LinkId;
+  /** The number of the key in authkeys that signed the part. Parts signed with different keys are never combined. */
   readonly keyIndex: number;
   readonly message: Message;
 }
@@ -49,6 +50,7 @@ export function addPart(
   const key = `${link} ${keyIndex} ${digest} ${count}`;
   const incomplete = reassembly.get(key) ?? begin(reassembly, key);
   if (incomplete.parts.has(index)) return { kind: 'duplicate' };
+  // The data is copied, so that a stored part does not keep the buffer of its whole datagram alive.
   incomplete.parts.set(index, new Uint8Array(data));
   incomplete.bytes += data.length;
   const isTooLarge = incomplete.bytes > wireLimits.receivedBytes;
@@ -56,6 +58,7 @@ export function addPart(
   reassembly.delete(key);
   if (isTooLarge) return { kind: 'malformed' };
   const body = joined(incomplete);
+  // The digest shows that the joined parts are the message that the sender split.
   const whole = digestOfBody(body, hashes) === digest ? decodeNetstring(body, body.length) : undefined;
   return whole?.ok === true ? { kind: 'complete', message: whole.value, bytes } : { kind: 'malformed' };
 }

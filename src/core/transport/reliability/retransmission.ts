@@ -54,6 +54,9 @@ export function firstRequestUs(context: StepContext, peer: TransportPeer): Micro
   return context.nowUs + delayMs * usPerMs;
 }
 
+/**
+ * Returns when the next request is due and the rate limit permits it, or `undefined` if there is nothing to request.
+ */
 export function nextRequestUs({ peer, sendBudget }: TransportState): Microseconds | undefined {
   let earliest: Microseconds | undefined;
   if (peer?.heard !== 'up') return undefined;
@@ -131,9 +134,11 @@ export function resend(context: StepContext, peer: TransportPeer, packet: Verifi
   const last = parseDecimalNumber(textOf(packet.message, 'lastseq'));
   if (first === undefined || last === undefined) return;
   const pauseUs = resendPauseUs[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
+  // Messages that the peer has acknowledged are not sent again, so a request for them is outdated or a replay.
   const from = Math.max(first, peer.acknowledged + 1);
   const to = Math.min(last, first + maximumPerRequest - 1);
   for (let sequence = from; sequence <= to; sequence++) {
+    // The history is a ring buffer of sent messages, so a newer message may have overwritten this one.
     const sent = context.state.history[sequence % historyLength];
     if (sent?.sequence !== sequence || context.nowUs - (sent.resentUs ?? Number.NEGATIVE_INFINITY) < pauseUs) continue;
     if (!maySend(context, 'retransmissions')) return;
@@ -152,6 +157,7 @@ export function resend(context: StepContext, peer: TransportPeer, packet: Verifi
  */
 function shortenIfSuperseded({ state }: StepContext, { sequence, message }: SentMessage): Message {
   if (textOf(message, 't') !== 'status' || largeMessages(state) !== 'parts') return message;
+  // A keepalive within the smallest datagram size of all links needs no splitting.
   if (netstringBytes(message.fields) <= smallestLimit(state)) return message;
   const isReplaced = state.history.some(
     (sent) => sent !== undefined && sent.sequence > sequence && textOf(sent.message, 't') === 'status',
@@ -161,7 +167,7 @@ function shortenIfSuperseded({ state }: StepContext, { sequence, message }: Sent
 
 /**
  * Heartbeat processes messages in order of arrival, so a retransmitted `resource` message would override a newer one.
- * The old sequence number therefore carries the newest content.
+ * Such a message says which resources this node holds. The old sequence number therefore carries the newest content.
  */
 function withNewestClaim(context: StepContext, { sequence, message }: SentMessage): Message {
   if (textOf(message, 't') !== 'resource') return message;
