@@ -2,8 +2,9 @@
  * Reads and writes the small JSON files in the state directory that outlive the daemon. The core requests the writes,
  * and the next daemon reads the files at startup.
  *
- * Some records, such as a failed stop, are true only until the machine reboots. Every record therefore carries the
- * kernel's boot ID, and those records count only under the same ID. `StoredRecords` lists what is kept.
+ * Some records, such as a failed stop, are true only until the machine reboots. Every record except peers.json
+ * therefore carries the kernel's boot ID, and those records count only under the same ID. `StoredRecords` lists what is
+ * kept.
  *
  * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. A group is a line of
  * haresources, or one resource or promoted role in crm mode. A generation is the increasing number of one run of a
@@ -85,6 +86,10 @@ export interface Records extends DurableRecords, StoredRecords {
   readonly attributes?: readonly AttributeChange[];
 }
 
+/**
+ * Reads the stored records and returns them with the functions that write new ones. `nextGeneration` is only passed
+ * through: it stores and returns a new generation for this node.
+ */
 export async function openRecords(
   disk: Disk,
   nextGeneration: DurableRecords['nextGeneration'],
@@ -96,6 +101,7 @@ export async function openRecords(
   if (!next.value.ok) return next.value;
   const written = next.value.value;
   let peers = written.persistedPeers;
+  // The writer keeps one waiting write per file, and newer content replaces it, so a slow disk builds no backlog.
   // The disk port returns errors as results. An exception is a broken invariant, and ends the daemon as an unhandled
   // rejection.
   const writes = new CoalescingWriter((name, bytes, done) => void disk.write(name, bytes).then(done));
@@ -142,6 +148,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   /** Returns the groups of a record only if it was written in this boot. */
   const ofThisBoot = (record: GroupsRecord | undefined): readonly string[] =>
     record?.bootId === bootId ? record.groups : [];
+  // The incarnation ID is a random name of the peer's run. It tells apart two runs that have the same generation.
   const persistedPeers = (persisted.value ?? []).map(
     ({ node, uuid, generation, life: incarnationId }): PersistedPeer => ({
       node: nodeName(node),
@@ -152,17 +159,21 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   );
   return success({
     persistedPeers,
+    // A failed stop is sticky: the resource may still run, so a restart of the daemon must not forget the failure.
     stickyStopFailures: ofThisBoot(failedStops.value),
     takenUnfenced: ofThisBoot(taken.value),
     splitGroups: split.value?.groups ?? [],
     stopFailedAtPeer: failedAtPeer.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
+    // `groups` are the unmanaged groups that the peer last held, and `others` are the rest of those that it listed.
     ...(atPeer.value === undefined
       ? {}
       : { unmanagedAtPeer: { node: atPeer.value.node, groups: atPeer.value.groups, others: atPeer.value.others } }),
     crmFailures: failures.value?.bootId === bootId ? failures.value.failures : [],
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
+    // `needsProof` survives a reboot, so that removing the devices while the peer is silent permits no takeover.
     fencingRule: rule.value && { needsProof: rule.value.needsProof, liars: rule.value.liars },
+    // This tells a restarted daemon how long the peer has been silent, so that it need not wait the whole `initdead`.
     peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
   });
 }
@@ -219,6 +230,7 @@ function parseRecord<Value>(
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(`${JSON.stringify(value)}\n`);
 
+/** Returns `unknown` if /proc cannot be read. Records of an earlier such boot then count as being of this one. */
 export function readBootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();

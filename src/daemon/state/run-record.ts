@@ -4,6 +4,8 @@
  *
  * It is a file in the run directory, written synchronously: a full or slow state directory must not turn a stop into a
  * crash.
+ *
+ * How the previous daemon ended helps to decide whether this one may fence a peer that it has not heard itself.
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +20,7 @@ import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { nonNegativeInteger } from './record-schemas.ts';
 
 export interface RunRecord {
-  /** Called when this daemon is about to join. Returns how the previous daemon ended, if that is known. */
+  /** Called when this daemon is about to join the cluster. Returns how the previous daemon ended, if that is known. */
   begin(): Predecessor | undefined;
   /** Called before this daemon ends on purpose. */
   end(kind: 'stop' | 'restart'): void;
@@ -60,7 +62,7 @@ export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }
 
   function write(): void {
     try {
-      // If the new content cannot be written, no record is better than an outdated one.
+      // If the new content cannot be written, the file must be gone: an outdated record would mislead.
       rmSync(file, { force: true });
       replacePlainFile(file, `${JSON.stringify({ bootId, beganUs: processStartedUs, end, crashes })}\n`, 0o600);
     } catch (error) {

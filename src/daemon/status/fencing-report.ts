@@ -23,10 +23,12 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
     fencing: {
       devices: settings.devices.map(({ name, type }) => {
         const { state, repliedUs, detail } = healthOf(node.fencing, name);
+        // `repliedUs` is the time of the device's last reply, or 0 if it has never replied.
         const age = repliedUs === 0 ? {} : { ageMs: Math.round((nowUs - repliedUs) / usPerMs) };
         return {
           name,
           type,
+          // Such a device is not used until a cleanup, so it is shown as failing.
           state: state === 'lied' ? 'failing' : state,
           ...age,
           ...(detail === '' ? {} : { detail }),
@@ -35,6 +37,7 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
       ...peerReport(node, nowUs),
       action: settings.action,
       timeoutMs: settings.timeoutMs,
+      // The node that runs fewer groups waits this long before fencing, so that the two do not fence each other.
       delayMs: settings.delayMs,
       // If true, a node that boots without its peer waits for it or for an operator, instead of fencing it.
       waitForAll: settings.waitForAll,
@@ -48,6 +51,7 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
   };
 }
 
+/** Lists past fencings, newest first. `who` is the user who ordered one, and is absent if the cluster decided it. */
 function historyOf({ fencing }: NodeState, nowUs: number): Pick<FencingReport, 'history'> {
   if (fencing.history.length === 0) return {};
   const past = fencing.history.toReversed();
@@ -60,6 +64,7 @@ function historyOf({ fencing }: NodeState, nowUs: number): Pick<FencingReport, '
   };
 }
 
+/** Returns what the peer has reported about its ability to fence this node. It is shown only while the peer is up. */
 function peerReport({ peer, fencing }: NodeState, nowUs: number): Pick<FencingReport, 'peer'> {
   const { peerReport: reported } = fencing;
   if (peer.presence !== 'up' || reported === undefined || reported.ability === 'untold') return {};
@@ -73,6 +78,7 @@ function peerReport({ peer, fencing }: NodeState, nowUs: number): Pick<FencingRe
   };
 }
 
+/** Returns one sentence for the operator about the current fencing, or undefined if there is nothing to tell. */
 function currentActivityText(node: NodeState): string | undefined {
   const { fencing, options } = node;
   const { proof } = fencing;

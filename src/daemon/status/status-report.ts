@@ -67,6 +67,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     product: { name: 'pairbeat', version: inputs.version },
     node: node.options.self,
     generation: node.generation,
+    // `bootUs` is the start of the node machine in this daemon, not the boot of the computer.
     uptimeMs: ms(nowUs - node.bootUs),
     pid: inputs.pid,
     hostPid: inputs.hostPid,
@@ -79,6 +80,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       // With `status_exit_code zero`, `pairbeat status` exits with 0 whatever the health of the pair.
       ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
+    // Whether the pair is healthy, with the reasons if it is not.
     condition: conditionReport(
       engine,
       nodes,
@@ -93,11 +95,14 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...pingNodeReports(node, nowUs),
     groups: node.groups.map((group) => ({
       ...groupReport(node, group, nowUs),
+      // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
       ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
     })),
+    // The reasons why the keys in authkeys count as weak. The list is empty if they do not.
     weakAuthentication: engine.transport.authentication.weaknesses,
     ...fencingReport(node, nowUs),
     quorum: quorumReport(node),
+    // Present while a newly started node has not seen its peer. It says what will happen next.
     ...peerWaitReport(node, nowUs),
     ...supervisionReport(inputs.supervision),
     ...differenceReport(node),
@@ -131,6 +136,7 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
     deadtimeMs: configuration.timing.deadtimeMs,
     product: 'pairbeat',
     configurationDigest: configuration.digest.slice(0, 16),
+    // The numbers in authkeys of the key that signs outgoing packets and of the keys accepted on incoming ones.
     keys: {
       signsWith: transport.authentication.sendIndex,
       accepts: transport.authentication.keys.map(({ index, method }) => ({ index, method })),
@@ -140,6 +146,7 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
     ...attributesOf(node.attributes.own),
     links: configuration.links.map((link) => ({ link: link.id, device: link.device, up: !failedLinks.has(link.id) })),
   };
+  // For the peer's times and its deadtime, 0 means that nothing has been received yet.
   const lastReceived = peer.lastHeardUs === 0 ? {} : { lastHeardMs: ms(nowUs - peer.lastHeardUs) };
   const digest = peer.configurationDigest === undefined ? {} : { configurationDigest: peer.configurationDigest };
   const other: NodeReport = {
@@ -161,7 +168,10 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
   return [self, other];
 }
 
-/** Returns only the values that differ from the defaults. */
+/**
+ * Returns only the values that differ from the defaults. Heartbeat's node weight and site are kept for scripts that
+ * query them, and affect no decision.
+ */
 function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<WeightAndSite> {
   return {
     ...(weight === defaultWeightAndSite.weight ? {} : { weight }),
@@ -243,6 +253,7 @@ const reachOf = (livePingNodes: number | undefined): { readonly livePingNodes?: 
 const attributesOf = (attributes: ReadonlyMap<string, string>): Pick<NodeReport, 'attributes'> =>
   attributes.size === 0 ? {} : { attributes: Object.fromEntries(attributes) };
 
+/** Drops the nested objects of the evidence, because the fields of a message can only be simple values. */
 function flat(evidence: object): Record<string, string | number | boolean> {
   return Object.fromEntries(Object.entries(evidence).filter(([, value]) => typeof value !== 'object')) as Record<
     string,
@@ -287,6 +298,7 @@ export function configurationReport({ options, peer, exchange }: NodeState): Con
 
 const differenceLinesMax = 100;
 
+/** Lists the configuration lines that only one node has. `exchange` holds the comparison with the peer's files. */
 function differenceReport({ exchange }: NodeState): Pick<StatusReport, 'configurationDifference'> {
   if (exchange.difference === undefined) return {};
   const { onlyHere, onlyThere } = exchange.difference;

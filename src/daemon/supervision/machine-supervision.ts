@@ -6,6 +6,9 @@
  * The agent host, the separate process that runs resource agents, runs those programs (`services`) and feeds the
  * watchdog. A `condemned` watchdog is no longer fed, because a resource could not be stopped, and will reset the
  * machine.
+ *
+ * A `failfast` program is one whose death reboots the machine. A program is given up when the agent host no longer
+ * restarts it.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -70,6 +73,7 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
       watchdog(view) {
         watchdog = view;
         const deviceIfIn = (state: WatchdogView['state']) => (view?.state === state ? [view.device] : []);
+        // `set` raises the alarm for each listed subject and ends it for all others, so an empty list clears it.
         alarms.set('watchdog-not-guarding', deviceIfIn('unavailable'), { reason: view?.reason ?? '' });
         alarms.set('watchdog-will-reset', deviceIfIn('condemned'));
       },
@@ -77,7 +81,9 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
     applyPriority: (hostPid) => applyPriority(parts, alarms, hostPid),
     keepaliveSent() {
       // The programs start once this node has joined, which means that it has seen the peer or declared it dead.
+      // Repeating the call with the same list does nothing.
       if (stageOf(engine.node) === 'member') respawnPrograms.begin(configuration.respawnPrograms);
+      // Feeds systemd's own watchdog and updates the status line, so a daemon that sends no keepalives is restarted.
       systemd.keepaliveSent();
     },
     retry() {
@@ -103,6 +109,7 @@ function statusLine({ node }: Engine): string {
 }
 
 function activityText(node: Engine['node']): string {
+  // In crm mode, nothing is started or stopped until there is a CIB.
   if (node.options.awaitsCib) return 'crm mode, manages no resources';
   const running = node.groups.filter((group) => group.ownership === 'running').map((group) => group.configuration.key);
   return running.length === 0 ? 'runs no group' : `runs ${running.join(' ')}`;

@@ -95,6 +95,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     filter: noPacketFilter,
     nowUs: clock.nowUs,
     haDir: () => options.haDir,
+    // This runner only removes addresses, so it never checks whether another machine uses one.
     conflictCheck: () => false,
     log: (level, message) => options.log.write(level, message),
     conflict: () => undefined,
@@ -122,6 +123,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     marker: daemonMarker(files.identity),
     log: (level, message) => options.log.write(level, message),
   });
+  // Sends each fencing attempt or device test to the host if it can run it, and to `localFencer` otherwise.
   const fences = createFenceDispatcher({
     connection: () => (connection?.canFence() === true ? connection : undefined),
     localFencer,
@@ -240,7 +242,9 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   /** Handles a closed connection. `superseded` means that the host is alive and now serves another daemon. */
   const onHostLost = async (reason: string, superseded: boolean, handlers: AgentHostHandlers): Promise<void> => {
     connection = undefined;
+    // The lost host will never report the end of its hooks, so their callers are released now.
     for (const number of [...hooks.keys()]) hookEnded(number);
+    // Fencing attempts in that host, like the operations below, end as `unknown`: they may or may not have acted.
     fences.hostLost(reason);
     if (dismissed || connected === undefined) return;
     if (superseded || belongsToAnotherDaemon(recordedHost(files))) {
@@ -261,6 +265,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       try {
         const hello = await open(connected.guardianSettings, handlers);
         sendRespawnPrograms();
+        // The hello lists the resources that the new host has taken over from the lost one.
         if (!dismissed) handlers.ready(hello);
         return;
       } catch (error) {
@@ -417,7 +422,9 @@ function hostSettingsOf(options: AgentHostOptions): HostSettings {
     agentStateDir: `${options.runDir}/agents`,
     environment: options.environment,
     conflictCheck: true,
+    // The guardian's timeout for stopping one resource, unless `stopOrder` gives one.
     stopTimeoutMs: 30_000,
+    // The tuning settings of the configuration that are meant for the host. They override the defaults above.
     ...tuningFor('agentHost', options),
     ...(options.watchdog === undefined ? {} : { watchdog: options.watchdog }),
     fenceDevices: options.fenceDevices ?? [],
@@ -427,5 +434,8 @@ function hostSettingsOf(options: AgentHostOptions): HostSettings {
   };
 }
 
-/** /run is often mounted so that nothing can be run from it. */
+/**
+ * Returns the directory for the helper that cluster-glue's fence scripts call. It is in the state directory, because
+ * /run is often mounted so that nothing can be run from it.
+ */
 const fenceToolsDir = ({ stateDir }: AgentHostOptions): string => join(stateDir, 'fencing');

@@ -32,6 +32,7 @@ export interface ConnectOptions<Connection> {
   slow(): void;
 }
 
+/** `connectHost` gives up after this many failed launches, or after `greetingsMax` connections without a hello. */
 const launchesMax = 2;
 const greetingsMax = 6;
 /**
@@ -52,6 +53,7 @@ export async function connectHost<Connection extends object>(options: ConnectOpt
   const checkRecordedHost = recordedHostCheck(options);
   try {
     for (let greetings = 0; greetings < greetingsMax; ) {
+      // There is no socket if nothing listens yet, or if the listener is neither root nor this daemon's user.
       const socket = await reachHost(files);
       if (socket !== undefined) {
         greetings += 1;
@@ -87,6 +89,7 @@ function recordedHostCheck({ files, hangFactor }: ConnectOptions<unknown>): () =
   return () => {
     const host = recordedHost(files);
     if (host === undefined || !isStillRunning(host)) return 'launch';
+    // The process state from /proc. `runnable` means that the host is on a CPU or waits for one.
     const activity = readActivity(host.pid);
     const cpuUs = readScheduling(host.pid)?.cpuUs ?? 0;
     if (first?.pid !== host.pid) first = { pid: host.pid, cpuUs };
@@ -114,6 +117,7 @@ function launchWatched({ entry, runDir, files, hangFactor, hung, slow }: Connect
   const launch: Launch = {
     failure: undefined,
     watch: watchForHang({
+      // The watch reads the state and CPU time of the process periodically, and compares them with the limits.
       sample: samplerOf(pid),
       limits: { stoppedMs: stoppedMs * factor, asleepMs: asleepMs * factor, cpuMs: cpuMs * factor },
       slow,

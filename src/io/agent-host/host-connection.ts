@@ -75,6 +75,7 @@ export interface HostConnection {
   end(message: MessageToHost): void;
 }
 
+/** The time after which a silent host can count as hung follows the deadtime, but stays within these bounds. */
 const shortestLimitMs = 1000;
 const longestLimitMs = 5000;
 const closedByHost = 'the agent host ended';
@@ -103,12 +104,14 @@ export function openHostConnection(
   const hello: HostConnection['hello'] = new Promise((resolve) => {
     answerHello = resolve;
   });
+  // Reads the state and CPU time of the host. Here `credentialsOf` is SO_PEERCRED, which gives its process ID.
   const sample = samplerOf(credentialsOf(socket)?.pid || undefined);
   // Watches the host's process. With `ask`, the host is pinged again and again; without, one answer is awaited.
   const watchWithin = (limitMs: number, asking: { ask?: () => void } = {}): HangWatch =>
     watchForHang({
       ...asking,
       sample,
+      // The same limit applies to being stopped by a signal, to sleeping, and to using the CPU without answering.
       limits: hangLimits(hangFactor * Math.min(longestLimitMs, Math.max(shortestLimitMs, limitMs))),
       slow: handlers.slow,
       hangs() {
@@ -124,6 +127,7 @@ export function openHostConnection(
     if (message.type === 'settings') keepalives.configure(message.guardianSettings);
     if (!socket.destroyed) socket.write(encodeLine(message));
   };
+  // Passes each keepalive to the guardian, as a `beat` message or through shared memory if the host offers that.
   const keepalives = new KeepaliveReporter(guardianSettings, (sentUs) => send({ type: 'beat', sentUs }));
   const close = (reason: string, superseded = false): void => {
     watch.stop();
@@ -189,6 +193,7 @@ export function openHostConnection(
   socket.on('data', (chunk: string) => {
     if (!read(chunk)) close('the agent host sent an invalid message');
   });
+  // An error is followed by `close`, which handles the loss.
   socket.on('error', () => undefined);
   socket.once('close', () => close(closedByHost));
   send({

@@ -33,6 +33,7 @@ const nodeFlags = [
   '--max-old-space-size=128',
   '--v8-pool-size=1',
   '--no-memory-reducer',
+  // Lets the host collect garbage while it is idle, so that a collection does not delay an operation.
   '--expose-gc',
   '--no-warnings',
 ];
@@ -73,6 +74,7 @@ export function launchHost(
  */
 function openLog(path: string): number | undefined {
   try {
+    // The flags append to the file, follow no symbolic link, and do not block on a FIFO.
     return openSync(path, appendingFlags, 0o600);
   } catch {
     return undefined;
@@ -107,7 +109,10 @@ const parseIdentity = jsonParser({
   required: ['pid', 'startTime'],
 });
 
-/** Returns the process that the identity file names, or undefined if the file is missing or invalid. */
+/**
+ * Returns the process that the identity file names, or undefined if the file is missing or invalid. Each host writes
+ * its process ID and start time to that file, so that a later daemon can find it.
+ */
 export function recordedHost(files: HostFiles): ProcessIdentity | undefined {
   try {
     const identity = parseIdentity(readPlainFile(files.identity, 4096)?.toString() ?? '');

@@ -44,6 +44,7 @@ export type MessageToHost =
   | {
       readonly type: 'hello';
       readonly version: number;
+      /** When the guardian acts. `settings` has what is needed to run agents, such as directories and environment. */
       readonly guardianSettings: GuardianSettings;
       readonly settings: HostSettings;
       /** Sent by a running daemon that has replaced a lost host. */
@@ -93,6 +94,7 @@ export type MessageFromHost =
   | {
       readonly type: 'hello';
       readonly version: number;
+      /** The host's process ID and its inventory, from which a new daemon learns what already runs. */
       readonly hello: HostHello;
       readonly fences?: true;
       readonly power?: true;
@@ -112,6 +114,7 @@ export type MessageFromHost =
   /** Another machine answers for one of this node's addresses. */
   | { readonly type: 'conflict'; readonly conflict: AddressConflict }
   | { readonly type: 'services'; readonly services: readonly RespawnView[] }
+  /** The state of the watchdog device, which the host feeds. */
   | { readonly type: 'watchdog'; readonly watchdog?: WatchdogView }
   | { readonly type: 'log'; readonly level: LogLevel; readonly message: Problem }
   /**
@@ -125,6 +128,7 @@ export type MessageFromHost =
   | { readonly type: 'hookEnded'; readonly number: number }
   | { readonly type: 'pong'; readonly number: number };
 
+/** Serializes a message, after translating the names of the code to those used on the socket. */
 export function encodeLine(message: MessageToHost | MessageFromHost): string {
   return `${JSON.stringify(hostMessageNames.encode(message))}\n`;
 }

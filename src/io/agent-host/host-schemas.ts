@@ -29,17 +29,25 @@ function objectWith(required: Record<string, JSONSchema>, optional: Record<strin
 
 /** `written` is the resource as it is spelt in haresources, or its name in crm mode. */
 const resource = objectWith({ written: string, kind: string, type: string, args: arrayOf(string) });
+/** One call of an agent. `group` is the key of the resource's group, and `index` its position in that group. */
 const operation = objectWith({ id: number, group: string, index: number, resource, action: string, timeoutMs: number });
 /** The guardian acts when the daemon has sent no keepalive for the deadtime minus the margin. */
 const guardianSettings = objectWith({ deadtimeMs: number, marginMs: number });
-/** `calls` has the agent and parameters of each resource in crm mode. */
+/**
+ * In crm mode, `calls` has the agent and parameters of each resource, and `stopOrder` the order and timeouts with which
+ * the guardian stops them.
+ */
 const hostSettings = objectWith(
   { haDir: string, initDir: string, ocfRoot: string, agentStateDir: string, environment: anyObject },
   { fenceDevices: arrayOf(anyObject), calls: anyObject, stopOrder: anyObject },
 );
-/** What the guardian needs to report to the peer in place of a dead daemon. */
+/**
+ * What the guardian needs to report to the peer in place of a dead daemon: the random name of that daemon's run
+ * (`incarnation`), the cluster's keys, and the links.
+ */
 const credentials = objectWith({ incarnation: string, authentication: anyObject, links: arrayOf(anyObject) });
 
+/** `state` is `running`, `stop-failed`, or `unknown` if a host died while it held the resource. */
 export const inventoryEntrySchema = objectWith({ group: string, index: number, resource, state: string });
 
 const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
@@ -116,6 +124,7 @@ function messageParser<Message>(schemas: Record<string, JSONSchema>): JsonParser
   return (line) => {
     const envelope = parseEnvelope(line);
     if (!envelope.ok) return envelope;
+    // Some names on the socket differ from those in the code, because older releases must still understand them.
     const message = hostMessageNames.decode(envelope.value) as typeof envelope.value;
     const validate = validators.get(message.type);
     return validate === undefined ? { ok: true, value: message as Message } : validate(message);

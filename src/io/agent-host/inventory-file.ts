@@ -27,7 +27,10 @@ export interface InventoryRecord {
   /** Identifies one resource of one group. */
   readonly key: string;
   readonly entry?: InventoryEntry;
-  /** The ID of the operation in progress, if there is one. `process` is added once its agent has been started. */
+  /**
+   * The ID of the operation in progress, if there is one. `process` is added once its agent has been started. With
+   * both, the next host finds and kills the agent that a crashed host left behind.
+   */
   readonly token?: string;
   readonly process?: ProcessIdentity;
 }
@@ -50,6 +53,7 @@ export interface InventoryFileContent {
   readonly complete: boolean;
 }
 
+/** After this many appended bytes, the file is replaced by the current state. */
 const maximumBytes = 256 * 1024;
 /** The read limit. It is far above the size that a file can reach, which is its current state plus `maximumBytes`. */
 const readableBytes = 16 * 1024 * 1024;
@@ -130,6 +134,7 @@ export function openInventoryFile(
     } finally {
       if (written !== length) incomplete = true;
     }
+    // A short write raises no error of its own, and its usual cause is a full file system.
     if (incomplete) throw new Error('ENOSPC: no space left on device, write');
     bytes += length;
     if (bytes < maximumBytes) return;
@@ -169,6 +174,7 @@ function replace(
   old: number | undefined,
 ): number {
   const temporary = `${path}.new`;
+  // A symbolic link at this path must not be followed, and a FIFO must not block the host.
   const { O_WRONLY, O_CREAT, O_TRUNC, O_NOFOLLOW, O_NONBLOCK } = constants;
   const descriptor = openSync(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_NONBLOCK, 0o600);
   try {

@@ -58,6 +58,7 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
   if (wanted.includes('/')) {
     const file = resolve(wanted);
     if (!isProgram(file)) return failure('ra-unknown', { agent: wanted });
+    // A path names no provider, so the agent is told the usual one.
     return success({ name: wanted, provider: 'heartbeat', type: basename(file), command: [file] });
   }
   const all = listAgents(search);
@@ -69,6 +70,7 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
   );
   const agent = addressAgent ?? found.find(({ provider }) => provider !== builtInProvider) ?? found[0];
   if (agent !== undefined) return success(agent);
+  // The error suggests the most similar known name, in case of a typing mistake.
   const nearest = nearestWord(
     wanted,
     all.flatMap(({ name, type }) => [type, name]),
@@ -81,6 +83,7 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
  * agent of that name is installed.
  */
 export function agentNamed(provider: string, type: string, search: AgentSearch): CallableAgent | undefined {
+  // Both names become parts of a path, which must stay inside the OCF root.
   if (!isName(provider) || !isName(type)) return undefined;
   if (isProgram(join(search.ocfRoot, 'resource.d', provider, type))) return installedCall(provider, type, search);
   const mayBeBuiltIn = provider === 'heartbeat' || provider === builtInProvider;

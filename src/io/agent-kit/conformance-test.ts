@@ -54,6 +54,7 @@ async function call(
       OCF_RESOURCE_INSTANCE: `ra-test-${type}`,
       OCF_RESOURCE_TYPE: type,
       OCF_RESOURCE_PROVIDER: provider,
+      // Pacemaker sets this and the following two variables, and some agents depend on them.
       OCF_RESKEY_crm_feature_set: '3.10.0',
       OCF_RESKEY_CRM_meta_timeout: String(timeoutMs),
       OCF_RESKEY_CRM_meta_interval: action === 'monitor' ? '10000' : '0',
@@ -69,6 +70,7 @@ async function call(
 
 /** Runs `meta-data` and parses its output. Fails with the problem code `ra-no-meta-data`. */
 export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentMetaData>> {
+  // An agent that was killed, for example at the timeout, has no exit code. It is judged by its output alone.
   const { exitCode = 0, output, outputSummary } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
   const metadata = exitCode === 0 ? parseMetaData(output) : undefined;
   if (metadata !== undefined) return success(metadata);
@@ -93,6 +95,7 @@ export async function runConformanceTest(
   };
   const runStep = async (step: ConformanceStep): Promise<boolean> => {
     const { output: _, ...end } = await call(agent, step.action, parameters, timeoutOf(step.action));
+    // A step has a fault if the agent did not exit, or exited with a code that the step does not expect.
     const fault = problemOfStep(step, end);
     steps.push({ action: step.action, ...end, isRight: fault === undefined });
     if (fault !== undefined) faults.push(fault);

@@ -6,8 +6,7 @@
  * installed. In the registry, `builtInAgent` returns the address agents, and `fallbackAgent` the others.
  */
 
-// `meta-data` is run with `node:child_process` and not with execa, whose loading would slow down every validation of a
-// primitive.
+// `meta-data` is run with `node:child_process`. Only the query of a systemd unit uses execa.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,6 +22,7 @@ export interface AgentMetadata {
   readonly parameters: readonly {
     readonly name: string;
     readonly required: boolean;
+    /** No two resources of this agent may have the same value. */
     readonly unique?: boolean;
     /** The agent can apply a new value while the resource runs. */
     readonly reloadable?: boolean;
@@ -111,6 +111,7 @@ function withParameterCheck(
   return { ...metadata, faultIn };
 }
 
+/** Returns whether systemd reports the unit as missing, masked or broken. If systemd does not answer, it is not. */
 function isUnknownUnit(unit: string): boolean {
   const { stdout } = execaSync('systemctl', loadStateArguments(unit), { timeout: timeoutMs, reject: false });
   return refusedLoadState(stdout ?? '') !== undefined;

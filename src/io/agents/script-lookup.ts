@@ -46,6 +46,7 @@ export function findCalledAgent(
   const { class: standard, provider = 'heartbeat', type } = call;
   // A `service` with a name like `getty@tty1` cannot be a script, so it is a unit.
   const isUnit = standard === 'systemd' || (standard === 'service' && !namePattern.test(type));
+  // `unitName` returns undefined for a name that is not valid for a systemd unit.
   if (isUnit && unitName(type) !== undefined) return success({ file: type, convention: 'unit' });
   if (!namePattern.test(type) || !namePattern.test(provider))
     return failure('agent-name-invalid', { resource: resource.written, name: `${provider}:${type}` });
@@ -85,6 +86,10 @@ export function findAgentFile(resource: ResourceConfiguration, directories: Agen
   );
 }
 
+/**
+ * Replaces a missing script, so that an old haresources file keeps working. Heartbeat's wrapper scripts are replaced by
+ * the installed OCF agent that they called, and an init script by its systemd unit.
+ */
 function findFallback(resource: ResourceConfiguration, ocfRoot: string): Result<AgentFile> | undefined {
   const found = fallbackAgentFor(resource, installedSoftware(ocfRoot));
   if (found === undefined) return undefined;
@@ -118,6 +123,7 @@ function checkFile(resource: ResourceConfiguration, found: AgentFile): Result<Ag
   return failure('agent-file-unsafe', { resource: resource.written, file: found.file });
 }
 
+/** Returns the error for a failed search. `written` names the resource as the configuration spells it. */
 function missing(resource: ResourceConfiguration, paths: readonly string[]): Result<AgentFile> {
   const file = paths.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
   if (file !== undefined) return failure('agent-not-executable', { resource: resource.written, file });

@@ -45,6 +45,7 @@ export function openCapture(
   if (!found.ok) return found;
   // With SOCK_DGRAM the kernel removes the link-layer header, so all kinds of device look the same.
   const type = linux.SOCK_DGRAM | linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
+  // With protocol 0 the socket receives nothing until it is bound, so no packet arrives before the filter is set.
   const fd = native.socket(AF_PACKET, type, 0);
   if (fd < 0) return failure('capture-unavailable', { reason: native.lastError() });
   const refuse = (): Result<never> => {
@@ -84,6 +85,7 @@ function readAll(
     const length = Number(native.recvfrom(fd, buffer, buffer.length, linux.MSG_DONTWAIT, from, intBytes(from.length)));
     if (length < 0) return;
     const timed = native.ioctl(fd, SIOCGSTAMPNS, stamp) === 0;
+    // Strips the IP and UDP headers. A truncated or malformed packet gives undefined.
     const datagram = readDatagram(
       buffer.subarray(0, length),
       device,
@@ -105,6 +107,7 @@ function microseconds(native: Libc, stamp: Uint8Array): number {
 function droppedPackets(native: Libc, fd: number): number {
   const statistics = new Uint8Array(8);
   if (native.getsockopt(fd, SOL_PACKET, PACKET_STATISTICS, statistics, intBytes(8)) !== 0) return 0;
+  // `struct tpacket_stats` has the number of packets first, and then the number of drops.
   return new DataView(statistics.buffer).getUint32(4, littleEndian);
 }
 

@@ -5,6 +5,9 @@
  * The script must list the target (`gethosts`) before it is asked to act, because success from a device that does not
  * know the target proves nothing. Its `status` action describes the device and not the target's power, so a success is
  * `confirmed` (the script reported it) but never `verified` (the power was seen to be off).
+ *
+ * A `FenceRun` runs the programs of one attempt under a common timeout, and kills them if it is cancelled. A probe
+ * tests the device without switching anything.
  */
 
 import { nodeName } from '../../core/base/types.ts';
@@ -34,6 +37,7 @@ export function createExternalPlugin(device: FenceDevice, file: string): FenceAd
   ): Promise<FenceReport | string> {
     const end = await callScript(run, environment, 'gethosts');
     if (end.kind !== 'exited' || end.exitCode !== 0)
+      // Listing hosts switches nothing, so even a script that was killed has certainly not fenced the target.
       return { ...unconfirmedReport(device, 'gethosts', end), outcome: 'failed' };
     // `plugOf` returns the device's name for the node, if `pcmk_host_map` has one.
     const outlet = plugOf(device.parameters, nodeName(target)) ?? target;
@@ -47,6 +51,7 @@ export function createExternalPlugin(device: FenceDevice, file: string): FenceAd
     const host = await hostArgumentFor(run, environment, target);
     if (typeof host !== 'string') return host;
     const end = await callScript(run, environment, action, host);
+    // The outcome is `failed`, or `unknown` if the script was killed and so may have acted.
     if (exitCodeOf(end) !== 0) return unconfirmedReport(device, action, end);
     return { outcome: 'confirmed', verified: false, detail: describeResult(device, action, end) };
   }
@@ -90,6 +95,7 @@ const cacheSizeMax = 32;
  */
 async function parametersOf(device: FenceDevice, file: string, run: FenceRun): Promise<NamedParameters | undefined> {
   const { parameters } = device;
+  // The other form is one text with the values in order, as in Heartbeat's `stonith_host` line.
   if (parameters.form === 'named') return parameters.values;
   const names = parameterNamesCache.get(file) ?? (await configurationNames(file, run));
   if (names === undefined) return undefined;

@@ -7,6 +7,8 @@
  * fencing, and power is restored afterwards. With an agent that has no `status` action, the result is `confirmed` (the
  * agent reported success) but not `verified` (the power was seen to be off), and no `on` follows. An attempt that is
  * cancelled may already have cut the power, so power is restored then too.
+ *
+ * A `FenceRun` runs the programs of one attempt under a common timeout, and kills them if it is cancelled.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../core/base/types.ts';
@@ -55,6 +57,7 @@ const cacheSizeMax = 32;
 export function createFenceAgent(device: FenceDevice, file: string): FenceAdapter {
   const callAgent = (run: FenceRun, action: string, target: string, { plug }: Capabilities): Promise<ProcessResult> =>
     run.call({ file, args: [], input: inputOf(device, action, target, plug) });
+  // As in Pacemaker, `pcmk_reboot_action=off` turns a reset into a power-off.
   const staysOff = parameterOf(device, 'pcmk_reboot_action') === 'off';
 
   async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
@@ -74,6 +77,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     // The attempt was cancelled while it was queued or while the metadata was read. Nothing has been switched.
     if (run.isEnded()) return { outcome: 'unknown', verified: false, detail: 'the attempt was cancelled' };
     const end = await callAgent(run, verb, target, capabilities);
+    // The outcome is `failed`, or `unknown` if the agent was killed and so may have acted.
     if (exitCodeOf(end) !== 0) return restoringIfCancelled(unconfirmedReport(device, verb, end));
     const done = { detail: describeResult(device, verb, end) };
     if (!canPowerOff || !capabilities.actions.has('status')) return { ...done, outcome: 'confirmed', verified: false };
@@ -161,6 +165,7 @@ const notForAgents = /^(pcmk_|action$|nodename$)/;
 function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug: string | undefined): string {
   const values = device.parameters.form === 'named' ? device.parameters.values : {};
   const argument = values['pcmk_host_argument'];
+  // The value `none` means that no outlet parameter is added for the target.
   const plug = argument === 'none' ? undefined : (argument ?? defaultPlug);
   const action = values[`pcmk_${verb}_action`] ?? verb;
   const outlet = outletOf(device, target);
@@ -211,6 +216,7 @@ export function readMetadata(text: string): Capabilities | undefined {
   return {
     actions,
     plug: parameters.has('plug') ? 'plug' : parameters.has('port') ? 'port' : undefined,
+    // These attributes of `on` ask for unfencing, which a running node needs only after it was cut off from a fabric.
     fabric: /\b(automatic|on_target)="1"/.test(on) || /\bfabric_fencing="1"/.test(text),
   };
 }

@@ -11,6 +11,9 @@
  *
  * In a report, `confirmed` means that the device reported success, and `verified` that the target's power was then seen
  * to be off. For a reset an adapter may only switch the target off, and return `restorePower` to switch it on again.
+ *
+ * A `FenceRun` runs the programs of one attempt or probe under a common timeout. Its `end` cancels it: the running
+ * program is killed, and no other is started.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -121,7 +124,8 @@ export function createFencer(system: FencerSystem): Fencer {
   const fenceEnvironment = (): FenceEnvironment => ({ ...system, toolsDir: system.toolsDir() });
 
   /**
-   * Returns the device with its adapter, or the reason why it cannot be used. A device with `parts` is a fencing level.
+   * Returns the device with its adapter, or the reason why it cannot be used. A device with `parts` is a fencing level:
+   * several devices that must all succeed, such as the two power supplies of one machine.
    */
   function adapterOf(name: string, target: NodeName): DeviceWithAdapter | string {
     const device = system.devices().find((candidate) => candidate.name === name);
@@ -150,6 +154,7 @@ export function createFencer(system: FencerSystem): Fencer {
     // scripts.
     if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file) };
     if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
+    // These scripts log by calling `ha_log.sh`, so a replacement for it is put in their PATH.
     installTools(system.toolsDir());
     return { device, adapter: createExternalPlugin(device, file) };
   }
@@ -193,10 +198,12 @@ export function createFencer(system: FencerSystem): Fencer {
     target: string,
     restorePower: NonNullable<FenceReport['restorePower']>,
   ): Promise<void> {
+    // The last argument only selects the log message for a target that was not to be fenced after all.
     await powerOn(queue, found, target, restorePower, 'fence-left-on');
     const { power } = found.adapter;
     if (power === undefined) return;
     for (let checks = 1; checks <= lateChecksMax; checks += 1) {
+      // These checks do not keep the process from exiting.
       await delay(lateCheckMs, undefined, { ref: false });
       const run = createFenceRun(fenceEnvironment(), powerOnTimeoutMs);
       const report = await enqueue(queue, run, true, () => power(run, target));

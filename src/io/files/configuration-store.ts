@@ -73,8 +73,8 @@ export async function openConfigurationStore(
 }
 
 /**
- * Reads all version files. An I/O error makes a file count as damaged. Any other error, such as a wrong owner, fails
- * the whole load.
+ * Reads all version files, whose names are a fixed set (`allFiles`). An I/O error makes a file count as damaged. Any
+ * other error, such as a wrong owner, fails the whole load.
  */
 export async function loadVersions(files: PlainFiles): Promise<Result<Loaded>> {
   const loader = createLoader(nodeSha256);
@@ -156,9 +156,11 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
     const bytes = await files.read(name, fileBytesMax);
     if (!bytes.ok) return bytes;
     const file = bytes.value === undefined ? undefined : readVersion(bytes.value, digest, options.sha256);
+    // `used` would name the version that is used instead. There is none here, so the message leaves that part out.
     return file === undefined ? failure('configuration-version-damaged', { file: name, used: '' }) : success(file);
   };
 
+  // Creating the store has produced effects too. They can be performed only now that the functions above exist.
   performEffects(effects);
   return {
     state,
@@ -168,6 +170,7 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
       const file = await read(digest);
       if (!file.ok) return file;
       const candidate = candidateFromVersion(file.value, state, author);
+      // There is no candidate if the stored document cannot be decoded as text.
       return candidate === undefined ? failure('configuration-without-root') : commit(candidate);
     },
     versions: () => versionsOf(state),

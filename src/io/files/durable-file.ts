@@ -6,7 +6,9 @@
  *    write   write and sync NAME.new, rename NAME to NAME.previous and NAME.new to NAME, sync the directory
  *    read    NAME if it verifies, else NAME.previous if that verifies; a damaged file is never read as missing
  *
- * The steps are generators (`file-procedure.ts`), so that the simulator can crash between any two of them.
+ * The steps are generators (`file-procedure.ts`), so that the simulator can crash between any two of them. Each yields
+ * a description of one file operation. `perform` carries it out, and sends back its result or throws its error into the
+ * generator.
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
@@ -139,6 +141,7 @@ function* removeIfPossible(path: string): FileProcedure<void> {
 function* removeDurably(directory: string, path: string): FileProcedure<Result<void>> {
   const copies = [yield* readCopy(path), yield* readCopy(previousOf(path))];
   if (copies.every(({ state }) => state === 'missing')) return success(undefined);
+  // If NAME is missing, the previous copy is the current content, and there is no order to keep.
   if (copies[0]?.state !== 'missing') {
     yield { do: 'remove', path: previousOf(path) };
     yield { do: 'syncDirectory', path: directory };
@@ -164,6 +167,7 @@ function* readCopy(path: string): FileProcedure<Copy> {
   return content === undefined ? { state: 'damaged' } : { state: 'good', content };
 }
 
+/** Puts the header line in front: the format version 1, the length of the content, and its checksum. */
 function wrap(content: Uint8Array): Uint8Array {
   return Buffer.concat([Buffer.from(`pairbeat-file 1 ${content.length} sha256 ${sha256(content)}\n`), content]);
 }

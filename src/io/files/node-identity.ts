@@ -9,6 +9,9 @@
  * Neither has a checksum, so a checksummed side copy (`pairbeat-identity`) is written first. The higher of the two
  * generations counts, and the side copy's UUID is preferred. If a UUID existed but cannot be read, no new one is
  * generated.
+ *
+ * The generators here yield descriptions of file operations, which `perform` carries out. That lets the simulator crash
+ * between any two of them.
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -133,6 +136,7 @@ function* readRaw<Value>(
  * files.
  */
 function* readSideCopy(stateDir: string, onDamage: (problem: Problem) => void): FileProcedure<Result<KnownIdentity>> {
+  // This verifies the checksum, and falls back to the previous version of the side copy if necessary.
   const read = yield* readDurableFile(stateDir, sideCopyName, onDamage);
   const nothing: KnownIdentity = { uuid: undefined, generation: undefined };
   if (!read.ok) {
@@ -181,6 +185,7 @@ function parseGeneration(bytes: Uint8Array): number | undefined {
   return generation > 0 ? generation : undefined;
 }
 
+/** The nil UUID identifies no machine, so a file of zeros counts as damaged. */
 function parseUuid(bytes: Uint8Array): string | undefined {
   if (bytes.length !== uuidBytes || bytes.every((byte) => byte === 0)) return undefined;
   return Buffer.from(bytes).toString('hex');

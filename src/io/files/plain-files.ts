@@ -1,7 +1,7 @@
 /**
- * Implements the `PlainFiles` port, which holds the files of the configuration store. Other programs read them too, so
- * they have no checksum header. Each operation is a generator (`file-procedure.ts`), so that the simulator can crash
- * between any two steps:
+ * Implements the `PlainFiles` port, which holds the stored versions of the CIB (the configuration store). Other
+ * programs read them too, so they have no checksum header. Each operation is a generator (`file-procedure.ts`), so that
+ * the simulator can crash between any two steps:
  *
  *    replace   write and sync NAME.new, rename it to NAME, sync the directory
  *    remove    remove NAME, sync the directory
@@ -16,6 +16,7 @@ import { type FileProcedure, perform } from './file-procedure.ts';
 
 const namePattern = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,99}$/;
 
+/** `perform` runs a generator by carrying out each file operation that it yields. */
 export function createPlainFiles(directory: string, files: FileOperations = realFileOperations): PlainFiles {
   return {
     read: (name, limitBytes) => perform(files, readPlain(directory, name, limitBytes)),
@@ -25,6 +26,7 @@ export function createPlainFiles(directory: string, files: FileOperations = real
   };
 }
 
+/** Gives undefined for a missing file. It reads at most `limitBytes + 1` bytes, so that a larger file is noticed. */
 export function readPlain(
   directory: string,
   name: string,

@@ -77,6 +77,7 @@ export function createJournal(options: JournalOptions): Journal {
   const boot = bootId();
   const writer = createSegmentWriter(options.onProblem ?? (() => {}));
   let checkpoint: (() => CheckpointContent) | undefined;
+  /** The callback of `beforeFlush`. */
   let flushing = (): void => {};
   /** A replay cannot continue from here, because records are missing or this segment has no checkpoint. */
   let needsCheckpoint = false;
@@ -99,6 +100,7 @@ export function createJournal(options: JournalOptions): Journal {
   };
 
   const bufferRecord = (record: JournalRecord): void => {
+    // A record that is too long for one line gives undefined, and counts as lost.
     const line = encodeLine(record);
     if (line !== undefined && writer.add(segmentPath(directory, number), segmentBytes, line))
       segmentBytes += line.length;
@@ -121,6 +123,7 @@ export function createJournal(options: JournalOptions): Journal {
     segmentBytes = 0;
     begin(withCheckpoint);
   };
+  /** Writes a `lost` record with the number of dropped records, so that a reader sees the gap. */
   const recordLoss = (us: Microseconds): void => {
     if (lost === 0) return;
     const records = lost;
@@ -146,6 +149,7 @@ export function createJournal(options: JournalOptions): Journal {
   const flushLater = (): void => {
     timer ??= setTimeout(flush, options.flushIntervalMs ?? defaultFlushIntervalMs).unref();
   };
+  /** The segment number at the last removal of old segments, which is done once per segment. */
   let pruned = -1;
   const prune = (): void => {
     if (pruned === number) return;
@@ -156,6 +160,7 @@ export function createJournal(options: JournalOptions): Journal {
 
   const write = (record: JournalRecord): void => {
     if (writer.full) return countLost();
+    // This may happen during a step of the core, so the new segment gets no checkpoint.
     if (segmentBytes >= 2 * options.maxBytes) rotate(false);
     recordLoss(record.us);
     bufferRecord(record);

@@ -1,6 +1,8 @@
 /**
  * Buffers encoded journal lines and writes them to their segment files, for `journal.ts`. Each line is written at a
  * fixed offset. So it does no harm if a line is written twice, by an asynchronous write in progress and by `flushSync`.
+ *
+ * The journal is the daemon's record of its events and decisions, and a segment is one of its files.
  */
 import { close, closeSync, constants, fdatasync, open, openSync, write, writeSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -34,7 +36,10 @@ interface Chunk {
 }
 
 const bufferLimitBytes = 8 * 1024 * 1024;
-/** The interval between syncs. A power loss can lose this much of the journal. */
+/**
+ * The minimum time between syncs of a segment. Only a write triggers one, so the last lines before a quiet period are
+ * left to the kernel's own writeback.
+ */
 const syncIntervalMs = 5000;
 const openFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW;
 const openMode = 0o640;
@@ -58,6 +63,7 @@ export function createSegmentWriter(onProblem: (problem: Problem) => void): Segm
     for (const { line } of chunks.slice(0, count)) bufferedBytes -= line.length;
     chunks = chunks.slice(count);
   };
+  /** Returns the descriptor of the segment. When the path changes, the previous segment is synced and closed first. */
   const use = async (path: string): Promise<number> => {
     if (file?.path === path) return file.fd;
     const finished = file;
@@ -124,6 +130,7 @@ export function createSegmentWriter(onProblem: (problem: Problem) => void): Segm
       }
     },
     close() {
+      // A write in progress still uses the descriptor, which then stays open until the process exits.
       if (file !== undefined && !busy) close(file.fd, () => {});
       file = undefined;
     },

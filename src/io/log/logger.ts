@@ -66,6 +66,7 @@ export function createLogger(options: LoggerOptions): Logger {
   const setDebugLevel = (level: number): number => {
     debugLevel = Math.min(debugLevelMax, Math.max(0, level));
     pipeline.root.level = debugLevel > 0 ? 'debug' : 'info';
+    // The children were created with the old level, so they are created again on their next use.
     pipeline.children.clear();
     return debugLevel;
   };
@@ -77,9 +78,11 @@ export function createLogger(options: LoggerOptions): Logger {
   const write = (logger: LevelLogger, level: LogLevel, message: Problem): void => {
     if (!logger.isLevelEnabled(level)) return;
     if (message.code === badPacketCode && !pipeline.configuration.badPackets) return;
+    // Each code may write a burst and then one line per second. Undefined means that this line is suppressed.
     const admitted = rateLimit.admit(message.code, performance.now());
     if (admitted === undefined) return;
     const suppressed = admitted.heldBack > 0 ? ` (and ${admitted.heldBack} more like this, held back)` : '';
+    // Secret fields are masked before the text is built, because pino can mask only fields and not a text.
     const text = singleLine(textOf(options.messageText, withoutSecrets(message)));
     logger[level]({ code: message.code, fields: message.fields }, text + suppressed);
   };
@@ -116,6 +119,7 @@ function openPipeline(configuration: LoggingConfiguration, options: LoggerOption
     configuration,
     root: createPinoLogger(origin, destinations, options.now ?? (() => new Date())),
     children: new Map(),
+    // A sink is the queue of a file or of standard error. Syslog has none.
     sinks: destinations.flatMap(({ sink }) => sink ?? []),
   };
 }

@@ -5,6 +5,8 @@
  *
  * The cache is never stale: the kernel queues its notification before the call that made the change returns, and every
  * lookup reads the pending notifications first.
+ *
+ * The agent host is the separate process that runs resource agents, including the built-in ones that move addresses.
  */
 import type { NetworkAddress } from '../../../resource-agents/context.ts';
 import { type Result, success } from '../../core/base/result.ts';
@@ -70,6 +72,8 @@ export function cacheTables(
       }
       for (const { type, body } of decodeMessages(buffer.subarray(0, length))) {
         const addresses = cache.get('addresses') as Result<readonly NetworkAddress[]> | undefined;
+        // An added or removed address is applied to the cached list. Reading the whole list after each change would
+        // make a takeover of many addresses take quadratic time.
         const updated = addresses?.ok === true ? applyAddressNotification(addresses.value, type, body) : undefined;
         invalidate(invalidatedBy.get(type) ?? everything);
         if (updated !== undefined) cache.set('addresses', success(updated));
@@ -92,6 +96,7 @@ export function cacheTables(
     const before = cache.get(name);
     if (before !== undefined) return before as Result<readonly Item[]>;
     const listed = read();
+    // A list that has become unreadable or too long is no longer refilled in the background.
     refreshers.delete(name);
     if (!listed.ok) return listed;
     cache.set(name, listed);
@@ -99,6 +104,7 @@ export function cacheTables(
     return listed;
   }
 
+  // This second socket wakes the event loop for the refill. The first one is read only during lookups.
   // If this subscription fails, a list is simply read on its next use after a change.
   listen(system, true, refreshLater);
   return {

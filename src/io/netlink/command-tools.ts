@@ -5,7 +5,8 @@
  * only when the first one runs.
  *
  * A source route is one that the IPsrcaddr agent adds to set the preferred source address. It is recognized by its
- * protocol number and metric. A `spared` one exempts a single machine, which still sees the node's own address.
+ * protocol number and metric. A `spared` one is a host route to the peer or a ping node, whose packets must still come
+ * from the node's own address and not from the service address.
  */
 
 import type {
@@ -62,6 +63,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
       );
     },
     async setSourceRoute(route) {
+      // `markedRoute` sets the protocol number and metric by which the route is recognized later.
       const answer = await run('ip', await routeArguments('replace', markedRoute(route)));
       return answer.ok ? success(undefined) : answer;
     },
@@ -87,6 +89,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
       return answer.ok ? success(undefined) : answer;
     },
     announce(link, family, address) {
+      // arping covers only IPv4 on devices that use ARP. An IPv6 address is not announced by this fallback.
       if ((!link.ethernet && link.infiniband !== true) || family !== 'ipv4') return success(undefined);
       // arping exits only a second after it has sent the frame, so it is not awaited.
       void run('arping', ['-U', '-c', '1', '-I', link.name, textOfAddress(address)]);
@@ -99,6 +102,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
   async function deleteRoute(route: NetworkRoute): Promise<Result<'deleted' | 'absent'>> {
     const answer = await run('ip', await routeArguments('delete', route));
     if (answer.ok) return success('deleted');
+    // `ip` prints "No such process" (ESRCH) for a route that does not exist.
     return /No such process|Cannot find device/.test(reasonOf(answer)) ? success('absent') : answer;
   }
 
@@ -113,6 +117,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
       ...(gateway === undefined ? [] : ['via', textOfAddress(gateway)]),
       // `via` begins with two bytes for the address family.
       ...(via === undefined ? [] : ['via', 'inet6', textOfAddress(via.subarray(2))]),
+      // `index` is that of the device. With 0, the kernel chooses the device.
       ...(route.index === 0 ? [] : ['dev', device]),
       ...(route.viaGateway || route.family === 'ipv6' ? [] : ['scope', 'link']),
       ...(source === undefined ? [] : ['src', textOfAddress(source)]),
@@ -131,6 +136,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
     if (address.label !== undefined) args.push('label', address.label);
     if (address.noPrefixRoute === true) args.push('noprefixroute');
     if (address.preferredSeconds !== undefined) args.push('preferred_lft', `${address.preferredSeconds}`);
+    // Duplicate address detection would delay an IPv6 address by a second.
     return address.family === 'ipv6' ? [...args, 'nodad'] : args;
   }
 }

@@ -78,7 +78,10 @@ export const markedRoute = (route: NetworkRoute): NetworkRoute => ({
   metric: route.spared === true ? sourceRouteMark.sparedMetric : sourceRouteMark.metric,
 });
 
-/** Returns whether a source route exempts one machine, which then still sees the node's own address as the source. */
+/**
+ * Returns whether a source route is a host route to the peer or a ping node, which must still see the node's own
+ * address as the source and not the service address.
+ */
 export const isSpared = (protocol: number, metric: number): boolean =>
   protocol === sourceRouteMark.protocol && metric === sourceRouteMark.sparedMetric;
 
@@ -90,6 +93,7 @@ export interface NetlinkMessage {
   readonly body: Uint8Array;
 }
 
+/** Prepends `struct nlmsghdr`: the length, type, flags, sequence number, and the sender's port ID, which is left 0. */
 export function encodeRequest(type: number, flags: number, sequence: number, body: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(headerSize + body.length);
   const view = new DataView(bytes.buffer);
@@ -132,6 +136,7 @@ export function errorName(body: Uint8Array): string | undefined {
   }
 }
 
+/** The fixed body is `struct ifaddrmsg`: family, prefix length, flags and scope as bytes, then the device's index. */
 export function encodeAddress(address: NetworkAddress): Uint8Array {
   const attributes = [
     encodeAttribute(addressAttribute.local, address.address),
@@ -184,6 +189,7 @@ function encodeLifetime(preferredSeconds: number): Uint8Array {
   return concatenate([encodeNumber(preferredSeconds), encodeNumber(forever), new Uint8Array(8)]);
 }
 
+/** The fixed body is `struct ifinfomsg`, with the hardware type at offset 2, the index at 4 and the flags at 8. */
 export function decodeLink(body: Uint8Array): NetworkLink | undefined {
   if (body.length < 16) return undefined;
   const view = viewOf(body);
@@ -198,6 +204,7 @@ export function decodeLink(body: Uint8Array): NetworkLink | undefined {
     hardware,
     up: (flags & IFF_UP) !== 0,
     loopback: (flags & IFF_LOOPBACK) !== 0,
+    // Only a device that uses ARP counts, because this field decides whether addresses are announced on it.
     ethernet:
       view.getUint16(2, littleEndian) === ARPHRD_ETHER &&
       hardware.length === 6 &&
@@ -238,6 +245,11 @@ export function encodeSourceRoute(route: NetworkRoute): Uint8Array {
   return encodeRoute(markedRoute(route));
 }
 
+/**
+ * The fixed body is `struct rtmsg`: family, destination length, source length, TOS, table, protocol, scope and type as
+ * bytes, then the flags. `via` is a gateway of another address family, and the device index 0 lets the kernel choose
+ * the device.
+ */
 export function encodeRoute(route: NetworkRoute): Uint8Array {
   const { destination, outInterface, gateway, priority, source, table, via } = routeAttribute;
   const fixed = new Uint8Array(12);
@@ -273,6 +285,7 @@ export function encodeLinkUp(index: number): Uint8Array {
   const view = viewOf(body);
   view.setInt32(4, index, littleEndian);
   view.setUint32(8, IFF_UP, littleEndian);
+  // The second field is the mask of the flags to change, so all other flags stay as they are.
   view.setUint32(12, IFF_UP, littleEndian);
   return body;
 }

@@ -10,7 +10,11 @@ import { cacheTables, type Tables } from './cached-tables.ts';
 import { createCommandTools } from './command-tools.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
-/** Returns false if every call runs a command. The agent host then skips rehearsing these calls at its start. */
+/**
+ * Returns whether this process can call the C library directly; otherwise every call runs a command. The agent host,
+ * the process that runs the agents, warms up the direct calls at its start so that the first takeover is fast. It skips
+ * that if there are none.
+ */
 export function nativeNetwork(): boolean {
   return libc() !== undefined;
 }
@@ -27,6 +31,7 @@ export function createNetworkTools({ cached = false } = {}): NetworkTools {
   const packets = openPacketSockets(system);
   const commands = createCommandTools();
   const tables = cached ? cacheTables(system, routes.value) : routes.value;
+  // Without raw sockets, arping sends the announcements, and address conflicts are not detected.
   return packets.ok
     ? nativeTools(tables, routes.value, packets.value, commands)
     : { ...nativeTools(tables, routes.value, undefined, commands), announce: commands.announce };
@@ -41,6 +46,7 @@ function nativeTools(
   return {
     links: () => tables.links(),
     addresses: () => tables.addresses(),
+    // `undefined` sets no limit on the number of routes.
     routes: (family, table) => tables.routes(family, undefined, table),
     // Source routes are those that the IPsrcaddr agent adds to set the preferred source address.
     sourceRoutes: (family) => routes.sourceRoutes(family),

@@ -1,8 +1,8 @@
 /**
- * Implements the `NetworkWatch` port, through which the daemon learns about changes of devices, addresses and routes.
- * After a netlink notification it reads the complete state again. That happens after a short delay, because the change
- * may be part of an address move, and at a limited rate, because containers can cause changes constantly. If no
- * notifications arrive, it polls every second.
+ * Implements the interface `NetworkWatch`, through which the daemon learns about changes of devices, addresses and
+ * routes. After a netlink notification it reads the complete state again. That happens after a short delay, because the
+ * change may be one step of moving a service address between the nodes, and at a limited rate, because containers can
+ * cause changes constantly. It also polls every second, until the first notification arrives.
  */
 import { textOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -28,11 +28,13 @@ const shareOfTime = 1 / 20;
 const minimumPauseMs = 10;
 
 export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWatch {
+  // An explicit `native: undefined` selects the behaviour of a machine on which the C library cannot be called.
   const native = 'native' in options ? options.native : libc();
   let reader: NetworkReader | undefined;
   let subscription: Subscription | undefined;
   let interval: NodeJS.Timeout | undefined;
   let pending: NodeJS.Timeout | undefined;
+  /** `text` is the last reported view as JSON, so that an unchanged one is not reported again. */
   let lastRead = { text: '', atMs: 0, tookMs: 0 };
   let onChanged: ((view: NetworkView) => void) | undefined;
 
@@ -118,6 +120,7 @@ export function readNetwork(native: Libc): Result<NetworkView> {
 class NetworkReader {
   readonly #native: Libc;
   readonly #socket: RouteSocket;
+  /** Set once a table has had more than `routesMax` routes. Routes are never read again after that. */
   isRouter = false;
 
   constructor(native: Libc, socket: RouteSocket) {

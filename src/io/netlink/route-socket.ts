@@ -28,7 +28,10 @@ const maximumDatagrams = 4096;
 
 export interface RouteSocket {
   links(): Result<readonly NetworkLink[]>;
-  /** Lists the same devices as `links`, with their carrier and stacking. */
+  /**
+   * Lists the same devices as `links`, with their carrier and the devices above and below them, such as a bond or the
+   * parent of a VLAN.
+   */
   devices(): Result<readonly NetworkDevice[]>;
   addresses(): Result<readonly NetworkAddress[]>;
   /**
@@ -70,6 +73,7 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
 
   function deleteRoute(body: Uint8Array, what: string): Result<'deleted' | 'absent'> {
     const error = requestWithAck(socket, messageType.deleteRoute, 0, body);
+    // The route does not exist, or its device is gone and the route with it.
     if (error === 'ESRCH' || error === 'ENODEV') return success('absent');
     return error === undefined ? success('deleted') : refused(what, error);
   }
@@ -84,6 +88,7 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
         messageType.getRoute,
         messageType.newRoute,
         family,
+        // The main table is undefined, both in a decoded route and in the argument.
         decodeRouteIf((route) => route.table === table && !messages.isSourceRoute(route)),
         limit,
       ),
@@ -137,6 +142,7 @@ function requestWithAck(socket: SocketState, type: number, flags: number, body: 
     const answer = received.find((message) => message.type === messageType.error && isAnswer(socket, message));
     if (answer !== undefined) return messages.errorName(answer.body);
   }
+  // No acknowledgement came within the limit on datagrams, which is reported like a timeout.
   return 'EAGAIN';
 }
 
@@ -147,6 +153,7 @@ function requestWithAck(socket: SocketState, type: number, flags: number, body: 
 const dumpInterrupted = 0x10;
 const dumpAttempts = 5;
 
+/** Lists a kernel table. If the last attempt is interrupted too, its possibly incomplete list is returned. */
 function dump<Item>(...request: Parameters<typeof dumpOnce<Item>>): Result<readonly Item[]> {
   for (let attempt = 1; ; attempt += 1) {
     const listed = dumpOnce(...request);

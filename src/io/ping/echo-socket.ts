@@ -60,8 +60,10 @@ function echoSocket(
 ): EchoSocket {
   setOption(native, fd, options.receiveBuffer(receiveBufferBytes));
   const buffer = new Uint8Array(largestReply);
+  // This is the size of `struct sockaddr_in6`, the larger of the two address structures.
   const from = new Uint8Array(28);
   const handlePacket = (bytes: Uint8Array, source: Uint8Array | undefined): void => {
+    // The last argument says that the packet begins with an IP header, which only a raw IPv4 socket delivers.
     const echo = decodeReply(family, bytes, kind === 'raw' && family === 4);
     // A ping socket's identifier is chosen and checked by the kernel.
     if (echo === undefined || source === undefined || (kind === 'raw' && echo.identifier !== identifier)) return;
@@ -70,6 +72,7 @@ function echoSocket(
   // If the event loop cannot watch the socket, the caller collects the replies with `read`.
   const watched = watchSocket(native, fd);
   const watcher = watched.ok ? watched.value.watcher : undefined;
+  // Node gives the sender as text. The zone of a link-local address (`%eth0`) is dropped before it is parsed.
   watcher?.on('message', (bytes, { address }) => handlePacket(bytes, targetAddress(address.replace(/%.*/, ''))?.bytes));
   // A socket error simply means that there is no reply.
   watcher?.on('error', () => undefined);
@@ -113,6 +116,8 @@ function replyFilter(family: Family, identifier: number): Instruction[] {
       ? [[instruction(indexFromHeaderLength, 0)], loadByteAtIndex, loadHalfAtIndex]
       : [[], loadByte, loadHalf];
   return [
+    // The ICMP type is at offset 0 and the identifier at 4. A mismatch jumps to the last instruction, which drops the
+    // packet; the one before it accepts the whole packet.
     ...first,
     instruction(byte, 0),
     { code: jumpIfEqual, ifTrue: 0, ifFalse: 3, value: replyType[family] },

@@ -24,6 +24,7 @@ export interface PingOptions {
 }
 
 interface EchoRequest {
+  /** The target's address as the caller wrote it, by which the answer is reported. */
   readonly text: string;
   readonly address: TargetAddress;
   readonly token: Uint8Array;
@@ -36,8 +37,10 @@ const requestsMax = 1024;
 const readsMax = 2048;
 
 export function createPing(options: PingOptions = {}): Ping {
+  // An explicit `native: undefined` selects the `ping` command, as on a platform without native calls.
   const native = 'native' in options ? options.native : libc();
   const command = options.command ?? createPingCommand();
+  // The ICMP identifier, by which a raw socket tells this process's replies from those for other programs.
   const identifier = randomInt(0x10000);
   /** The socket of each family. The value is undefined if it could not be opened. */
   const sockets = new Map<Family, EchoSocket | undefined>();
@@ -58,6 +61,7 @@ export function createPing(options: PingOptions = {}): Ping {
   function sendRequest(target: PingTarget, address: TargetAddress, socket: EchoSocket): void {
     sequence = (sequence + 1) & 0xffff;
     const token = randomBytes(tokenBytes);
+    // A reused sequence number must move to the end of the map, whose order tells which request is the oldest.
     requests.delete(sequence);
     requests.set(sequence, { text: target.address, address, token });
     if (requests.size > requestsMax) forgetOldest(requests);

@@ -135,6 +135,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     if (current === undefined) return;
     hangWatch ??= watchForHang({
       sample: samplerOf(current.pid),
+      // The planner hangs once it has been stopped, has slept, or has used the CPU for this long without answering.
       limits: hangLimits(answerTimeoutMs),
       hangs: (reason) => killChild(current, `no answer within ${answerTimeoutMs} ms: ${reason}`),
     });
@@ -147,6 +148,10 @@ export function createPlanner(options: PlannerOptions): Planner {
     else killChild(from, `it sent an invalid message: ${message.problem.reason}`);
   };
 
+  /**
+   * Passes a message to its handler. `configured` carries the daemon's part of a newly active CIB. `toPeer` carries a
+   * message that replicates the CIB, which the daemon forwards to the peer's planner.
+   */
   const dispatch = (message: FromPlanner): void => {
     if (message.type === 'configured') handlers?.configured(message.configured);
     else if (message.type === 'problem') handlers?.problem(message.problem);
@@ -176,6 +181,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     const wasShort = performance.now() - startedAtMs < shortRunMs;
     if (wasShort) backoff.recordFailure();
     restartTimer = setTimeout(startChild, wasShort ? backoff.value() : 0);
+    // A question that was already sent is not repeated to the new planner, so the daemon must ask again.
     handlers.lost(reason);
   };
 
@@ -185,6 +191,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       startChild();
     },
     requestPlan: ask,
+    // Makes the planner read the CIB from disk again.
     reload: () => send({ type: 'reload' }),
     setPairState(status) {
       pair = status;
@@ -199,6 +206,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       handlers = undefined;
       clearTimeout(restartTimer);
       stopWaiting();
+      // The planner exits at the end of its input, and the daemon does not wait for that.
       child?.stdin?.end();
       child?.unref();
       child = undefined;

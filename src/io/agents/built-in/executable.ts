@@ -49,7 +49,9 @@ export async function runAsExecutable(
   const parameters = parametersFrom(system.environment);
   const valid = agent.validate(parameters);
   if (!valid.ok) {
+    // Pacemaker shows a line with this prefix as the reason for the failure.
     system.errorOutput(`ocf-exit-reason:${agent.explain(valid.problem)}\n`);
+    // OCF_ERR_CONFIGURED: the parameters are invalid.
     return ocf.configured;
   }
   const answer = await performAction(agent, action, () => contextFor(parameters, system));
@@ -75,8 +77,10 @@ async function performAction(
     case 'monitor':
       return agent.monitor(context());
     case 'validate-all':
+      // The caller has already validated the parameters.
       return { exitCode: ocf.success };
     default:
+      // These are actions that only some agents have, such as `promote` and `demote`.
       return agent.extraActions?.[action]?.(context());
   }
 }
@@ -107,6 +111,7 @@ function contextFor(parameters: Readonly<Record<string, string>>, system: Execut
     // This process has started nothing that it keeps watching, and no stop has to skip a graceful shutdown.
     isStartedHere: false,
     urgent: false,
+    // The parameters of the running resources of the same type, of which this process knows none.
     held: () => [],
     peerAddresses: () => [],
     pingAddresses: () => [],

@@ -32,6 +32,7 @@ export function builtInAgentFor(
 ): BuiltInAgent | undefined {
   const { haDir, initDir, ocfRoot } = settings;
   if (kind === 'call') {
+    // The type of a `call` is the agent's full name, such as `ocf:heartbeat:IPaddr2`.
     const [standard, provider, name = ''] = type.split(':');
     const isPairbeatProvider = standard === 'ocf' && provider === 'pairbeat';
     const isMissing = (): boolean => !isProgram(join(ocfRoot, 'resource.d', 'heartbeat', name));
@@ -67,6 +68,10 @@ export function usesFallbackAgent(resource: ResourceConfiguration, settings: Age
   return found.ok && found.value.isFallback === true;
 }
 
+/**
+ * Returns the agent's parameters. They come from the arguments in haresources for a `script`, from
+ * `<ha-dir>/conf/OCF/TYPE/INSTANCE` for an `ocf` entry, and from the CIB for a `call`.
+ */
 export function parametersOf(
   resource: ResourceConfiguration,
   agent: BuiltInAgent,
@@ -81,6 +86,7 @@ export function parametersOf(
 
 /** Returns the name under which an agent keeps its state file. The Promoted role shares that of its instance. */
 export function instanceOf({ kind, written, args, type }: ResourceConfiguration): string {
+  // `written` is the resource as it is spelt in haresources, or its name in crm mode.
   if (kind === 'call') return instanceOfRole(written);
   return kind === 'ocf' ? `${type}-${args[0]}` : written;
 }

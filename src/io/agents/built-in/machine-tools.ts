@@ -56,6 +56,7 @@ export function createMachineTools({ directory, instance, environment }: Machine
     note,
     run: (file, args, input) => run({ file, args, environment, input }),
     launch: (program, ended) => launch(program, environment, note.write, ended),
+    // Here and below, `name` is the `PID.STARTTIME` that `launch` has returned.
     isAlive: (name) => isStillRunning(identityOf(name)),
     terminate: (name, timeoutMs) => terminate(identityOf(name), timeoutMs),
     httpGet,
@@ -84,6 +85,7 @@ async function run({ input, ...command }: Command): Promise<Result<CommandResult
     ...command,
     ...(input === undefined ? {} : { input }),
     timeoutMs: commandTimeoutMs,
+    // The agent host may be protected from the OOM killer, and the command must not inherit that.
     started: resetOutOfMemoryScore,
   }).ended;
   if (ended.kind === 'not-started') return failure('command-missing', { command: command.file, reason: ended.reason });
@@ -92,6 +94,7 @@ async function run({ input, ...command }: Command): Promise<Result<CommandResult
   return success({
     exitCode,
     output,
+    // The most relevant line of the output, for an error message.
     lastLine: summarizeOutput(output, errorOutput) ?? `${command.file}: ${ended.kind}`,
   });
 }
@@ -119,12 +122,14 @@ async function launch(
       detached: true,
       stdio: ['ignore' as const, output, output],
     };
+    // `spawnAs` also gives the program the user's supplementary groups, which Node's `uid` option would drop.
     const child = account === undefined ? spawn(file, args, options) : spawnAs(account, file, args, options).child;
     if (child.pid === undefined)
       return await new Promise((resolve) =>
         child.once('error', (error: NodeJS.ErrnoException) => resolve(refused(error.code ?? error.message))),
       );
     child.on('error', () => undefined);
+    // The program must not inherit the agent host's protection from the OOM killer.
     resetOutOfMemoryScore(child.pid);
     // An agent that runs as an executable must be able to exit while the program goes on.
     child.unref();
@@ -154,6 +159,7 @@ function identityOf(name: string): { readonly pid: number; readonly startTime: n
  */
 async function terminate(identity: ReturnType<typeof identityOf>, timeoutMs: number): Promise<boolean> {
   const { pid } = identity;
+  // A damaged state file must not lead to a signal for process group 0 (our own) or -1 (all processes).
   if (!(pid > 1)) return true;
   // The group may outlive its leader. Its members count only while no other process has the leader's ID.
   const isGroupRunning = (): boolean =>

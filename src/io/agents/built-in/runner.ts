@@ -2,8 +2,9 @@
  * Runs built-in agents (`resource-agents/`) inside the calling process, and provides their `AgentContext`. The agent
  * host uses it for every operation of such an agent, and the daemon for releasing addresses without a host.
  *
- * An operation can be cancelled at any moment, by an address release or by its timeout. From then on every tool in its
- * context throws, so that a start that was waiting cannot add an address after the release.
+ * An operation can be cancelled at any moment, by an address release or by its timeout. From then on the network tools
+ * in its context, and those that would begin a command or a request, throw, so that a start that was waiting cannot add
+ * an address after the release.
  *
  * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. The agent host is the separate process
  * that runs resource agents and outlives the daemon. The inventory is the agent host's list of the resources that it
@@ -58,7 +59,10 @@ export type BuiltInResult = Pick<
   OperationResult,
   'outcome' | 'reason' | 'exitCode' | 'announcedUs' | 'conflictWith'
 > & {
-  /** The start failed and left nothing running. */
+  /**
+   * The start failed and left nothing running, or the agent could not be called at all. The agent host then need not
+   * keep the resource in its inventory.
+   */
   readonly gone: boolean;
 };
 
@@ -167,6 +171,10 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
   };
 }
 
+/**
+ * Runs the action and cancels the attempt at its timeout. The agent is not interrupted: the cancellation ends its
+ * sleep, or takes effect when it next uses a tool.
+ */
 async function withDeadline(
   attempt: Attempt,
   operation: Operation,
@@ -200,6 +208,7 @@ async function invoke(agent: BuiltInAgent, operation: Operation, context: AgentC
   if (action === 'migrate_to' || action === 'migrate_from' || action === 'reload-agent')
     return { exitCode: ocf.unimplemented };
   if (isRole(operation)) return invokeRole(agent, action, context);
+  // What remains is `start`, `stop`, or `announce`, which repeats the gratuitous ARP of an address.
   return action === 'status' ? agent.monitor(context) : agent[action](context);
 }
 
@@ -234,6 +243,8 @@ async function leftNothing(agent: BuiltInAgent, context: AgentContext): Promise<
 }
 
 function resultOf(operation: Operation, answer: AgentResult): Omit<BuiltInResult, 'gone'> {
+  // `announcedUs` is when the address was announced, for the failover timeline. `conflictWith` is the hardware address
+  // of another machine that answers for it.
   const { exitCode, reason, announcedUs, conflictWith } = answer;
   return {
     outcome: outcomeOf(operation, exitCode),
@@ -299,11 +310,13 @@ function contextFor(
       return shared.isHeld(operation);
     },
     urgent,
+    // The parameters of the held resources of this type, for agents whose resources share state.
     held: () => shared.heldParametersOfType(operation.resource.type),
     peerAddresses: () => system.peerAddresses?.() ?? [],
     pingAddresses: () => system.pingAddresses?.() ?? [],
     // Values that an agent keeps between operations.
     memory: shared.memory,
+    // Registers a task that `end` runs, or removes the task of that name.
     beforeExit(name, task) {
       if (task === undefined) shared.exitTasks.delete(name);
       else shared.exitTasks.set(name, task);
