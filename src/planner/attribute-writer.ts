@@ -78,6 +78,7 @@ export class AttributeWriter {
     });
   }
 
+  /** Commits until the queue is empty. Returns false if attributes are left for a later retry. */
   async #run(): Promise<boolean> {
     for (let round = 0; round < roundsMax; round += 1) {
       const unsettled = this.#pending.filter(({ id }) => !this.#settled.has(id));
@@ -96,15 +97,18 @@ export class AttributeWriter {
     const current = stored && activeVersion(stored);
     const parsed = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
     if (current === undefined || parsed?.ok !== true) return false;
+    // The CIB may not list both nodes yet, and a node attribute needs the node's entry, so missing ones are added.
     const cib = withNodes(parsed.value.cib, nodes);
     const root = toMutableTree(cibToTree(cib));
     const isChanged = pending.map((attribute) => applyAttribute(root, cib, attribute)).includes(true);
     if (!isChanged) return this.#settle(pending);
+    // An agent's value may contain characters that XML cannot hold. `readDocument` then validates the whole CIB.
     const characters = checkCharacters(root);
     const read = characters.ok ? readDocument(writeXml(root)) : characters;
     if (!read.ok) return this.#commitSeparately(pending, read.problem);
     const committed = await commit({
       document: committedText(read.value),
+      // The store refuses the commit as stale if `parent` is no longer the active version.
       parent: current.entry.digest,
       who: 'root',
       when: now(),

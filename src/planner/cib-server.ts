@@ -33,6 +33,7 @@ const newline = 0x0a;
 export async function serveCib(runDir: string, access: ClientAccess, handle: CibHandler): Promise<Result<Server>> {
   const path = join(runDir, cibSocket.name);
   let clients = 0;
+  // With `allowHalfOpen`, a client that closes its sending side after the request still gets the reply.
   const server = createServer({ allowHalfOpen: true }, (client) => {
     clients += 1;
     client.once('close', () => {
@@ -44,6 +45,7 @@ export async function serveCib(runDir: string, access: ClientAccess, handle: Cib
   // The socket replaces the old one atomically, because tools take a missing socket for a stopped cluster.
   const temporaryPath = `${path}.new`;
   rmSync(temporaryPath, { force: true });
+  // `cibSocket` gives the socket's file mode, and the group whose members may connect too.
   const listening = await listenAt(server, temporaryPath, cibSocket, groupIdOf(cibSocket.group));
   if (!listening.ok) return listening;
   renameSync(temporaryPath, path);
@@ -53,6 +55,7 @@ export async function serveCib(runDir: string, access: ClientAccess, handle: Cib
 function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
   const pieces: Buffer[] = [];
   let bytes = 0;
+  // A client that disconnects early must not crash the planner with an unhandled `error` event.
   client.on('error', () => {});
   client.setTimeout(idleTimeoutMs, () => client.destroy());
   client.on('data', (chunk) => {
@@ -61,6 +64,7 @@ function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
     bytes += chunk.length;
     if (bytes > cibFrameBytesMax) return finish(client, failure('frame-oversized', { limit: cibFrameBytesMax }));
     if (end < 0) return;
+    // Anything after the first line is read and discarded.
     client.removeAllListeners('data').resume();
     // A commit may wait for the peer for longer than the idle timeout.
     client.setTimeout(0);

@@ -114,6 +114,7 @@ export class CibService {
         who: user.name,
         when: this.#options.now(),
         tool,
+        // This ends the wait for confirmation. Any other commit would inherit the deadline.
         resolvesUnconfirmed: true,
       });
       if (committed.ok) return success(commitOf(committed.value));
@@ -126,6 +127,7 @@ export class CibService {
     return isRoot || digest === '' ? digest : createHmac('sha256', this.#key).update(digest).digest('hex');
   }
 
+  /** Returns Pacemaker's `<cib>` attributes that say who wrote the active version, when, where and with which tool. */
   #originAttributes(): Record<string, string> {
     const current = this.#active;
     if (current === undefined) return {};
@@ -144,6 +146,7 @@ export class CibService {
     const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
     if (!permitted.ok) return permitted;
     const isBasedOnActive = question.base === this.#baseFor(user);
+    // A commit that needs confirmation also needs a version to roll back to, and an empty store has none yet.
     const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;
     const before = isFirst ? await this.#commitBaseline(question, user) : undefined;
     if (before?.ok === false) return before;
@@ -182,6 +185,7 @@ export class CibService {
     return commit({ document, parent: '', who: name, when: now(), tool, adopts: condition === 'foreign' });
   }
 
+  /** Returns the submitted CIB with its masked passwords restored, or fails if the change needs root. */
   #checkOperatorChange(submitted: Cib): Result<Cib> {
     const current = this.#active;
     const now = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
@@ -193,6 +197,7 @@ export class CibService {
 
 const rootNeeded = failure('cib-root-needed');
 
+/** A `notice` is a warning about a commit that succeeded, for example that the peer does not have it yet. */
 function commitOf({ version, notice }: Committed): CibCommit {
   return { version: versionText(version), ...(notice === undefined ? {} : { notice: notice satisfies Problem }) };
 }

@@ -16,6 +16,7 @@ import { describe } from '../messages/catalogue.ts';
 import { prepareConfiguration } from './prepare-configuration.ts';
 
 export function readDocument(document: Uint8Array | string): Result<Cib> {
+  // `readText` decodes a file, removes its byte-order mark and converts the line endings of classic Mac OS.
   const parsed = parseCib(typeof document === 'string' ? document : readText(document));
   if (!parsed.ok) return parsed;
   const { cib, positions } = parsed.value;

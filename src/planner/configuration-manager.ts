@@ -49,6 +49,7 @@ const pollMs = 5;
 /** The store's problems about a foreign file. They are not reported if the import succeeds. */
 const foreignFileCodes: ReadonlySet<string> = new Set(['configuration-foreign', 'configuration-file-changed']);
 
+/** The store's problems whose messages need the names of the nodes. */
 const peerProblemCodes: ReadonlySet<string> = new Set([
   'configuration-committed-here',
   'configuration-committed-at-peer',
@@ -62,6 +63,7 @@ export class ConfigurationManager {
   #store: ConfigurationStore | undefined;
   #peer: PeerStore | undefined;
   #rollbackTimer: RollbackTimer | undefined;
+  /** Sends the store a `tick` at the time for which it has asked, because the store has no timers of its own. */
   #timer: NodeJS.Timeout | undefined;
   #names: NodeNames | undefined;
 
@@ -86,6 +88,7 @@ export class ConfigurationManager {
     // The node whose name sorts first `leads`: it creates all versions while both are connected. Apart, one uses even
     // numbers and the other odd ones (`parity`), so that their versions cannot collide.
     const leads = peer === undefined || node < peer;
+    // Problems found while opening are held back, because a successful import makes some of them obsolete.
     const found: Problem[] = [];
     let isOpening = true;
     const opened = await openConfigurationStore(
@@ -119,7 +122,7 @@ export class ConfigurationManager {
     const { condition, current, rejected } = opened.value.state;
     if (current !== undefined) await this.#activateOrFallBack(current.document);
     // A file that the store wrote and that fails its checksum is not imported, because corruption cannot be told from a
-    // manual edit.
+    // manual edit. `hasEntry` recognizes such a file by the comment with version data that the store appends.
     const isForeignFile = rejected !== undefined && (condition === 'foreign' || !hasEntry(rejected));
     const isImported = isForeignFile && (await this.#importFile(rejected));
     isOpening = false;
@@ -127,6 +130,7 @@ export class ConfigurationManager {
     if (condition === 'empty') this.#hooks.problem({ code: 'crm-configuration-missing', fields: {} });
   }
 
+  /** Saves the names if the peer's is known. Otherwise it returns the saved ones, if there are any. */
   async #resolveNames(names: NodeNames): Promise<NodeNames> {
     const read = await this.#files.read(namesFile, 1000);
     const written = read.ok && read.value !== undefined ? new TextDecoder().decode(read.value) : '';
@@ -240,6 +244,7 @@ export class ConfigurationManager {
     const store = this.#store;
     if (this.#activate(document) || store === undefined) return;
     for (const { entry, place } of store.versions()) {
+      // This skips the current version, and `lost` ones, which the peer's version replaced after a partition.
       if (place !== 'earlier') continue;
       const file = await store.read(entry.digest);
       const read = file.ok ? readDocument(file.value.document) : file;

@@ -60,6 +60,7 @@ export class ExitReasonExchange {
 
   /** Handles a message from the peer's planner. Returns false if the message is not about exit reasons. */
   receive(body: Uint8Array): boolean {
+    // The messages use Heartbeat's netstring format, in which the field `t` holds the type.
     const decoded = decodeNetstring(body, body.length);
     const type = decoded.ok ? textOf(decoded.value, 't') : undefined;
     if (!decoded.ok || (type !== requestType && type !== replyType)) return false;
@@ -85,6 +86,7 @@ export class ExitReasonExchange {
   async #reply(): Promise<void> {
     const situation = await this.#options.situation();
     const own = situation?.nodes.find(({ name }) => name === this.#options.node)?.failures ?? [];
+    // `sanitizeText` makes a reason one line of limited length that the XML of the status section can hold.
     const reasons = own.flatMap((failure) =>
       failure.reason === undefined ? [] : [[failureKey(failure), sanitizeText(failure.reason, reasonLengthMax)]],
     );

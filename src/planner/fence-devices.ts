@@ -24,7 +24,7 @@ import { agentOf, templateOf } from './agent-of.ts';
 
 export interface PreparedFencing {
   readonly fencing: ConfiguredFencing;
-  /** Devices that neither node uses, because their type is unknown or cannot confirm that a node is off. */
+  /** Devices that neither node uses, because their type is malformed or cannot confirm that a node is off. */
   readonly leftOut: readonly { readonly resource: string; readonly why: 'fence-no-proof' | 'fence-type' }[];
 }
 
@@ -63,6 +63,8 @@ export function prepareFencing(cibReader: CibReader, self: string): PreparedFenc
 
 function unusableReason(cib: Cib, primitive: Primitive): 'fence-no-proof' | 'fence-type' | undefined {
   const { type } = agentOf(primitive, templateOf(cib, primitive));
+  // The kind says how the device is run: as a fence agent, an `external/` script or a plugin. A malformed name has
+  // none.
   if (fenceKindOf(type) === undefined) return 'fence-type';
   return noProofReason(type) === undefined ? undefined : 'fence-no-proof';
 }
@@ -73,8 +75,10 @@ function settingsOf(
   peerDevices: readonly UsableDevice[],
 ): Omit<ConfiguredFencing, 'devices' | 'peerCanFence'> {
   const { clusterOptionReader: options } = cibReader;
+  // `raw` applies no default, so an option that the CIB does not set is left out of the result.
   const action = options.raw('stonith-action');
   const timeoutMs = parseDurationMs(options.raw('stonith-timeout')) || undefined;
+  // These are the fixed delays of the first device of this node and of the peer.
   const [own = 0, other = 0] = [localDevices[0]?.delayMs, peerDevices[0]?.delayMs];
   const priorityMs = parseDurationMs(options.raw('priority-fencing-delay')) ?? 0;
   const loserDelayMs = Math.max(priorityMs, own, ...localDevices.map(({ delayMaxMs }) => delayMaxMs));
@@ -158,6 +162,7 @@ function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair)
   const { type } = agentOf(primitive, template);
   const kind = fenceKindOf(type);
   const { resourceDefaults } = cibReader.cib.configuration;
+  // `pairs` merges attribute sets into one map, in which the first value for a name wins.
   const meta = cibReader.pairs([...primitive.meta, ...(template?.meta ?? []), ...resourceDefaults]);
   if (kind === undefined || parseRole(meta.get('target-role')) === 'Stopped') return undefined;
   if (isBanned(cibReader.cib, primitive.id, pair.self)) return undefined;

@@ -58,9 +58,12 @@ export class PeerStore {
     // whether this node has fenced the peer, and how many resources it runs.
     this.#store.handle({
       type: 'precedence',
+      // `quorum` is always true, so it never decides between the two versions.
       precedence: { fenced: status.hasFenced, quorum: true, held: status.held },
     });
     if (status.peerIncarnation === before.peerIncarnation && status.isStrong === before.isStrong) return;
+    // The peer has gone or restarted, or the key's strength has changed. The connection ends, and needs a new
+    // handshake.
     if (this.#isConnected) this.#store.handle({ type: 'peer', isMember: false, isLocalCoordinator: this.#leads });
     this.#isConnected = false;
     this.#cancelHello?.();

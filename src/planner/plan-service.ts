@@ -69,6 +69,7 @@ export class PlanService {
     // unmanage`.
     const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
     const unmanagedIds = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(primitiveIdOfKey)));
+    // The scheduler would stop an unmanaged resource that is no longer configured as an orphan, so `visible` hides it.
     const visible = withoutUnmanagedOrphans(question, configured, unmanagedIds);
     const allUnmanagedIds = new Set([...unmanagedIds, ...this.#failedStopsInContainers(question)]);
     return { cib: withUnmanaged(configured, allUnmanagedIds), visible };
@@ -77,6 +78,7 @@ export class PlanService {
   answer(question: CrmQuestion, nowS: number): CrmPlan {
     const { cib, visible } = this.#schedulerInput(question);
     const decision = decide(this.withStatus(cib, visible, nowS, false), { ...this.#environment, nowS });
+    // This is the next time at which the plan may change by itself, for example through a date rule.
     const { recheckAtS } = decision.cluster;
     const notifications = notificationsOf(decision);
     const fence = nodesToFence(decision);
@@ -155,6 +157,10 @@ function nodesToFence({ transition, cluster }: Decision): string[] {
   );
 }
 
+/**
+ * Returns the resources that are stopped or placed on no node, and that the plan does not start, each with the
+ * scheduler's explanation for the status.
+ */
 function stoppedResourcesOf(decision: Decision): CrmPlan['idle'] {
   const { cluster, placement, resolutions, actions } = decision;
   const isStarted = (id: string): boolean =>

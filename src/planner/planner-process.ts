@@ -110,6 +110,7 @@ export class PlannerProcess {
     const digest = configurationDigest(cibFromTree(this.#callNames.withoutSecrets(cibToTree(cib))), sha256);
     if (digest === this.#digest) return;
     const environment = { nowS: nowS(), md5, nameCall: (definition: string) => this.#callNames.name(definition) };
+    // The node list is made to match ha.cf, because a former node would shift the numbers of clone instances.
     const memberCib = withoutFormerNodes(withNodes(cib, this.#members()), this.#members());
     const { configuration, calls, fencing, leftOut } = prepareConfiguration(
       memberCib,
@@ -199,6 +200,7 @@ export class PlannerProcess {
         await this.#attributeWriter.whenIdle();
         return situation === undefined ? undefined : this.#exitReasons.withPeerReasons(situation);
       },
+      // Until a configuration is active there is no plan service, so the status is built without parameter digests.
       withStatus: (cib, situation) =>
         this.#planService?.withStatus(cib, situation, nowS()) ??
         withStatus(cib, situation, { nowS: nowS(), digestOf: () => '' }),
@@ -208,6 +210,8 @@ export class PlannerProcess {
     const served = await serveCib(runDir, access, (question, user) => service.answer(question, user));
     if (!served.ok) this.#send({ type: 'problem', problem: served.problem });
     const failed = (problem: Problem): void => this.#send({ type: 'problem', problem });
+    // Agents call `crm_mon` and `cibadmin` often, and starting those is slow. `serveAgentQueries` answers such calls
+    // from this process through a FIFO, with the rights of root.
     const read = (): Promise<Result<CibRead>> => service.read({ name: 'root', isRoot: true });
     this.#stopAgentQueries();
     if (this.#answerCommand !== undefined)
@@ -233,12 +237,14 @@ export class PlannerProcess {
 const lockTimeoutMs = 8000;
 
 export async function runPlanner(directory: string, names: NodeNames, answerCommand?: AnswerCommand): Promise<void> {
+  // The planner is idle most of the time, so its heap is shrunk one second after the last call of `noteActivity`.
   const noteActivity = shrinkWhenIdle();
   // Every piece of work involves a message to the daemon, so sending one marks the process as active.
   const send = (message: FromPlanner): void => {
     process.stdout.write(encodePlannerLine(message));
     noteActivity();
   };
+  // The iterator is created now, so that it buffers the lines that arrive while the store is being opened.
   const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
   const prepared = preparePrivateDirectory(directory);
   if (!prepared.ok) return exitWithProblem(send, prepared.problem);
@@ -246,6 +252,7 @@ export async function runPlanner(directory: string, names: NodeNames, answerComm
   if (lock === undefined) return exitWithProblem(send, { code: 'configuration-locked', fields: { directory } });
   const planner = new PlannerProcess(createPlainFiles(directory), names, send, answerCommand);
   await planner.open();
+  // These report the files that were renamed while the directory was made private.
   for (const problem of prepared.value) send({ type: 'problem', problem });
   for (let line = await lines.next(); line.done !== true; line = await lines.next()) {
     const message = parseToPlanner(line.value);

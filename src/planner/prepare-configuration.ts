@@ -29,15 +29,19 @@ export interface PreparedConfiguration {
   readonly leftOut: readonly (PreparedFencing['leftOut'][number] | PreparedResources['leftOut'][number])[];
 }
 
+/** `digest` identifies the configuration, so that the nodes can compare theirs. `node` is the local node's name. */
 export function prepareConfiguration(
   cib: Cib,
   digest: string,
   node: string,
   environment: PreparationEnvironment,
 ): PreparedConfiguration {
+  // Options of old CIB schemas, such as `default-resource-stickiness`, are converted to their current form.
   const upgraded = upgradeOldOptions(cib);
   const cibReader = new CibReader(upgraded, environment);
   const { options } = cibReader;
+  // This is the scheduler's model of the nodes and resources. The status is left out, so that the result does not
+  // depend on what runs now.
   const cluster = readClusterState({ ...cib, status: { nodes: [], tickets: [] } }, environment);
   const maintenanceNodes = cluster.nodes
     .filter(({ maintenance }) => maintenance || cluster.options.maintenance)

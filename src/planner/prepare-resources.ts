@@ -68,6 +68,7 @@ export function prepareResources(
 ): PreparedResources {
   const { configuration } = cibReader.cib;
   const definition = configuration.nodes.find(({ uname }) => uname === node.name);
+  // `pairs` merges attribute sets, and the first value for a name wins. The built-in `#uname` is added for rules.
   const nodeAttributes = cibReader.pairs(definition?.attributes ?? [], {}, new Map([['#uname', node.name]]));
   const context: Context = {
     cibReader,
@@ -77,6 +78,7 @@ export function prepareResources(
     nodeId: definition?.id ?? node.name,
     nodeAttributes,
   };
+  // The node's position gives the number of its instance of an anonymous clone.
   const nodeIndex = Math.max(
     0,
     cluster.nodes.findIndex(({ name }) => name === node.name),
@@ -89,6 +91,7 @@ export function prepareResources(
     else {
       const clone = cluster.resourceById.get(resource.id);
       if (clone?.kind !== 'clone') continue;
+      // The daemon cannot enforce that several, but not all, instances of a unique clone are promoted.
       if (isUnsupportedClone(clone)) prepared.leftOut.push({ resource: resource.id, why: 'clone' });
       else
         for (const instance of cloneInstancesOf(clone, nodeIndex))
@@ -121,6 +124,7 @@ function addMember(
   const id = instance?.key(primitive.id) ?? primitive.id;
   const template = templateOf(cib, primitive);
   const agent = agentOf(primitive, template);
+  // Fence devices are not run as resources. `fence-devices.ts` prepares them.
   if (agent.class === 'stonith') return;
 
   const meta = cibReader.pairs([
@@ -135,6 +139,8 @@ function addMember(
 
   const parameterSets = [...primitive.params, ...(template?.params ?? [])];
   const parameters = Object.fromEntries(cibReader.pairs(parameterSets, { attributes: context.nodeAttributes }));
+  // `times` has the timeouts and monitor intervals for the daemon, and `promotedTimes` those of the promoted role,
+  // whose start is a promote and whose stop is a demote.
   const { times, promotedTimes, operations } = prepareOperations(primitive, template, cibReader, isMonitored);
   const call = callName(id, agent, parameterSets, context);
   // The agent receives these as `OCF_RESKEY_CRM_meta_*`.
@@ -156,6 +162,7 @@ function addMember(
     id,
     ...common,
     ...(targetRole === 'stopped' ? { isDisabled: true } : {}),
+    // If the resource is an IP address, these fields describe it to the daemon, which does not see the parameters.
     ...addressFieldsOf(agent, parameters, instance),
     ...(instance?.isShared === true ? { isShared: true } : {}),
     ...times,

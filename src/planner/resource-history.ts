@@ -43,6 +43,10 @@ const roleOperations: Readonly<Record<CrmPresence, readonly (readonly [task: str
   ],
 };
 
+/**
+ * One operation record. `rc` is its exit code, and any code other than `expected` (0 by default) is a failure.
+ * `isPending` marks an operation that has no result yet.
+ */
 type Result = Pick<OperationResult, 'task'> & Partial<Omit<OperationResult, 'node' | 'resource' | 'agent'>>;
 
 /** Records the history of the resource `key`, which has the state `presence` on `node`. */
@@ -141,6 +145,7 @@ function monitorResults(node: CrmNode, key: string, { nowS, isForDisplay }: Stat
     results.push({ ...monitorOf(unresolved), extraAttributes: { ...time, ...exitReasonOf(unresolved) } });
   }
   for (const degraded of node.failures) {
+    // `instanceOf` maps a promoted role to its instance, so the degraded results of the role are included.
     if (!isDegradedResult(degraded) || instanceOf(degraded.resource) !== key) continue;
     const expected = isRole(degraded.resource) ? ocfExit.runningPromoted : ocfExit.success;
     results.push({

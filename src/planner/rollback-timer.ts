@@ -37,6 +37,7 @@ export class RollbackTimer {
   /** Starts or stops the timer. Call this whenever another version becomes active. */
   update(): void {
     const unconfirmed = this.#entry?.unconfirmed;
+    // Later commits inherit the pending confirmation, and must not restart its countdown.
     if (unconfirmed !== undefined && versionText(unconfirmed.version) === versionText(this.#unconfirmed?.version))
       return;
     this.#unconfirmed = unconfirmed;
@@ -71,11 +72,13 @@ export class RollbackTimer {
     // `before` is the digest of the last version before the unconfirmed commit.
     const file = await store.read(unconfirmed.before);
     if (!file.ok) return problem(file.problem);
+    // The candidate is a new commit with the old content, or undefined if that content cannot be decoded.
     const candidate = candidateFromVersion(file.value, store.state, {
       who: unconfirmed.who,
       when: now(),
       tool: rollbackTool,
     });
+    // The commit may have been confirmed or rolled back while the file was being read.
     if (candidate === undefined || this.#entry?.unconfirmed === undefined) return;
     // `resolvesUnconfirmed` marks the new version as the end of the wait, so that it does not inherit the deadline.
     const committed = await commit({ ...candidate, resolvesUnconfirmed: true });

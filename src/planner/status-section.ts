@@ -40,6 +40,7 @@ const roleOperationNames = { start: 'promote', stop: 'demote', monitor: 'monitor
 
 export function withStatus(configured: Cib, question: CrmQuestion, options: StatusOptions): Cib {
   const primitives = primitivesById(configured);
+  // The coordinator is the node that runs the plans. Tools show it as Pacemaker's DC.
   const coordinatorId = configured.configuration.nodes.find(({ uname }) => uname === question.coordinator)?.id;
   const attributes = {
     ...configured.attributes,
@@ -75,6 +76,7 @@ function formerNodes({ configuration }: Cib, { nodes }: CrmQuestion): CrmNode[] 
       state: 'gone',
       resources: {},
       failures: [],
+      // This tells the scheduler to create no clone instance for the node.
       attributes: { [formerNodeAttribute]: 'true' },
     }));
 }
@@ -112,6 +114,7 @@ function stateOf(
   const id = known?.id ?? node.name;
   const pairs = Object.entries({
     ...node.attributes,
+    // An attribute named after a resource's former name, such as a promotion score, is copied under the current name.
     ...attributesUnderCurrentNames(known?.attributes ?? [], node.attributes, called),
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),

@@ -46,6 +46,7 @@ export type {
   OperationResult,
 } from '../core/node/agents.ts';
 
+/** The peer may take over when the deadtime expires, so the guardian must act before then. */
 export interface GuardianSettings {
   readonly deadtimeMs: number;
   /** The guardian acts this long before the deadtime, counted from the last keepalive, has expired. */
@@ -57,7 +58,8 @@ export interface GuardianSettings {
 
 /**
  * Everything that the guardian needs to send reports to the peer when the daemon is gone. It contains the cluster's
- * keys, so it goes only to the agent host.
+ * keys, so it goes only to the agent host. The reports tell the peer which groups have been stopped, so that it can
+ * start them without fencing.
  */
 export interface GuardianCredentials extends GuardianIdentity {
   readonly authentication: Authentication;
@@ -197,6 +199,7 @@ export interface AgentHost {
   dismiss(keep: boolean): void;
 }
 
+/** The callbacks through which the daemon receives the host's results and events. */
 export interface AgentHostHandlers {
   /**
    * `isFollowed` means that another message has arrived together with this result, so that the daemon can put off its

@@ -49,13 +49,16 @@ export const argumentSchemas = {
     properties: { count: { type: 'integer', minimum: 1, maximum: 1000 } },
     additionalProperties: false,
   },
+  // Streams the status whenever it changes.
   watch: nothing,
+  // Probes every link for the given time.
   linkTest: {
     type: 'object',
     properties: { seconds: { type: 'integer', minimum: 1, maximum: 120 } },
     required: ['seconds'],
     additionalProperties: false,
   },
+  // Asks whether a Heartbeat client program, such as ipfail, is online on a node.
   clientStatus: {
     type: 'object',
     properties: {
@@ -66,6 +69,7 @@ export const argumentSchemas = {
     required: ['node', 'client'],
     additionalProperties: false,
   },
+  // `standby` hands groups over to the peer, and `takeover` takes them from it.
   standby: handover,
   takeover: handover,
   // Sets a node's weight or site, as `hb_setweight` and `hb_setsite` do.
@@ -79,6 +83,7 @@ export const argumentSchemas = {
     required: ['node'],
     additionalProperties: false,
   },
+  // `addNode` is always refused, with the reason. `deleteNode` removes a dead node.
   addNode: nodes,
   deleteNode: nodes,
   // Asks the peer to mark its copy of a DRBD resource as outdated.
@@ -102,6 +107,7 @@ export const argumentSchemas = {
     },
     additionalProperties: false,
   },
+  // Changes a transient attribute of a node, by default this one. Without `value`, the attribute is deleted.
   attribute: {
     type: 'object',
     properties: {
@@ -158,6 +164,7 @@ export const argumentSchemas = {
     additionalProperties: false,
   },
   reload: { type: 'object', properties: { dryRun: { type: 'boolean' } }, additionalProperties: false },
+  // `restart` restarts the daemon and keeps the resources running. `stop` shuts the node down cleanly.
   restart: nothing,
   stop: nothing,
 } as const satisfies Record<Verb, object>;
@@ -268,7 +275,10 @@ export interface ConfigurationReport {
 /** The changes that a reload has applied, or with `dryRun` would apply. */
 export interface ReloadReport {
   readonly dryRun: boolean;
-  /** The changed lines. `effect` is `now`, or `restart` for a change that only `heartbeat -R` applies. */
+  /**
+   * The changed lines. `effect` is `now`, or `restart` for a change that only `heartbeat -R` applies. `sign` is `+` for
+   * an added line and `-` for a removed one.
+   */
   readonly changes: readonly { readonly sign: string; readonly line: string; readonly effect: string }[];
   readonly groups: readonly GroupPlanReport[];
   /** The groups that the reload would start on this node. Only a dry run reports them. */

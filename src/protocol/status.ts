@@ -11,7 +11,10 @@ import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
 
 export type { FailoverReport };
 
-/** Whether the resources would safely survive the failure of a node right now. */
+/**
+ * Whether the resources would safely survive the failure of a node right now. `PROTECTED` means a failover with
+ * fencing, and `UNPROTECTED` one without, which risks a split brain.
+ */
 export type Protection = 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
 
 export interface StatusReport {
@@ -26,6 +29,7 @@ export interface StatusReport {
   readonly hostPid: number;
   readonly configuration: {
     readonly directory: string;
+    /** A hash of the configuration, which the two nodes compare. */
     readonly digest: string;
     readonly keepaliveMs: number;
     readonly deadtimeMs: number;
@@ -56,7 +60,10 @@ export interface StatusReport {
   readonly watchdog?: WatchdogReport;
   /** The weaknesses of the keys in authkeys, as texts. */
   readonly weakAuthentication: readonly string[];
-  /** Present after a split brain in which a resource ran on both nodes, until an operator acknowledges it. */
+  /**
+   * Present after a split brain in which a resource ran on both nodes, until an operator acknowledges it. `sinceMs` is
+   * the time since the split ended.
+   */
   readonly split?: { readonly sinceMs: number; readonly groups: readonly string[]; readonly text: string };
   /** Present while the files of the two nodes differ and the peer has sent its lines. */
   readonly configurationDifference?: ConfigurationDifferenceReport;
@@ -145,6 +152,7 @@ export interface QuorumReport {
   readonly votes: number;
   readonly expected: number;
   readonly reason: string;
+  /** `here` marks a node that is online. */
   readonly nodes: readonly { readonly name: string; readonly votes: number; readonly here: boolean }[];
   /** As in Corosync, `twoNode` lets one node alone have quorum, and `waitForAll` only after it has seen its peer. */
   readonly twoNode: boolean;
@@ -256,6 +264,7 @@ export interface GroupReport {
 export interface LongOperationReport {
   readonly resource: string;
   readonly action: 'start' | 'stop';
+  /** How long the operation has been running. */
   readonly sinceMs: number;
   /** The timeout, after which the operation is killed and counts as failed. */
   readonly limitMs: number;

@@ -38,6 +38,7 @@ export async function prove(pair: UserPair, options: ProveOptions): Promise<Resu
   const runner = new TrialRunner(pair, options);
   const { seeds, firstSeed } = options;
   const trials = await runner.run(Array.from({ length: seeds }, (_, index) => firstSeed + index));
+  // `failuresFor` lists the kinds of failure that apply to this pair's configuration.
   const kinds = failuresFor(pair).map((kind) => new TrialsOfKind(kind, trials));
   const twice = kinds.filter((kind) => kind.twice.length > 0);
   const { preventions, preventedBy } = await tryPreventions(runner, twice);
@@ -150,6 +151,7 @@ async function tryPreventions(runner: TrialRunner, kinds: readonly TrialsOfKind[
   for (const remedy of seeds.length === 0 ? [] : preventionsFor(runner.pair)) {
     const trials = await runner.run(seeds, remedy);
     const stillTwice = new Set(trials.filter(({ twice }) => twice !== undefined).map(({ seed }) => seed));
+    // After an abort some seeds have no trial, and those must not count as fixed.
     const done = new Set(trials.map(({ seed }) => seed));
     const cleared = kinds.filter(({ twice }) => twice.every(({ seed }) => done.has(seed) && !stillTwice.has(seed)));
     if (cleared.length === 0) continue;
@@ -209,6 +211,7 @@ async function findShorter(runner: TrialRunner, trials: readonly Trial[], { us }
     const retried = await runner.run(seeds, remedy);
     const isAsSafe = retried.filter(({ twice }) => twice !== undefined).length <= before;
     const seconds = secondsOf(longestOf(retried)?.us ?? 0);
+    // Trials are missing only after an abort, and an incomplete run proves nothing.
     if (retried.length < seeds.length || !isAsSafe || seconds > secondsOf(us) * worthwhileRatio) continue;
     if (best === undefined || seconds < best.seconds)
       best = { ...remedy.lines[0]!, seconds, triedAgain: retried.length };

@@ -60,11 +60,14 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   // `peerOverrides` has the settings in which the peer's copy of the files differs from the local one.
   if (pair.peerOverrides !== undefined)
     world.machines[pair.peerOverrides.index]!.files = filesOf(pair.peerOverrides.files, pair.setup, setup);
+  // `measure` records the outages, and the times in which a resource runs on both nodes.
   const measure = new Measure();
   world.addChecker(measure.observer);
   const timeline = onStory === undefined ? undefined : new Timeline(world, pair, onStory);
   bootPair(world, draw);
   measure.begin(world);
+  // The third argument is the time of the failure in milliseconds. It is drawn, so that it falls anywhere in the
+  // keepalive cycle.
   const context = new FailureContext(
     pair,
     setup,
@@ -99,6 +102,7 @@ function filesOf(overrides: Partial<Setup>, configured: Setup, tried: Setup): Se
 function bootPair(world: World, draw: Draw): void {
   const first = draw.pick(world.machines);
   first.powerOn();
+  // The final 0 makes this the first of any events at that instant.
   world.schedule(draw.between(0, 5_000_000), () => first.other.powerOn(), 0);
   const { initdeadMs, deadtimeMs } = world.setup;
   const untilUs = (initdeadMs + 5 * deadtimeMs + 60_000) * 1000;
@@ -109,6 +113,7 @@ function bootPair(world: World, draw: Draw): void {
   }
 }
 
+/** Returns the node that serves the first group, which means that all its resources run there. */
 function activeNodeOf(world: World): string {
   const [group] = world.files.groups;
   return world.machines.find((machine) => serves(world, machine, group!.key))?.name ?? nodeNames[0];
@@ -117,6 +122,7 @@ function activeNodeOf(world: World): string {
 function injectFailure(world: World, { faults: list }: Failure, measure: Measure): void {
   const { seed, setup } = world;
   const faults = new Faults(world);
+  // After each step, this observer injects the faults that were waiting for their moment.
   world.addChecker(faults.observer);
   const boot = { first: nodeNames[0], secondMs: 0 };
   const endMs = Math.max(...list.map(({ atMs, forMs = 0 }) => atMs + forMs));

@@ -148,6 +148,7 @@ export const coincidenceNames = [
 
 export type Coincidence = (typeof coincidenceNames)[number];
 
+/** Counts the coverage points of an injected fault. `phase` is what the pair was doing then, such as a handover. */
 export function countInjection(world: World, kind: FaultName, phase: Phase): void {
   const name = faultsInPhase[kind]?.[phase];
   if (name !== undefined) world.count(name);
@@ -155,6 +156,7 @@ export function countInjection(world: World, kind: FaultName, phase: Phase): voi
   if (bothAre(world, ({ powered }) => !powered)) world.count('both machines off at once');
   if (bothAre(world, ({ frozen }) => frozen)) world.count('both machines frozen at once');
   if (world.machines[0].files !== world.machines[1].files) world.count('files differ between the nodes');
+  // `speed` is the drift of a machine's clock.
   if (world.machines[0].speed !== world.machines[1].speed) world.count('clocks at different speeds');
   countLinkStates(world);
 }
@@ -177,6 +179,7 @@ export function countRepair(world: World, kind: FaultName): void {
 }
 
 function countLinkStates({ network, setup, coverage }: World): void {
+  // `paths` has one list for each direction, with the state of each link.
   const [out, back] = network.paths;
   const works = setup.links.map((_, link) => !out[link]!.cut && !back[link]!.cut);
   if (works.length > 1 && works.filter((whole) => whole).length === 1) coverage.count('only one of two links works');
@@ -229,6 +232,7 @@ function countTakeover(world: World, { machine, engine, bootedUs }: Daemon, grou
   if (world.nowUs - bootedUs < 3 * node.options.deadtimeMs * 1000)
     world.count('takeover by a node that has just booted');
   if (machine.speed !== machine.other.speed) world.count('takeover at another speed of the clock');
+  // `broken` lists the resources whose start or stop always fails on this machine, as `GROUP#INDEX`.
   if ([...machine.agents.broken.keys()].some((key) => key.startsWith(`${group}#`)))
     world.count('takeover while a service of it is broken');
 }

@@ -77,6 +77,7 @@ export function runAgentProcess(command: AgentCommand): AgentProcess {
     return { ended, kill: () => undefined };
   }
   command.started(pid);
+  // An `error` event without a listener would crash this process. The exit or the timeout decides the result.
   child.on('error', () => undefined);
   writeInput(child, command.input);
   return supervise(child, pid, output, command);
@@ -110,6 +111,7 @@ function supervise(child: ChildProcess, pid: number, output: ProcessOutput, comm
   child.once('exit', (exitCode, signalName) => {
     clearTimeout(timer);
     if (ending) return;
+    // Reading is throttled while the process runs. This lifts the throttle for what is left in the pipes.
     output.readRemainder();
     afterOutputRead(output, () => resolveEnd(exitResult(exitCode, signalName, output)));
   });
@@ -118,6 +120,7 @@ function supervise(child: ChildProcess, pid: number, output: ProcessOutput, comm
 
 /** Terminates a process group. Calls `done` when none of its processes runs any more, or shortly after SIGKILL. */
 function endProcessGroup(pid: number, killAfterMs: number, done: () => void): void {
+  // A negative ID addresses the whole process group. `signal` returns false if that fails, usually because it is gone.
   signal(-pid, killAfterMs === 0 ? 'SIGKILL' : 'SIGTERM');
   const beganAt = performance.now();
   let killed = killAfterMs === 0;
@@ -136,6 +139,7 @@ function endProcessGroup(pid: number, killAfterMs: number, done: () => void): vo
 
 /** Returns whether the group has a process that is not a zombie. In a container, zombies may never be reaped. */
 function groupRuns(group: number): boolean {
+  // Signal 0 only tests whether the group exists, which is cheaper than reading the process table.
   if (!signal(-group, 0)) return false;
   return allProcesses().some((process) => process.processGroup === group && process.state !== 'Z');
 }

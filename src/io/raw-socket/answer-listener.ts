@@ -30,6 +30,7 @@ const maximumFramesPerRead = 1024;
 const maximumWatchers = 256;
 
 interface Watcher {
+  /** The kernel's interface index of the device that sends the probe. */
   readonly index: number;
   /** The hardware address of the device that sends the probe. */
   readonly hardware: Uint8Array;
@@ -38,11 +39,13 @@ interface Watcher {
   conflictWith: string | undefined;
 }
 
+/** Returns undefined if the raw socket cannot be opened, for example without CAP_NET_RAW. */
 export function openListener(system: Libc, family: AddressFamily): AnswerListener | undefined {
   const descriptor = family === 'ipv4' ? openArp(system) : openAdvertisements(system);
   if (descriptor < 0) return undefined;
   const watchers = new Set<Watcher>();
   const buffer = new Uint8Array(maximumFrame);
+  // Receives the source address of a frame. 28 bytes hold both `struct sockaddr_ll` and `struct sockaddr_in6`.
   const from = new Uint8Array(28);
   const fromSize = new Uint8Array(4);
 
@@ -59,6 +62,7 @@ export function openListener(system: Libc, family: AddressFamily): AnswerListene
 
   return {
     watch(link, address, localHardware) {
+      // Frames from before this probe are consumed first, so that they cannot count as answers to it.
       readPending();
       const watcher: Watcher = {
         index: link.index,
@@ -107,6 +111,7 @@ function openArp(system: Libc): number {
   const descriptor = system.socket(linux.AF_PACKET, type, 0);
   if (descriptor < 0) return descriptor;
   limitBuffer(system, descriptor);
+  // This `struct sockaddr_ll` selects ARP and leaves the interface index at 0, which means all devices.
   const address = new Uint8Array(20);
   const view = new DataView(address.buffer);
   view.setUint16(0, linux.AF_PACKET, littleEndian);

@@ -6,6 +6,10 @@
 export const etherType = { arp: 0x0806, ipv6: 0x86dd } as const;
 
 const ethernetHeader = 14;
+/**
+ * An ARP packet has the hardware type at offset 0, the protocol at 2, the two address lengths at 4 and the operation at
+ * 6 (1 is a request, 2 a reply). The sender's hardware and IP addresses are at 8 and 14, and the target's at 18 and 24.
+ */
 const arpSize = 28;
 const ipv6Header = 40;
 const ICMPV6 = 58;
@@ -58,9 +62,11 @@ export function arpSenderProbing(frame: Uint8Array, address: Uint8Array): Uint8A
 export function unsolicitedAdvertisement(hardware: Uint8Array, address: Uint8Array, router = false): Uint8Array {
   const message = new Uint8Array(32);
   message[0] = NEIGHBOUR_ADVERTISEMENT;
+  // The override flag is 0x20, and the router flag is 0x80.
   message[4] = router ? 0xa0 : 0x20;
   message.set(address, 8);
   message[24] = TARGET_LINK_LAYER_ADDRESS;
+  // The length of an option is given in units of eight bytes.
   message[25] = 1;
   message.set(hardware, 26);
   return icmpv6(hardware, address, allNodes, message);
@@ -85,6 +91,7 @@ export function neighbourProbe(hardware: Uint8Array, address: Uint8Array): Uint8
 export function advertiserOf(message: Uint8Array, address: Uint8Array): Uint8Array | undefined {
   if (message.length < 24 || message[0] !== NEIGHBOUR_ADVERTISEMENT) return undefined;
   if (!equalBytes(message.subarray(8, 24), address)) return undefined;
+  // Options follow the 24 fixed bytes. Each begins with its type and its length in units of eight bytes.
   for (let offset = 24; offset + 8 <= message.length; ) {
     const size = (message[offset + 1] ?? 0) * 8;
     if (size === 0 || offset + size > message.length) break;

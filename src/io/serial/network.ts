@@ -20,6 +20,7 @@ interface Line {
 }
 
 export function createSerialNetwork(links: readonly SerialLink[], options: NetworkOptions): Network {
+  // `native` gives access to the C library. An explicit `undefined` in the options stands for a platform without it.
   const native = 'native' in options ? options.native : libc();
   const lines = new Map<LinkId, Line>();
   let handlers: NetworkHandlers | undefined;
@@ -75,7 +76,7 @@ export function createSerialNetwork(links: readonly SerialLink[], options: Netwo
         ...first?.fields,
       });
     },
-    // A reload does not change serial links.
+    // A reload does not change serial links. The empty result means that there are no warnings.
     change: () => [],
     transmit(id, bytes) {
       const line = lines.get(id);

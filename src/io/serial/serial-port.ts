@@ -26,6 +26,7 @@ export interface SerialPort {
   close(): void;
 }
 
+/** Each byte takes a start bit, eight data bits and a stop bit on the line. */
 const bitsPerByte = 10;
 /** On an idle line one frame up to this size is sent, even if that takes longer than a second. */
 const largestFrameBytes = 16_384;
@@ -40,6 +41,7 @@ export function openSerialPort(native: Libc, link: SerialLink, handlers: SerialP
   const fd = opened.value;
   // The stream reopens the line under the same descriptor number, so the lock is taken afterwards.
   const stream = new ReadStream(fd);
+  // The lock keeps out other processes, because two readers would each get part of every frame.
   if (!lockTty(native, fd)) {
     stream.destroy();
     return failure('serial-in-use', { device: link.device });
@@ -72,6 +74,7 @@ class OpenPort implements SerialPort {
   send(frame: Uint8Array): string | undefined {
     if (this.#closed) return 'EIO';
     const { baud } = this.#link;
+    // The queue consists of the bytes held here and those that the kernel has accepted but not yet transmitted.
     const waiting = this.#unwritten.length + waitingOutput(this.#native, this.#fd);
     if (frame.length > largestFrameBytes) return 'EMSGSIZE';
     if (waiting > 0 && waiting + frame.length > baud / bitsPerByte) return 'EAGAIN';
@@ -102,6 +105,7 @@ class OpenPort implements SerialPort {
   }
 
   #take(bytes: Uint8Array): void {
+    // `#reader` keeps an incomplete frame between calls, and `readSerial` returns the frames that these bytes complete.
     for (const frame of readSerial(this.#reader, bytes)) {
       if (this.#closed) return;
       this.#handlers.frame(frame);

@@ -10,6 +10,10 @@ import { endianness } from 'node:os';
 import { getSystemErrorName } from 'node:util';
 import { type Koffi, loadKoffi } from './koffi.ts';
 
+/**
+ * koffi is a library for calling C from JavaScript. The calls return what the C functions return: usually -1 on
+ * failure, after which `lastError` has the reason.
+ */
 export interface Libc {
   /** Takes a CLOCK_* ID and a buffer for `struct timespec`. */
   clockGettime(clockId: number, timespec: Uint8Array): number;
@@ -108,6 +112,7 @@ function load(): Libc | undefined {
 }
 
 function declare(koffi: Koffi): Libc {
+  // `null` looks the functions up in the running process, so the file name of the C library does not matter.
   const library = koffi.load(null);
   return {
     clockGettime: library.func('int clock_gettime(int clock, void *timespec)'),
@@ -142,6 +147,7 @@ function declare(koffi: Koffi): Libc {
 
 function errorName(code: number): string {
   try {
+    // Node numbers system errors as libuv does, by the negated errno.
     return getSystemErrorName(-code);
   } catch {
     return `errno ${code}`;

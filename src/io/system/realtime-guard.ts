@@ -55,8 +55,10 @@ const longestQuietUs = 3_600_000_000;
 const kernel: Scheduler = {
   read: readScheduling,
   drop(pid) {
+    // 'for this process alone' keeps new child processes from inheriting a negative nice value.
     if (!setNormalPriority('for this process alone', pid).ok) return false;
-    // The process still has the nice value of its start, -20.
+    // The process still has the nice value of its start, -20. This sets it back to the value with which the daemon was
+    // launched.
     restoreNice(pid);
     return true;
   },
@@ -81,6 +83,7 @@ export function createRealtimeGuard(options: RealtimeGuardOptions): RealtimeGuar
   const watched = new Map<GuardedProcess, Watched>();
 
   const checkProcess = (name: GuardedProcess, process: Watched, now: Sample): void => {
+    // A change since the last sample was made by the other guard, or from outside. It is recorded like one of our own.
     const before = process.samples.at(-1)?.realtimePriority;
     if (before !== undefined && now.realtimePriority === undefined) suspend(process, before, now.atUs);
     if (before === undefined && now.realtimePriority !== undefined) resume(process);
@@ -88,8 +91,11 @@ export function createRealtimeGuard(options: RealtimeGuardOptions): RealtimeGuar
     samples.push(now);
     while (samples[1] !== undefined && now.atUs - samples[1].atUs >= windowUs) samples.shift();
     const [oldest = now] = samples;
+    // A history shorter than the window counts as a full window, so that a brief burst does not look like a busy
+    // process.
     const spanUs = Math.max(windowUs, now.atUs - oldest.atUs);
     const cpuUs = now.cpuUs - oldest.cpuUs;
+    // `waitUs` is the total time for which the process was ready to run but had to wait for a CPU.
     const runnableUs = cpuUs + now.waitUs - oldest.waitUs;
     const [isRunningOften, isRarelyAsleep] = [cpuUs >= quietShare * spanUs, runnableUs >= quietRunnableShare * spanUs];
     if (now.realtimePriority !== undefined) {

@@ -30,7 +30,7 @@ const families = [4, 6] as const;
 
 /**
  * Opens the families that are available. `starts` lists the accepted first four characters of a datagram. It fails only
- * if neither opens, and then reports the IPv4 problem.
+ * if neither opens, and then reports the IPv4 problem. An empty `starts` accepts every datagram.
  */
 export function openDetourSockets(
   native: Libc,
@@ -66,6 +66,7 @@ export function openDetourSockets(
       const isVersion6 = address.includes(':');
       const fd = receivers.get(isVersion6 ? 6 : 4)?.fd;
       if (fd === undefined) return;
+      // The IPv6 scope ID is 0, because the detour names no device and leaves the choice to the routing table.
       const destination = isVersion6
         ? encodeSockaddr6(address, Number(toPort), 0)
         : encodeSockaddr(address, Number(toPort));
@@ -90,6 +91,7 @@ function openSocket(native: Libc, family: 4 | 6, port: number, starts: readonly 
     return failure('detour-unavailable', { port, call, error });
   };
   if (fd < 0) return failed('socket');
+  // These options restrict the socket to its own address family, and keep out the multicast groups of other sockets.
   const only = family === 4 ? [options.multicastAll(0)] : [options.onlyVersion6(1), options.multicastAll6(0)];
   const warnings = setOptions(native, fd, 'detour', [options.reuseAddress(1), ...only]);
   // The filter drops all broadcasts and multicasts. It is attached before binding, so that no unwanted datagram gets

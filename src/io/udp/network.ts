@@ -33,6 +33,7 @@ export interface NetworkOptions {
    * (`detour-sockets.ts`).
    */
   readonly detourPort?: number | undefined;
+  /** The C library, which is loaded if this is absent. An explicit `undefined` stands for a platform without it. */
   readonly native?: Libc | undefined;
 }
 
@@ -50,6 +51,10 @@ interface ReceivingEnd {
 
 interface SendingEnd {
   readonly link: DatagramLink;
+  /**
+   * Takes the result of each open and send, and reports the link's problems and recoveries without repeating itself. It
+   * is `troubled` from an error until the link has worked for a second.
+   */
   readonly health: LinkHealth;
   opening: OpenEnd<Sender> | undefined;
 }
@@ -78,6 +83,7 @@ class UdpLinks {
   readonly #handlers: NetworkHandlers;
   #receiving: readonly ReceivingEnd[];
   #sending: ReadonlyMap<LinkId, SendingEnd>;
+  /** Problems that leave the links usable, such as a refused socket option, and that have not been reported yet. */
   readonly #warnings: LinkWarning[] = [];
   #retryTimer: NodeJS.Timeout | undefined;
   #detour: DetourSockets | undefined;
@@ -272,6 +278,7 @@ class UdpLinks {
       datagram: (bytes, sourceAddress, sourcePort) => {
         if (this.#closed) return;
         const source = end.plan.family === 4 ? sourceAddress : `[${sourceAddress}]`;
+        // The datagram counts for the unicast link that names its source address, or else for the socket's first link.
         this.#handlers.datagram(linkOfDatagram(end.plan, sourceAddress).id, bytes, `${source}:${sourcePort}`);
       },
       broken: (problem) => {

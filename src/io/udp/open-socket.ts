@@ -64,6 +64,7 @@ export function openReceiveSocket(
 ): Result<ReceiveSocket> {
   const address = bindAddress(plan, device.broadcast);
   if (address === undefined) return failure('device-without-broadcast', { device: device.name });
+  // These options restrict the socket to its own address family, and keep out the multicast groups of other sockets.
   const only = plan.family === 4 ? [options.multicastAll(0)] : [options.onlyVersion6(1), options.multicastAll6(0)];
   return opened(native, device.name, plan.family, (fd) => {
     const warnings = setOptions(native, fd, device.name, [options.reuseAddress(1), ...only]);
@@ -73,7 +74,8 @@ export function openReceiveSocket(
     // Broadcasts are filtered out if another socket on this port receives them for a `bcast` link.
     const broadcast = plan.refuseBroadcasts ? device.broadcast : undefined;
     // Looped-back copies are dropped, except when two nodes on one machine use different ports. They receive each other
-    // only through such copies.
+    // only through such copies. The kernel loops a copy of each broadcast or multicast back to its sender. `ownCopies`
+    // makes the filter drop it.
     const ownCopies = port === plan.port;
     if (!attachDatagramFilter(native, fd, starts, { broadcast, ownCopies })) {
       warnings.push(optionRefused(device.name, 'SO_ATTACH_FILTER', native.lastError()));
@@ -82,6 +84,7 @@ export function openReceiveSocket(
     if (native.bind(fd, local, local.length) !== 0) {
       return bindFailure(device.name, port, native.lastError());
     }
+    // `bindTo` is an object only for a multicast group, which the socket must also join.
     if (typeof plan.bindTo !== 'string') {
       const join = plan.family === 4 ? options.addMembership : options.joinGroup6;
       const membership = join(plan.bindTo.group, device.index);
@@ -135,6 +138,7 @@ function sendOptions(link: DatagramLink, device: Device): SocketOption[] {
     case 'ucast':
       return [options.typeOfService(lowDelay), options.timeToLive(64)];
     case 'bcast':
+      // SO_DONTROUTE keeps the packet on the directly attached network.
       return [options.broadcast(1), options.dontRoute(1)];
     case 'mcast':
       return [

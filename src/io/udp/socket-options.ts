@@ -44,6 +44,7 @@ export const options = {
   dontRoute: socketLevel('SO_DONTROUTE', 5),
   broadcast: socketLevel('SO_BROADCAST', 6),
   receiveBuffer: socketLevel('SO_RCVBUF', 8),
+  /** Like `receiveBuffer`, but it may exceed net.core.rmem_max, and needs CAP_NET_ADMIN. */
   receiveBufferForced: socketLevel('SO_RCVBUFFORCE', 33),
   bindToDevice: (device: string) => socketLevel('SO_BINDTODEVICE', 25)(new TextEncoder().encode(`${device}\0`)),
   attachFilter: socketLevel('SO_ATTACH_FILTER', 26),
@@ -86,6 +87,7 @@ export function optionRefused(device: string, option: string, error: string): Pr
 /** Returns the actual size of the receive buffer. The kernel limits the request to net.core.rmem_max and doubles it. */
 export function receiveBufferBytes(native: Libc, fd: number): number {
   const value = new Uint8Array(4);
+  // Only the option's numbers are needed, so the value 0 is a placeholder.
   const { level, option } = options.receiveBuffer(0);
   if (native.getsockopt(fd, level, option, value, intBytes(4)) !== 0) return 0;
   return new DataView(value.buffer).getInt32(0, littleEndian);

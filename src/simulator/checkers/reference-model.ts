@@ -61,6 +61,7 @@ export class ReferenceModel {
    * offered.
    */
   readonly #withdrawnAt = new Map<string, number>();
+  /** Parses datagrams, and joins the parts of a large message without using the daemon's reassembly. */
   readonly #packets = new WholePackets();
   /** The highest version of a report that this node has sent. */
   #highestSent = 0;
@@ -97,9 +98,11 @@ export class ReferenceModel {
     // `shutdone` announces a completed shutdown, and a packet of type `status` is a keepalive.
     if (isForUs && packet!.type === 'shutdone') this.#shutDown.add(packet!.generation);
     if (isForUs && packet!.type === guardianReportType) this.#recordGuardianReport(packet!);
+    // `take` runs the daemon's step. A rise of the `accepted` counter across it shows that the packet was accepted.
     const before = transport.accounts.counters.accepted ?? 0;
     const nowUs = this.#daemon.machine.clock();
     take();
+    // `pending` is a new generation of the peer that the transport is still writing to disk.
     if (isForUs && packet!.type === 'status' && transport.peer?.pending?.generation === packet!.generation)
       this.#hold(packet!);
     if (!isFromPeer || (transport.accounts.counters.accepted ?? 0) === before) return;
@@ -130,6 +133,7 @@ export class ReferenceModel {
       this.#proven = this.#highestKnown();
   }
 
+  /** Observes an effect of the daemon: it records a fence request, and checks the evidence of a start. */
   does(effect: EngineEffect): void {
     if (effect.type === 'fence') this.#requests.add(effect.attempt);
     // Only the first resource of a group (`index` 0) needs evidence, because the others follow from the same decision.
@@ -168,6 +172,7 @@ export class ReferenceModel {
     machine.world.violate('reference', `${machine.name}: start of ${group} on ${evidence.kind}, but ${refusal}`);
   }
 
+  /** Returns why the evidence does not permit the start, or undefined if it does. */
   #refusal(group: string, evidence: StartEvidence): string | undefined {
     const { machine, engine } = this.#daemon;
     switch (evidence.kind) {
@@ -256,6 +261,7 @@ export class ReferenceModel {
     if (this.#held?.generation !== generation || sequence > this.#held.sequence) this.#held = { generation, sequence };
   }
 
+  /** Renews the peer's lease with an accepted keepalive, unless a newer one has already arrived. */
   #extend(packet: VerifiedPacket, nowUs: number): void {
     const { generation, sequence } = packet;
     // A replayed packet of an earlier incarnation does not extend the lease.

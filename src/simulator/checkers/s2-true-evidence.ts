@@ -90,6 +90,7 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
 function heldHere(world: World, daemon: Daemon, start: Start): void {
   if (isShared(world, start.operation.group)) return;
   const { machine } = daemon;
+  // The start inherits the excuse of its group, if that was taken over without fencing or on a false confirmation.
   if (machine.host !== undefined && isUnprotected(machine, start.operation, start.evidence)) return;
   const { written } = start.operation.resource;
   const there = world.truth.find(machine.other.index, written);
@@ -108,11 +109,13 @@ const repeatedWithinMs = 2500;
 function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   const { group } = start.operation;
+  // A report from before that takeover may still arrive within this time, through retransmission or network delay.
   const windowUs = (world.longestDeadtimeMs + repeatedWithinMs) * usPerMs + world.longestDelayUs;
   for (const instance of world.truth.ofGroup(other.index, group)) {
     if (!instance.unprotected || world.nowUs - instance.sinceUs > windowUs)
       return reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
+  // A start that the peer has decided on may not have reached its agent yet, so the peer's daemon is checked too.
   const theirs = other.daemon?.engine.node.groups.find((candidate) => candidate.configuration.key === group);
   if (theirs === undefined || theirs.evidence === undefined || theirs.evidence.kind === 'unprotected') return;
   if (ownershipOf(theirs) === 'starting' || ownershipOf(theirs) === 'running')
@@ -170,6 +173,7 @@ function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): 
   if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
   if (transport.peer?.heard === 'up')
     return reportViolation(world, daemon, start, "the transport receives the peer's keepalives");
+  // `presence` is the node's view of its peer. A peer that was seen must since have been declared `silent`.
   if (peerSeen) {
     if (node.peer.presence !== 'silent') reportViolation(world, daemon, start, `the peer is ${node.peer.presence}`);
     return;

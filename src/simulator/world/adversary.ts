@@ -50,7 +50,9 @@ export class Adversary {
   readonly #draw: Draw;
   readonly #recent: readonly [Recording[], Recording[]] = [[], []];
   readonly #runs: readonly [Recording[][], Recording[][]] = [[], []];
+  /** The daemon that each machine ran at its last packet. Another one marks the beginning of a new run. */
   readonly #daemons: [unknown, unknown] = [undefined, undefined];
+  /** The third machines that have been created so far, by their identity and their victim. */
   readonly #others = new Map<string, Stranger>();
 
   constructor(world: World) {
@@ -121,6 +123,7 @@ export class Adversary {
     const world = this.#world;
     if (recording === undefined) return;
     world.longestDelayUs = Math.max(world.longestDelayUs, world.nowUs - recording.atUs);
+    // `true` marks the packet as `intact`: it is an undamaged packet of the peer, and no forgery.
     machine.receive(recording.link, recording.bytes, true);
   }
 
@@ -180,6 +183,7 @@ export class Adversary {
     return Uint8Array.from({ length }, () => this.#draw.between(0, 255));
   }
 
+  /** Sends one packet of a third machine with the identity `who`. An undefined `secret` means the pair's real key. */
   #sendAs(
     machine: Machine,
     who: { readonly name: NodeName; readonly uuid: string; readonly secret: string | undefined },
@@ -213,6 +217,7 @@ class Stranger {
     this.#transport = createTransport({
       localNode: name,
       localUuid: uuid,
+      // The generation numbers a daemon's runs. This one is far above the victim's, so that it looks like a newer run.
       generation: machine.disk.generation + 1000,
       peer: name === machine.name ? machine.other.name : machine.name,
       ...transportSettings(machine.files),

@@ -170,11 +170,13 @@ export class AgentHost {
   run(operation: Operation, evidence: StartEvidence | undefined, client: Daemon): void {
     const done = (outcome: OperationOutcome): void => {
       const nowUs = this.#machine.clock();
+      // The monitor of a running instance reports its role in the exit code, which is 8 if it is promoted.
       const code = outcome === 'running' ? roleCodeOf(this.#machine.world.truth, this.#machine.index, operation) : {};
       client.deliver('host', () =>
         client.operationResult({ id: operation.id, outcome, ...code, startedUs: nowUs, finishedUs: nowUs }),
       );
     };
+    // `startBegins` arms the guardian's deadline, even if the daemon has sent no keepalive yet or is late with one.
     if (this.alive && isStart(operation)) this.#guardian.startBegins();
     // Once the guardian has stopped everything, or has told the peer that this incarnation is over, starts fail.
     const refused = !this.alive
@@ -193,7 +195,7 @@ export class AgentHost {
       const { group, index, resource } = operation;
       // `isAdopted`: the daemon has accepted the resource as its own. Otherwise it is only `found`, and the decision is
       // open.
-      if (operation.isAdopted === true) this.#note(operation, 'running');
+      if (operation.isAdopted === true) this.#setEntry(operation, 'running');
       else if (!this.inventory.has(resource.written))
         this.inventory.set(resource.written, { group, index, resource, state: 'running', found: true });
     }
@@ -299,6 +301,7 @@ export class AgentHost {
       lane = { current: undefined, finishing: undefined, waiting: [] };
       this.#lanes.set(key, lane);
     }
+    // An announcement of an address or a clone notification changes no state, so the status checks stay valid.
     if (!['announce', 'notify'].includes(job.operation.action)) this.#overtakeStatus(lane, job.operation);
     lane.waiting.push(job);
     this.#next(lane);
@@ -325,14 +328,16 @@ export class AgentHost {
     const machine = this.#machine;
     const { world } = machine;
     const { operation } = job;
+    // This draws how long the agent takes, what it reports, and whether the resource really runs afterwards.
     const behaviour = machine.agents.behave(operation);
     if (operation.action === 'start') {
-      this.#note(operation, 'unknown');
+      this.#setEntry(operation, 'unknown');
+      // A resource counts as running from the beginning of its start, unless the agent refuses the start outright.
       if (behaviour.isRefused !== true)
         world.truth.start(machine.index, startedInstance(machine, operation, job.evidence));
     }
     const held = this.inventory.get(operation.resource.written);
-    if (operation.action === 'stop' && held?.state === 'running') this.#note(operation, 'unknown');
+    if (operation.action === 'stop' && held?.state === 'running') this.#setEntry(operation, 'unknown');
     lane.finishing = world.schedule(behaviour.tookUs, () =>
       machine.runUnlessFrozen(() => {
         if (!this.alive || lane.current !== job) return;
@@ -351,6 +356,7 @@ export class AgentHost {
     if (operation.action === 'status') {
       const reported = this.#machine.agents.statusOf(operation, world.truth.find(node, written) !== undefined);
       const held = this.inventory.get(written);
+      // `statusSeenRunning` shows that the agent's status action works, so a later "not running" can be trusted.
       if (reported === 'running' && held !== undefined)
         this.inventory.set(written, { ...held, statusSeenRunning: true });
       // `endsHold` marks the check after a failed stop: a resource that is gone needs no further stop.
@@ -367,20 +373,21 @@ export class AgentHost {
     if (operation.action === 'migrate_to') return migrate(this.#machine, operation);
     if (operation.action === 'migrate_from') {
       const isThere = world.truth.find(node, written) !== undefined;
-      this.#note(operation, isThere ? 'running' : 'unknown');
+      this.#setEntry(operation, isThere ? 'running' : 'unknown');
       return isThere ? 'done' : 'failed';
     }
     if (operation.action === 'start') {
       const instance = startedInstance(this.#machine, operation, evidence);
+      // Like the stock agents, the simulated one refuses to promote an instance that is stopped.
       if (isRefused(world.truth, node, operation)) return 'failed';
       if (runsAfterwards) world.truth.start(node, instance);
       else world.truth.stop(node, written);
-      if (outcome === 'done') this.#note(operation, 'running');
+      if (outcome === 'done') this.#setEntry(operation, 'running');
     }
     if (operation.action === 'stop') {
       if (!runsAfterwards) world.truth.stop(node, written);
       if (outcome === 'done') this.inventory.delete(written);
-      else this.#note(operation, 'stop-failed');
+      else this.#setEntry(operation, 'stop-failed');
     }
     return outcome;
   }
@@ -392,12 +399,12 @@ export class AgentHost {
     const { world, streams } = this.#machine;
     const { resource, action } = operation;
     if (['status', 'announce', 'notify', 'reload-agent'].includes(action)) return;
-    if (this.inventory.has(resource.written)) this.#note(operation, 'unknown');
+    if (this.inventory.has(resource.written)) this.#setEntry(operation, 'unknown');
     if (streams.failures.chance(0.5)) world.truth.stop(this.#machine.index, resource.written);
   }
 
   /** Records the state of the operation's resource in the inventory. */
-  #note({ group, index, resource }: Operation, state: InventoryEntry['state']): void {
+  #setEntry({ group, index, resource }: Operation, state: InventoryEntry['state']): void {
     const seen = this.inventory.get(resource.written)?.statusSeenRunning === true;
     const entry = { group, index, resource, state };
     this.inventory.set(resource.written, seen ? { ...entry, statusSeenRunning: true } : entry);

@@ -67,6 +67,7 @@ export class Daemon {
   guardianCredentials: GuardianCredentials | undefined;
   /** The world time from which `initdead`, or the wait after a rejoin, is counted. */
   waitingSinceUs: number;
+  /** How long the node must wait from then on before it may take over from a peer that it has not seen. */
   waitMs: number;
   /** The undamaged datagrams that reached the socket, newest last. */
   readonly arrivals: Arrival[] = [];
@@ -83,6 +84,7 @@ export class Daemon {
     control: [],
     outside: [],
   };
+  /** Work that must wait until all effects of the current step have been carried out. */
   #afterStep: (() => void)[] = [];
   #timer: ScheduledEvent | undefined;
   #armedForUs: number | undefined;
@@ -107,7 +109,8 @@ export class Daemon {
     // The peer still applies the longer deadtime that was announced before the restart.
     if (promisedMs > deadtimeMs) this.#reconfigure({ ...machine.files, deadtimeMs: promisedMs });
     const { files, index, version } = machine;
-    // The peer can send keepalives to this address when all configured links are down.
+    // The peer can send keepalives to this address when all configured links are down. The version is `present` for the
+    // current release, and `previous` for the older one in upgrade runs.
     if (files.serviceNetwork === true && version === 'present') {
       const addresses = [`198.18.0.${index + 1}`];
       this.feed({ to: 'node', event: { type: 'ownAddresses', nowUs: machine.clock(), port: 694, addresses } });
@@ -147,6 +150,7 @@ export class Daemon {
 
   end(): void {
     this.ended = true;
+    // In crm mode, the store of the CIB ends together with the daemon.
     this.machine.world.configurations?.ended(this.machine);
     if (this.#timer !== undefined) this.#timer.cancelled = true;
   }
@@ -168,6 +172,7 @@ export class Daemon {
   catchUp(): void {
     if (!this.runs) return;
     const { world, pauseDraw } = this.machine;
+    // `caughtUp` checks that a daemon that stalled for longer than the deadtime has released its addresses by then.
     const caughtUp = expectRelease(world, this);
     const timersFirst = pauseDraw.chance(0.6);
     if (timersFirst) this.#runTimers();
@@ -219,6 +224,7 @@ export class Daemon {
     const { world, replayChecker } = this.machine;
     const model = modelOf(world, this);
     const read = model === undefined ? take : () => model.arrives(bytes, take);
+    // With an attacker, the checker verifies that a replayed packet does not take effect a second time.
     if (world.adversary.active) replayChecker.expectOnce(this, bytes, read);
     else read();
   }
@@ -242,6 +248,8 @@ export class Daemon {
 
   command(command: NodeCommand): void {
     this.deliver('control', () => {
+      // The simulated operator skips a command that this release lacks, and a cleanup that would falsely confirm that
+      // the group is stopped on the offline peer.
       if (!this.core.knows(command) || (command.verb === 'cleanup' && wouldConfirmFalsely(this, command.group))) return;
       this.machine.world.trace(this.machine, 'command', () => JSON.stringify(command));
       if (command.verb === 'cleanup')
@@ -267,6 +275,10 @@ export class Daemon {
     });
   }
 
+  /**
+   * Runs one step of the engine. The reference model sees the event first, and the world calls `carryOut` for each
+   * effect.
+   */
   feed(event: EngineEvent): void {
     if (this.ended) return;
     modelOf(this.machine.world, this)?.takes(event);

@@ -47,8 +47,13 @@ export class SimDisk {
   /** A pending power loss, which happens after the given number of steps. */
   #pull: { steps: number; readonly pulled: () => void } | undefined;
   readonly #machine: Machine;
+  /** The contents of the files, including what has not been synced yet. */
   readonly #model = new DiskModel();
   readonly #draw: Draw;
+  /**
+   * Is told of every read, write and corruption. It checks that a starting daemon reads what was last written (S14,
+   * atomic files), and that no generation is used twice.
+   */
   readonly #checker: AtomicFileChecker;
   #peers: readonly PersistedPeer[] = [];
   #writes = this.#newWrites();
@@ -112,6 +117,7 @@ export class SimDisk {
 
   /** Simulates a power loss, after which unsynced data may be lost. */
   powerLost(): void {
+    // `isUnsure` means that some data has not been synced.
     if (this.#model.isUnsure) this.#machine.world.count('power lost with a write under way');
     this.#pull = undefined;
     this.#waiting = [];
@@ -161,9 +167,10 @@ export class SimDisk {
     return true;
   }
 
+  /** Whether a backup was ever restored. The run then does not downgrade a node to the previous release. */
   wasRestored = false;
 
-  /** Whether a file was ever corrupted, so that a record may have been read from its previous copy. */
+  /** Whether a file was ever corrupted or restored from a backup, so that a daemon may have read an old record. */
   hasRotted = false;
 
   /** Whether a corrupted file made this machine forget something about its peer. */
@@ -210,6 +217,7 @@ export class SimDisk {
     const { world } = this.#machine;
     world.trace(this.#machine, 'disk', () => `the daemon cannot start: ${code}`);
     world.count('daemon refused to start on its disk');
+    // A refusal to start on a disk without write faults is a violation.
     if (this.faults.fails === 0) this.#checker.refused(code);
     return undefined;
   }
@@ -263,6 +271,8 @@ export class SimDisk {
           // The bytes are written now and synced after the delay, so the power can fail before or between the two.
           // `#isPulled` cuts the power if a scheduled power loss is due.
           if (step.do === 'writeSynced' && this.#isPulled()) return;
+          // On a read-only file system (EROFS) no byte is written. With the other failures the bytes may reach the
+          // disk.
           if (step.do === 'writeSynced' && failing !== 'EROFS') this.#model.write(step.path, step.bytes);
           machine.world.schedule(costUs, () =>
             machine.runUnlessFrozen(() => {

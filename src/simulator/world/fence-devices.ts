@@ -66,11 +66,13 @@ type Fence = Extract<EngineEffect, { type: 'fence' }>;
 type Probe = Extract<EngineEffect, { type: 'probeFenceDevice' }>;
 
 export interface Attempt {
+  /** The index of the machine that sent the command. */
   readonly by: number;
   readonly beganUs: number;
   readonly behaviour: FenceBehaviour;
   /** The daemon's number for the attempt. */
   readonly id: number;
+  /** The world time at which the device cut the power, if it has. */
   doneUs: number | undefined;
   isCancelled: boolean;
 }
@@ -111,11 +113,15 @@ export class FenceDevices {
     return this.#confirmed.has(`${machine.index} ${atUs}`);
   }
 
-  /** Records an operator's confirmation. A mistaken one counts like a false report of a device. */
+  /**
+   * Records an operator's confirmation. A mistaken one counts like a false report of a device. `machine` is the one
+   * that is said to be off.
+   */
   recordConfirmation(machine: Machine): void {
     if (machine.powered) this.#falselyConfirmed[machine.index] = true;
   }
 
+  /** Records that the machine has really lost power, which ends any false confirmation about it. */
   wasOff(machine: Machine): void {
     this.#falselyConfirmed[machine.index] = false;
   }
@@ -203,6 +209,7 @@ export class FenceDevices {
     if (machine.daemon !== daemon || !daemon.runs || machine.host !== host || host?.alive !== true) return;
     if (hit === machine) return;
     const { node } = daemon.engine;
+    // A live peer may be fenced while it reports a failure, such as a failed stop.
     if (node.peer.presence === 'up' && !peerReportsFailure(node))
       this.#world.violate('S6', `${hit.name} is powered off by ${machine.name}, which receives its keepalives`);
   }
@@ -238,6 +245,7 @@ export class FenceDevices {
     const laterUs = behaviour === 'says nothing, does it later' ? limitUs + draw.between(0, 2 * limitUs) : 0;
     const hit = behaviour === 'hits the wrong node' ? machine : machine.other;
     const { boots, host } = machine;
+    // The power goes shortly before the device answers.
     const effectInUs = waitsUs + Math.round(tookUs * 0.9);
     const judge = (): void => {
       if (laterUs === 0 && !attempt.isCancelled) this.#checkTargetIsLost(machine, daemon, host, hit);
@@ -301,6 +309,7 @@ export class FenceDevices {
     return !this.unreachable.has(device) && !this.unreachable.has(`${machine.name}/${device}`);
   }
 
+  /** Ends all faults of the devices, and restores the configured number of devices in each node's ha.cf. */
   heal(): void {
     this.unreachable.clear();
     this.behaviour = undefined;

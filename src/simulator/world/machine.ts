@@ -37,6 +37,7 @@ export class Machine {
   readonly agents: Agents;
   /** The release that the next daemon on this machine runs. */
   version: Version;
+  /** Checks that no datagram takes effect twice on this machine, in runs with an attacker. */
   readonly replayChecker = new ReplayChecker();
   /** The contents of its authkeys. */
   keys: Authentication;
@@ -115,6 +116,7 @@ export class Machine {
     this.powered = true;
     this.frozen = false;
     this.boots++;
+    // The clock starts at a random value on each boot, so that times of different boots or machines are not comparable.
     this.#clock.begin(this.world.nowUs, this.streams.clock.between(0, 1_000_000_000));
     this.lastBeatUs = undefined;
     this.endedIncarnation = undefined;
@@ -135,7 +137,9 @@ export class Machine {
     this.host = undefined;
     this.disk.powerLost();
     this.world.configurations?.powerLost(this);
+    // The machine is now really off, so an earlier false confirmation no longer excuses anything.
     this.world.fences.wasOff(this);
+    // `truth` is the record of what really runs. Nothing runs on this machine any more.
     this.world.truth.clear(this.index);
   }
 
@@ -155,6 +159,7 @@ export class Machine {
     if (!this.powered || this.daemon !== undefined) return;
     const opened = this.disk.open();
     if (opened === undefined) return this.#startAgain();
+    // In crm mode, the store of the CIB now loads the configuration from this machine's disk.
     this.world.configurations?.begins(this);
     // A new daemon adopts a surviving agent host. Otherwise a new host starts with the old one's list of resources.
     let adopted = true;
@@ -207,15 +212,15 @@ export class Machine {
     this.host?.disconnect();
   }
 
-  /** Simulates SIGKILL of the agent host. A live daemon starts a new one after `restartUs`. */
-  killHost(restartUs: number): void {
+  /** Simulates SIGKILL of the agent host. A live daemon starts a new one after `delayUs`. */
+  killHost(delayUs: number): void {
     const { host, daemon } = this;
     if (host === undefined || !host.alive) return;
     this.world.trace(this, 'fault', () => 'agent host killed');
     host.kill();
     if (daemon === undefined) return;
     daemon.deliver('host', () => daemon.hostLost('killed'));
-    this.world.schedule(restartUs, () => {
+    this.world.schedule(delayUs, () => {
       this.runUnlessFrozen(() => {
         if (this.daemon !== daemon || this.host !== host) return;
         this.host = new AgentHost(this, host.inventory);
@@ -235,6 +240,7 @@ export class Machine {
     if (this.host === undefined) return;
     this.host.disconnect();
     if (!keepHost) {
+      // `sender` sends the guardian's reports to the peer.
       this.host.sender.stopSending();
       this.host.kill();
       // The inventory of unmanaged resources stays for the next agent host.

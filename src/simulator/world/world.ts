@@ -41,6 +41,7 @@ export interface WorldOptions {
   readonly seed: number;
   readonly setup: Setup;
   readonly checkers: readonly Checker[];
+  /** The hash functions for signing packets. The default is a fast, insecure imitation. */
   readonly hashes?: Hashes;
   /** The core of the previous release, for runs with an upgrade. */
   readonly previous?: Core;
@@ -86,6 +87,7 @@ export class World {
   /** The longest deadtime that any configuration of this run has had. */
   longestDeadtimeMs: number;
   violation: Violation | undefined;
+  /** The injected faults by kind and by the phase that the pair was in, which shows untested combinations. */
   readonly faultCounts = new FaultCounts();
   /** The longest extra delay that a fault has given a datagram. */
   longestDelayUs = 0;
@@ -95,7 +97,9 @@ export class World {
   readonly #queue: EventQueue;
   readonly #checkers: Checker[];
   readonly #options: WorldOptions;
+  /** The number of events that have run at the current time. */
   #atInstant = 0;
+  /** The number of steps that the current event has caused. */
   #inEvent = 0;
 
   constructor(options: WorldOptions) {
@@ -108,6 +112,7 @@ export class World {
     this.seed = seed;
     this.macMethod = options.setup.keyMethod ?? 'md5';
     this.usesReferenceModel = usesReferenceModel(seed);
+    // The counter for generated names is global. It is reset, so that a run does not depend on earlier ones.
     resetNames();
     const order = new Draw(seed, 'order');
     let serial = 0;
@@ -198,7 +203,10 @@ export class World {
     }
   }
 
-  /** Runs one step of a daemon's core and carries out its effects. */
+  /**
+   * Runs one step of a daemon's core and carries out its effects. `event` is undefined for a step that runs the core's
+   * timers.
+   */
   step(daemon: Daemon, event: EngineEvent | undefined, run: () => EngineEffect[]): void {
     if (this.violation !== undefined) return;
     this.steps++;
@@ -237,6 +245,7 @@ export class World {
     this.#options.onTrace?.(`${stamp(this.nowUs)} VIOLATION ${checker}: ${text}`);
   }
 
+  /** Counts a coverage point: a named situation that a batch of runs is expected to reach. */
   count(name: CoveragePoint): void {
     this.coverage.count(name);
   }
