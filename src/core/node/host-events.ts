@@ -53,13 +53,17 @@ import { type NodeState, stageOf } from './state.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
+/** Rebuilds the node's state from the agent host's inventory and the files that the previous daemon saved. */
 export function boot(state: NodeState, booted: EventOf<'boot'>): void {
+  // The previous daemon may have ended during a rename, so inventory entries are first matched to the current names.
   const { inventory, resolveName: currentName, renamed } = resolveInventory(state, booted.hello.inventory);
   const event = { ...booted, hello: { ...booted.hello, inventory } };
   state.generation = event.generation;
   state.bootUs = event.nowUs;
   state.hostReady = true;
+  // Until this wait ends, the peer's silence permits no start.
   waitForPeer(state, state.options.initdeadMs);
+  // Resources in the inventory that are no longer configured are added to the groups, or they would never be stopped.
   addLeftoverResources(state, event.hello.inventory);
   adoptStopOrder(state, event.hello.stopOrder);
   state.firstStart = isFirstStart(state, event);
@@ -69,6 +73,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   const isUnverifiedRename = ({ key, ownership }: GroupState): boolean =>
     ownership === 'running' && renamed.has(key) && !unmanagedKeys.has(key);
   for (const group of state.groups) {
+    // The group becomes `running` if the inventory shows all of it running, and `unknown` if it shows only a part.
     adoptInventory(state, group, event.hello.inventory);
     const hadFailedStop = event.stickyStopFailures.includes(group.configuration.key);
     // Each group takes the first case that applies. The inventory is damaged; or the group was left running as
@@ -76,7 +81,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     if (event.hello.inventoryLost === true && group.ownership === 'stopped')
       handleLostInventory(state, group, hadFailedStop);
     else if (!hadFailedStop && isLeftRunning(state, group, event.hello, unmanagedKeys))
-      startProbe(state, group, entriesOf(group, event.hello), true);
+      startProbe(state, group, entriesOf(group, event.hello), /* wasUnmanaged */ true);
     else if (!hadFailedStop && (needsProbe(state, group, event.hello) || isUnverifiedRename(group))) {
       // `isNew` would mark it as added after the boot and still to be probed.
       if (renamed.has(group.key)) group.isNew = false;
@@ -97,14 +102,19 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   )
     adoptAttributes(state, event.attributes ?? []);
   adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
+  // `hello.adopted` means that the agent host outlived the previous daemon. Only then do its fail counts still apply.
   adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
   adoptStopFailedAtPeer(state, event.stopFailedAtPeer ?? []);
   adoptUnmanaged(state, event.unmanaged ?? [], currentName);
+  // These restore the confirmation that the peer is off, unless the gap was unguarded, and whether the pair requires
+  // fencing.
   adoptProof(state, event.fencedPeer, wasGuarded(state, event.hello));
   adoptRule(state, event.fencingRule);
+  // A daemon that closely follows one which knew the peer waits only a deadtime, not initdead, before it may fence.
   const listenMs = inheritPeer(state, event);
   if (listenMs !== undefined) waitForPeer(state, listenMs);
   probeFenceDevices(state);
+  // These groups ran on both nodes in a split brain that the administrator has not acknowledged yet.
   const splitGroups = event.splitGroups ?? [];
   if (splitGroups.length > 0) state.split = { sinceUs: event.nowUs, healedUs: event.nowUs, groups: splitGroups };
   releaseAddresses(
@@ -173,6 +183,7 @@ function isLeftRunning(
 const isStoppedByGuardian = ({ key }: GroupState, inventory: readonly InventoryEntry[]): boolean =>
   inventory.some(({ group, isLeftRunning }) => group === key && isLeftRunning !== true);
 
+/** Returns whether all entries run, or ran with no operation in progress when their agent host died. */
 const hasRun = (entries: readonly InventoryEntry[]): boolean =>
   entries.every((entry) => entry.state === 'running' || entry.wasRunning === true);
 
@@ -280,6 +291,7 @@ export function addressConflict(state: NodeState, conflict: AddressConflict): vo
  */
 export function settlePaused(state: NodeState): void {
   if (!state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left') return;
+  // A group that is being probed is unmanaged and keeps running, so it is not waited for.
   const isStopping = ({ ownership, probe: found }: GroupState): boolean =>
     isHeld(ownership) && ownership !== 'stopFailed' && found === undefined;
   if (state.groups.some(isStopping)) return;
@@ -295,6 +307,7 @@ export function rejoined(state: NodeState, generation: number): void {
   state.rejoinDue = false;
   forgetPeerReports(state);
   sendToMembership(state, { type: 'rejoined' });
+  // The network is already up, so two deadtimes replace initdead as the wait for the peer.
   waitForPeer(state, 2 * state.options.deadtimeMs);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
 }
@@ -315,12 +328,14 @@ export function fencedAlive(state: NodeState): boolean {
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'joining') return false;
   const problem = { code: 'fenced-but-alive', fields: { peer: state.options.peer } };
+  // Keepalives carry this to the peer, which thereby learns that its device cannot be trusted.
   state.fencing.survivedGeneration = state.generation;
   raiseAlarm(state, problem);
   releaseAndRejoin(state, problem);
   return true;
 }
 
+/** Releases the resources after a stall. `gapMs` is its length, or `undefined` if the guardian detected it. */
 function pause(state: NodeState, gapMs: number | undefined, inventory: readonly InventoryEntry[] = []): void {
   const { deadtimeMs } = state.options;
   releaseAndRejoin(
@@ -335,6 +350,7 @@ function pause(state: NodeState, gapMs: number | undefined, inventory: readonly 
  * them only if the gate permits it.
  */
 function releaseAndRejoin(state: NodeState, message: Problem, inventory: readonly InventoryEntry[] = []): void {
+  // `rejoinDue` is still set if an earlier stall is being handled.
   const again = state.rejoinDue;
   const stays = (group: GroupState): boolean => staysRunning(state, group) && !isStoppedByGuardian(group, inventory);
   const [staying, others] = [state.groups.filter(stays), state.groups.filter((group) => !stays(group))];
@@ -343,10 +359,12 @@ function releaseAndRejoin(state: NodeState, message: Problem, inventory: readonl
   state.rejoinDue = true;
   // The clock and the guardian may both report one stall. Stops that are in progress are not repeated.
   const toStop = others.filter((group) => !again || group.ownership !== 'stopping');
+  // The addresses are removed at once, ahead of the ordered stops, because the peer may already use them.
   releaseAddresses(state, toStop);
   state.effects.push({ type: 'log', level: 'critical', message });
   sendToMembership(state, { type: 'paused' });
   forgetPeerReports(state);
+  // An attempt to fence the peer, or a confirmation that it is off, may be outdated by now and is discarded.
   resetFencing(state);
   // This includes a peer that had left, since it may have returned during the stall.
   state.peer.presence = 'never';

@@ -23,7 +23,10 @@ import { type NodeState, stageOf } from './state.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
-/** Fields that differ in every message and that no rule reads from a Pairbeat peer. */
+/**
+ * Fields that differ in every message and that no rule reads from a Pairbeat peer. They are the sequence number, the
+ * timestamp, the load average and the signature.
+ */
 const stampedNames: ReadonlySet<string> = new Set(['seq', 'ts', 'ld', 'auth']);
 
 /** Handles the event if the fast path applies. Returns false if a full step is needed. */
@@ -42,6 +45,7 @@ export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
     case 'message':
       if (!isRepeatedKeepalive(idleKeepalive, event)) return false;
       state.peer.lastHeardUs = state.nowUs;
+      // The keepalive repeats the peer's group states, so they count as received now.
       state.peer.reportUs = state.nowUs;
       break;
     case 'pingAnswer':
@@ -52,11 +56,13 @@ export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
       handleCheckResult(state, event.result, managerOf(state));
       isMonitorDue = true;
       break;
+    // Only the monitor timer or a ping can be due here, and both are handled below.
     case 'timer':
       break;
     default:
       return false;
   }
+  // Sends the pings that are due.
   askPingNodes(state);
   if (isMonitorDue) runDueChecks(state);
   return true;

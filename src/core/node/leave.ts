@@ -55,6 +55,7 @@ export function stopRequested(state: NodeState): void {
 export function settleLeaving(state: NodeState, manager: Manager): void {
   if (stageOf(state) !== 'leaving') return;
   manager.leave(state);
+  // `mayRunHere` also covers a group in an unknown state, and one that is migrating here.
   const held = state.groups.filter((group) => mayRunHere(group) && !isLeftRunning(state, group));
   if (held.length > 0) {
     if (held.every((group) => group.ownership === 'stopFailed')) refuseToLeave(state, held[0]?.configuration.key ?? '');
@@ -93,10 +94,12 @@ export function linger(state: NodeState, name: string, manager: Manager): void {
 
 function sendShutdone(state: NodeState, manager: Manager): void {
   const { fields } = messageOf('shutdone', { st: 'dead' });
+  // Whatever still runs here is unmanaged. The peer needs the current report so that it does not start those groups.
   const report = state.groups.some(mayRunHere) ? presentReport(state, manager) : [];
   state.effects.push({ type: 'send', message: { fields: [...fields, ...report] } });
 }
 
+/** Raises the alarm, once, that a failed stop keeps the daemon from exiting. The node stays in the stage `leaving`. */
 function refuseToLeave(state: NodeState, group: string): void {
   if (hasAlarm(state, 'leave-refused')) return;
   raiseAlarm(state, { code: 'leave-refused', fields: { group } });

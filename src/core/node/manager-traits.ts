@@ -45,7 +45,8 @@ export interface ManagerTraits {
   readonly replicatesConfiguration: boolean;
   /**
    * Every start on the peer is ordered by an offer. So an offer does not imply that the group has just run on the
-   * offering node.
+   * offering node. The check for a duplicate address, which is skipped for a group that has just run, must then still
+   * be made.
    */
   readonly ordersStartsByOffer: boolean;
   /**
@@ -64,7 +65,10 @@ export interface ManagerTraits {
 
   /** Returns whether the configuration is known and orders the stops of different groups (groups/stop-order.ts). */
   readonly hasStopOrder: (state: NodeState) => boolean;
-  /** Returns whether a cleanup probes a resource whose stop failed, instead of repeating the stop at once. */
+  /**
+   * Returns whether a cleanup probes a resource whose stop failed, instead of repeating the stop at once. A cleanup is
+   * the administrator's command to clear a resource's failures.
+   */
   readonly probesOnCleanup: (state: NodeState) => boolean;
   /** Returns whether a cleanup is also sent to the peer, so that the administrator need not repeat it there. */
   readonly forwardsCleanup: (state: NodeState) => boolean;
@@ -85,9 +89,13 @@ export interface ManagerTraits {
   readonly idleReason: (state: NodeState, key: string) => string | undefined;
   /**
    * Returns the settings that are to replace `state.options`, completed with what must survive from the present ones.
+   * In crm mode, that is the stop order of removed resources.
    */
   readonly completeSettings: (state: NodeState, settings: NodeSettings) => NodeSettings;
-  /** Called at boot once `state.formerOrder` holds the stop order of the previous daemon. */
+  /**
+   * Called at boot once `state.formerOrder` holds the stop order of the previous daemon. Crm mode merges it into its
+   * own, so that resources that were removed meanwhile still stop in order.
+   */
   readonly stopOrderAdopted: (state: NodeState) => void;
   /** Called when a group takes a new key, so that the manager can move its own records. */
   readonly groupRenamed: (state: NodeState, from: string, to: string) => void;

@@ -28,7 +28,10 @@ export interface Manager extends ManagerTraits {
   readonly plannerEvent: (state: NodeState, event: Extract<NodeEvent, { type: 'planned' | 'plannerLost' }>) => void;
   /** Called after a reload has been applied to the groups. */
   readonly reconfigured: (state: NodeState) => void;
-  /** Called at the end of a step, to write the manager's own records if they have changed. */
+  /**
+   * Called at the end of a step, to write the manager's own records if they have changed. A step is the handling of one
+   * event.
+   */
   readonly persist: (state: NodeState) => void;
   /** Applies the manager's rules, once in every round. */
   readonly settle: (state: NodeState) => void;
@@ -41,7 +44,10 @@ export interface Manager extends ManagerTraits {
   readonly decisionSummary: (state: NodeState) => string;
   /** Called when a start, stop or migration has ended, after the group's state machine has taken the result. */
   readonly operationFinished: (state: NodeState, operation: Operation, result: OperationResult) => void;
-  /** Called with the result of a probe. */
+  /**
+   * Called with the result of a probe. A probe is the single status check that finds out whether the group `key`
+   * already runs.
+   */
   readonly probed: (state: NodeState, key: string, result: OperationResult) => void;
   /**
    * Called when the monitor with this interval finds a resource failed. Returns true if the manager handles the
@@ -53,13 +59,19 @@ export interface Manager extends ManagerTraits {
     intervalMs: number,
     fields: FailureFields,
   ) => boolean;
-  /** Called when the monitor with this interval finds the resource running. */
+  /**
+   * Called when the monitor with this interval finds the resource running. Crm mode then marks an earlier failure as
+   * recovered.
+   */
   readonly seenRunning: (state: NodeState, group: GroupState, intervalMs: number) => void;
   /** Whether a monitor that times out counts as a failure. Otherwise its result is unknown. */
   readonly isTimeoutFailure: boolean;
   /** Stops the groups of a node that is leaving the cluster. This runs in every round until nothing is held. */
   readonly leave: (state: NodeState) => void;
-  /** Carries out a standby or takeover command. */
+  /**
+   * Carries out a standby or takeover command. The reply goes to the command with this `requestId`, possibly in a later
+   * step.
+   */
   readonly move: (state: NodeState, command: MoveCommand, requestId: number) => void;
   /** Clears the failures of one group, or of all, for a cleanup. */
   readonly clearFailures: (state: NodeState, key: string | undefined) => void;

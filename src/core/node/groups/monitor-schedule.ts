@@ -43,6 +43,7 @@ export function isRepeatedSuccess(state: NodeState, result: OperationResult): bo
     ({ check }) => check?.id === result.id,
   )!;
   if (lastResult !== 'running' || !proven || unreliable || degraded !== undefined) return false;
+  // `traitsOf` returns the behaviour of the current mode. In haresources mode no repeated result is needed.
   return !traitsOf(state).needsEveryMonitorResult(state, group);
 }
 
@@ -79,6 +80,7 @@ function startChecks(state: NodeState): void {
       state.nowUs,
     );
     const times = dueMonitor ?? { intervalMs };
+    // An interval of 0 means that monitoring is off, so this check was requested once and carries no interval.
     const operation = { ...operationFor(state, group, index, 'status'), ...(intervalMs > 0 ? timesOf(times) : {}) };
     if (dueMonitor !== undefined) watch.lastRunUs = { ...watch.lastRunUs, [dueMonitor.intervalMs]: state.nowUs };
     watch.check = operation;

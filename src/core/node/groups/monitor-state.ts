@@ -26,6 +26,7 @@ export interface Watch {
   /** When the last check began. */
   checkedUs: Microseconds;
   lastResult: WatchState | undefined;
+  /** When the last result arrived. A `Recheck` counts only the results that arrived since it began. */
   lastResultUs: Microseconds;
   /** The number of results since the resource was last started. The first one comes too early to be acted on. */
   resultCount: number;
@@ -59,8 +60,9 @@ export interface Monitor {
   restartedUs: Microseconds;
   /** The times of the failures within the failure window. */
   failures: Microseconds[];
-  /** The last failure as text. `restarts` counts how often this node has restarted part of the group. */
+  /** The last failure as text. */
   lastFailed: string | undefined;
+  /** How often this node has restarted part of the group. */
   restarts: number;
   /** Set if the failure limit is reached and the peer cannot take the group. There is no restart before this time. */
   waitUntilUs: Microseconds | undefined;
@@ -135,6 +137,7 @@ export function createWatch(resource: ResourceConfiguration): Watch {
  * once. The same holds for a systemd unit, whose name may refer to a custom script.
  */
 export function hasStandardStatus(resource: ResourceConfiguration): boolean {
+  // The kind `script` is a plain name in haresources. For some names, Pairbeat has a built-in agent.
   return resource.kind !== 'script' || builtInAgentTypes.includes(resource.type);
 }
 

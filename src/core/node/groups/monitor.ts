@@ -165,8 +165,10 @@ function updateMonitoring(state: NodeState, group: GroupState): void {
     }
     return;
   }
+  // `watching` is false in the first round after a start or restart, and after the adoption at boot.
   if (!monitor.watching) beginWatching(state, group);
   scheduleUnscheduled(state, group);
+  // The failure limit was reached while the peer could not take the group. It moves as soon as the peer can.
   if (monitor.waitUntilUs !== undefined && peerCanTake(state, group)) giveUp(state, group);
 }
 
@@ -216,6 +218,7 @@ function scheduleUnscheduled(state: NodeState, group: GroupState): void {
  * spread out.
  */
 function staggeredDelayUs(group: GroupState, index: number, intervalMs: number): Microseconds {
+  // The factors 7 and 61 only scatter neighbouring groups and resources over the 91 possible values.
   const percent = 10 + (((group.configuration.index * 7 + index) * 61) % 91);
   return Math.round((intervalMs * usPerMs * percent) / 100);
 }
@@ -237,15 +240,18 @@ function applyCheckResult(
   watch.lastResult = lastResult;
   watch.lastResultUs = state.nowUs;
   watch.resultCount += 1;
+  // The first checks of a group all run right after its start, so the pause after them spreads the later ones out.
   const pauseUs = isFirstResult ? staggeredDelayUs(group, index, intervalMs) : intervalMs * usPerMs;
   watch.dueUs = intervalMs > 0 ? Math.max(state.nowUs, watch.checkedUs + pauseUs) : undefined;
   const fields = fieldsOf(group, index, result);
   // In crm mode the Promoted role is a group of its own. If the instance runs but is no longer promoted, the role has
-  // failed. That is read from the exit code, so even a first result counts.
+  // failed. That is read from the exit code, so even a first result counts. The call also has an instance demoted that
+  // was promoted outside the cluster.
   const role = checkRoleFromExitCode(state, group, result.exitCode);
   if (role !== undefined)
     manager.handleMonitorFailure(state, role, 0, { ...fields, group: role.key, said: 'not-running' });
   if (lastResult === 'running') {
+    // In crm mode, this marks an earlier failure of the resource as recovered.
     manager.seenRunning(state, group, check?.intervalMs ?? 0);
     noteDegraded(state, watch, check?.intervalMs ?? 0, result, fields);
     return noteRunning(state, watch, previousResult, fields);
@@ -271,6 +277,7 @@ function watchStateOf(outcome: OperationOutcome, { isTimeoutFailure }: Manager):
   return outcome === 'failed' ? 'failed' : 'unknown';
 }
 
+/** Marks the status as trustworthy now that it has reported "running", and logs that if it was in doubt. */
 function noteRunning(state: NodeState, watch: Watch, previousResult: WatchState | undefined, fields: Fields): void {
   if (watch.unreliable) log(state, 'notice', 'status-reliable', fields);
   else if (previousResult === 'unknown') log(state, 'notice', 'status-known-again', fields);
@@ -337,6 +344,7 @@ function restart(state: NodeState, group: GroupState, index: number): void {
   startRecheck(state, group, { sinceUs: state.nowUs, indexes, failed: index });
 }
 
+/** Once all rechecks have answered, restarts from the leftmost resource that is down. */
 function restartAfterRecheck(state: NodeState, group: GroupState): void {
   const { recheck, watches } = group.monitor;
   if (recheck?.failed === undefined || recheck.indexes.some((at) => watches[at]!.lastResultUs < recheck.sinceUs))
@@ -372,7 +380,9 @@ function giveUp(state: NodeState, group: GroupState): void {
  */
 export function peerCanTake(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
+  // `notReceivingSinceUs` is set while the peer reports that it does not receive our packets.
   if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return false;
+  // `offered` means that the group is stopped on the peer, which also permits this node to start it.
   const ownership = peerStatementOf(state, group)?.ownership;
   return peer.report?.stage === 'member' && (ownership === 'stopped' || ownership === 'offered');
 }

@@ -58,6 +58,7 @@ export function applyDeferredFailedStops(state: NodeState): void {
 export function writeRecordsAgain(state: NodeState): void {
   persistFailedStops(state);
   persist(state, 'split.json', state.split?.groups ?? []);
+  // Each value below differs from all real content. For the two flags, an empty string is real: it means no group.
   state.persisted.takenUnfenced = undefined;
   state.persisted.stopFailedAtPeer = undefined;
   state.persisted.unmanaged = '';
@@ -76,6 +77,7 @@ export function persistGroupFlags(state: NodeState): void {
     persist(state, 'taken-on-silence.json', takenUnfenced);
   }
   const { deferredFailedStops = none } = state;
+  // Restored keys that still wait for the first CIB are on no group yet, and must not vanish from the file.
   const stopFailed = deferredFailedStops.length === 0 ? keysOf(state, hasStopFailedAtPeer) : deferredFailedStops;
   const stopFailedText = textOf(stopFailed);
   if (stopFailedText !== state.persisted.stopFailedAtPeer) {

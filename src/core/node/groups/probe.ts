@@ -75,14 +75,18 @@ const reprobeIntervalUs = 5 * usPerSecond;
  */
 const failedButActiveCodes: ReadonlySet<number> = new Set([1, 9]);
 
-/** Begins to probe every resource of the group. `entries` is what the agent host's inventory records for it. */
+/**
+ * Begins to probe every resource of the group. `entries` is what the agent host's inventory records for it.
+ * `wasUnmanaged` says that the resource was left running as unmanaged, so it is adopted without a start if it is kept.
+ */
 export function startProbe(
   state: NodeState,
   group: GroupState,
   entries: readonly InventoryEntry[],
   wasUnmanaged: boolean = isUnmanaged(state, group),
 ): void {
-  // The agent of a pending group would report a resource that still belongs to another group.
+  // The agent of a pending group would report a resource that still belongs to another group. A group is pending while
+  // its resources wait for that other group to release them.
   if (group.isPending) return;
   sendToGroup(state, group, { type: 'probe' });
   const { nowUs } = state;
@@ -143,7 +147,7 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   const { index, isRetry } = request;
   group.probe.pending = group.probe.pending.filter(({ id }) => id !== result.id);
   // A lost result is retried once. If the agent host is dying, its successor gets all probes again.
-  if (result.outcome === 'unknown' && !isRetry) requestStatus(state, group, [index], true);
+  if (result.outcome === 'unknown' && !isRetry) requestStatus(state, group, [index], /* isRetry */ true);
   else if (countsAsRunning(group, index, result))
     group.probe.running = [...new Set([...group.probe.running, index])].sort(byNumber);
   else group.probe.running = group.probe.running.filter((other) => other !== index);
@@ -170,6 +174,7 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: boolea
   const { probe } = group;
   if (probe === undefined || !state.hostReady || (probe.pending.length > 0 && !probe.isReported)) return;
   if (probe.running.length === 0) return settleNothingFound(state, group, mayStop);
+  // The stop had failed and the resource is still there, so the stop is repeated.
   if (probe.followsFailedStop === true) {
     endProbe(state, group);
     return stopGroup(state, group, 'stopped');
@@ -178,6 +183,8 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: boolea
   const verdict = decideVerdict(state, group, probe);
   const dependencies =
     verdict === 'keep' && !isProbedAsUnmanaged(state, group) ? dependencyStatus(state, group) : 'satisfied';
+  // `dependencyStatus` returns an object that names the missing resource, or `undecided` while one is still being
+  // probed or started.
   const lacksDependency = typeof dependencies === 'object';
   if (verdict === 'release' || lacksDependency) {
     if (!stopDependentsFirst(state, group) && mayStop && !waitsForDependent(state, group))
@@ -194,6 +201,7 @@ function scheduleNextProbe(state: NodeState, group: GroupState, probe: Probe): v
     if (probe.pending.length === 0) requestStatus(state, group, probe.running);
   }
   const waitUntilUs = probe.sinceUs + peerWaitUs(state);
+  // The timer only makes the rules run again, at the next probe or when the wait for the peer ends.
   arm(state.timers, 'found', nowUs < waitUntilUs ? Math.min(waitUntilUs, probe.nextProbeUs) : probe.nextProbeUs);
 }
 
@@ -210,6 +218,7 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   const { peer } = state;
   if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
   if (probe.conflict) return 'release';
+  // In crm mode (`stopsProbedOrphans`), a resource that is no longer configured stops whatever the peer reports.
   if (group.wanted === undefined && traitsOf(state).stopsProbedOrphans && !survivesRemoval(state, group))
     return 'release';
   const mayStillWait = state.nowUs < probe.sinceUs + peerWaitUs(state);
@@ -251,9 +260,12 @@ function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
 }
 
 function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe): Verdict {
+  // This is what the peer reports about the group or, after a rename in crm mode, about its resource under the other
+  // name.
   const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
   // The peer does not list the group. In crm mode it has not applied the configuration yet.
   if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
+  // A peer that found nothing still reports the group as held until it has ended its probe.
   if (peerStatement.probeResult === 'probing' || peerStatement.probeResult === 'nothing') return 'wait';
   // The peer saw both probe results before this node did, and has already decided to stop it.
   if (peerStatement.probeResult !== undefined && peerStatement.ownership === 'stopping') return 'wait';
@@ -261,7 +273,8 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
     probe.keepsHere = winsTieBreak(state, group, probe, peerStatement.probeResult, peerStatement.owner);
     return probe.keepsHere ? 'wait' : 'release';
   }
-  // Both nodes found it, and the peer is still releasing it.
+  // Both nodes found it, and the peer is still releasing it. `keepsHere` remembers that this node won the tie-break
+  // above.
   if (probe.keepsHere && (peerStatement.ownership === 'unknown' || peerStatement.ownership === 'stopping'))
     return 'wait';
   // The resource runs unmanaged on the peer (`staysRunning`). The peer does not monitor it, but probes it when it reads
@@ -281,6 +294,7 @@ function winsTieBreak(
   const hasAddressHere = hasAddress(probe, group.configuration.resources);
   const hasAddressAtPeer = peerResult === 'address';
   if (hasAddressHere !== hasAddressAtPeer) return hasAddressHere;
+  // If the nodes name different owners, `effectiveOwner` picks the lower name.
   return effectiveOwner(group.configuration.owner, ownerByPeer) === state.options.self;
 }
 
@@ -368,6 +382,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
   return heldStoppingBefore(base.key, stopping, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
 }
 
+/** Leaves the group `unknown` and without a probe, which makes the shared rules stop it (settle.ts). */
 function markForStop(state: NodeState, group: GroupState): void {
   if (group.ownership === 'running') sendToGroup(state, group, { type: 'suspect' });
   else endProbe(state, group);
@@ -383,6 +398,7 @@ function release(state: NodeState, group: GroupState, dependencies: DependencySt
   group.releasedProbeResult = probeResult;
   const fields = { group: group.configuration.key, peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'found-released', fields } });
+  // The addresses are removed at once, ahead of the ordered stop. A leaving node then offers the group to the peer.
   releaseAddresses(state, [group]);
   stopGroup(state, group, stageOf(state) === 'leaving' ? 'offered' : 'stopped');
 }
@@ -398,6 +414,8 @@ function settleNothingFound(state: NodeState, group: GroupState, mayStop: boolea
   // (`probeIfNew`).
   if (isProbedAsUnmanaged(state, group) && isOutdated(group)) group.isNew = true;
   endProbe(state, group);
+  // `stopRoleFirst` demotes a promoted instance before it stops. The event `absent` makes the group `stopped` without
+  // calling an agent.
   if (isRecorded) stopRoleFirst(state, group, stageOf(state) === 'leaving' ? 'offered' : 'stopped');
   else sendToGroup(state, group, { type: 'absent' });
 }

@@ -82,11 +82,15 @@ import { recordIdenticalResources } from './resource-lists.ts';
 /** Stores the new settings, and makes their groups the `wanted` ones. Nothing is started or stopped yet. */
 export function reconfigure(state: NodeState, settings: NodeSettings): void {
   const before = state.options;
+  // In crm mode, `completeSettings` carries over the stop order of removed resources, which still have to stop.
   state.options = { ...before, ...traitsOf(state).completeSettings(state, settings) };
+  // Groups with identical resources are remembered, so that they are not mistaken for one resource that has moved.
   recordIdenticalResources(state, before.groups);
   recordIdenticalResources(state, settings.groups);
+  // This records which groups were renamed, and applies what the peer reported under their former names.
   resolveConfiguration(state, before.groups, () => applyGroups(state, settings.groups));
   for (const group of state.groups) {
+    // `snapshot` is the group's state machine, which has its own copy of the limit for stop retries.
     const { value, context } = group.snapshot;
     group.snapshot = { value, context: { ...context, stopRetryMax: settings.stopRetryMax } };
   }
@@ -95,6 +99,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
     armPeriodicAnnounce(state);
   }
   changePingNodes(state, settings.reach);
+  // Updates the list of lines in which the two nodes' files differ, which the status shows.
   ownConfigurationChanged(state);
   // A node that is still in its initial wait for the peer takes the new initdead.
   if (stageOf(state) === 'joining' && state.waitMs === before.initdeadMs) {
@@ -111,6 +116,7 @@ export function settleResources(state: NodeState): void {
   const stage = stageOf(state);
   // Before the first CIB has arrived, no resource counts as removed.
   if ((stage !== 'member' && stage !== 'joining') || state.options.awaitsCib === true) return;
+  // Stops or renames the groups that are no longer configured.
   settleRemoved(state);
   let context: ListContext | undefined;
   const differs = listsDifferFromPeer(state);
@@ -122,6 +128,7 @@ export function settleResources(state: NodeState): void {
       context ??= createListContext(state);
       settleList(context, group, wanted);
     }
+    // If a failed addition has left services down, this offers the group to a peer that can run all of it.
     settleLeftOut(state, group);
     if (group.leftOut !== leftOut || !isContextStillValid(group, ownership, before)) context = undefined;
   }
@@ -173,6 +180,7 @@ function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]
   for (const group of state.groups) {
     const wanted = byKey.get(group.configuration.key);
     group.wanted = wanted;
+    // removed.ts decides anew whether a removed group keeps running until the peer has reloaded too.
     group.awaitsPeerReload = false;
     clearLeftOut(state, group);
     if (wanted !== undefined) {
@@ -225,6 +233,8 @@ function settleList(context: ListContext, group: GroupState, wanted: GroupConfig
   if (!isHeld(ownership)) {
     group.isPending = !isNonEmpty(resources);
     if (!isNonEmpty(resources)) return;
+    // A complete list with the same items is replaced too, because it counts as settled only if it is the very object
+    // that `wanted` has.
     if (!hasSameItems(group.configuration.resources, resources)) setResources(group, resources);
     else if (complete) group.configuration = { ...group.configuration, resources };
     if (complete) probeIfNew(state, group);
@@ -245,6 +255,8 @@ function changeRunningGroup(
   wanted: GroupConfiguration,
   resources: ResourceList,
 ): void {
+  // The plan is `undefined` if nothing has to stop or start. Its `stops` and `starts` are indexes into `merged`, a list
+  // with both the removed and the added resources.
   const plan = planChange(group.configuration.resources, resources);
   if (plan === undefined) {
     const reordered = !hasSameItems(group.configuration.resources, resources);
@@ -258,6 +270,7 @@ function changeRunningGroup(
   if (isHandingOver(state) && isInHandover(state, group.key)) return;
   if (!state.hostReady) return;
   const { merged, ...change } = plan;
+  // A start waits until new status checks have shown that the resources to its left run.
   if (change.starts.length > 0 && !confirmRunning(state, group, runningBeforeFirstStart(group, plan))) return;
   logChange(state, group, merged, change.stops.length, change.starts.length);
   changeGroup(state, group, change, merged);

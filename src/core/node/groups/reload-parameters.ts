@@ -67,8 +67,10 @@ export function reloadParameters(state: NodeState, group: GroupState, { resource
     return;
   }
   if (isReloading(group) || !mayStillReload(group)) return;
+  // A crm group has one resource, at index 0. The agent is called with its new definition.
   const operation = { ...operationFor(state, group, 0, 'reload-agent'), resource: resources[0] };
   group.newParameters = { resources, operation: operation.id };
+  // An agent handles one call at a time, so pending checks are dropped and repeated a second later.
   postponeChecks(state, group.configuration.key);
   state.effects.push({ type: 'operation', operation });
 }

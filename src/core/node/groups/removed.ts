@@ -23,6 +23,7 @@ import { applyRenames, isBeingRenamed, runsUntilPeerReloads } from './renaming/i
 import { stopRoleFirst } from './roles.ts';
 import { waitingAmong } from './stop-order.ts';
 
+/** Renames the removed groups that continue under a new name, and stops the others once it is their turn. */
 export function settleRemoved(state: NodeState): void {
   if (state.groups.every(({ wanted }) => wanted !== undefined)) return;
   applyRenames(state);
@@ -48,6 +49,7 @@ const canStop = ({ ownership, unmanaged }: GroupState): boolean =>
  */
 function removedAtPeer(state: NodeState): string[] {
   const { peer, groups } = state;
+  // Only crm mode orders the stops of different groups, so only there do the peer's resources matter.
   if (!traitsOf(state).hasStopOrder(state) || peer.presence !== 'up' || !peer.fresh) return [];
   const configuredKeys = new Set<string>(groups.flatMap(({ key, wanted }) => (wanted === undefined ? [] : [key])));
   return (peer.report?.groups ?? []).flatMap(({ key, ownership, unmanaged }) =>
@@ -63,6 +65,7 @@ function stopRemoved(state: NodeState, group: GroupState): void {
   // A resource that the peer is migrating here (`isArriving`) ends as `failed`. That tells the peer that it was
   // refused, whereas `stopped` would make this node accept it again.
   stopRoleFirst(state, group, group.isArriving === true ? 'failed' : 'stopped');
+  // A promoted instance is demoted first, and stops in a later round. Only its own stop is logged.
   if (group.ownership === ownership) return;
   const fields = { group: group.configuration.key };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-removed', fields } });

@@ -74,7 +74,8 @@ export function reportedLists(state: NodeState): {
 } {
   const peerDigest = state.peer.presence === 'up' ? state.peer.report?.lists : undefined;
   const settled = state.groups.every(isListSettled);
-  // This runs in every step and the answer rarely changes, so the digest is cached.
+  // This runs in every step and the answer rarely changes, so the digest is cached. `listsMemo` holds that digest, and
+  // in `present` the list of each group from which it was computed.
   const known = settled ? knownDigest(state) : undefined;
   const peerNeedsNoLists = peerDigest === undefined && !peerMayBeListening(state);
   if (known !== undefined)
@@ -102,6 +103,7 @@ export function reportedLists(state: NodeState): {
 const peerMayBeListening = (state: NodeState): boolean =>
   traitsOf(state).renamesRunningResources && state.peer.presence !== 'up';
 
+/** Returns the lists of groups without reservations. `derived` computes them once for each `listsMemo` object. */
 const activeLists = derived(
   ({ present }: NonNullable<NodeState['listsMemo']>): readonly (readonly ReportedResource[])[] =>
     present.map((resources) => toReportedResources(resources, [])),
@@ -153,6 +155,7 @@ export function otherGroupAtPeer(
   return firstPlaceAtPeer(state, group.configuration.key, resourceId(resource));
 }
 
+/** Returns whether another group on this node has to stop the resource before this group may start it. */
 export function isStillInOtherGroup(context: ListContext, group: GroupState, resource: ResourceConfiguration): boolean {
   return groupsReleasing(context, group, resource).length > 0;
 }
@@ -171,6 +174,7 @@ function groupsReleasing(
 ): GroupState[] {
   const id = resourceId(resource);
   const releasing = leaving.get(id) ?? [];
+  // Two groups that were configured with identical resources have one each, so neither waits for the other.
   return releasing.filter((other) => other !== group && !areIdenticalResources(state, id, group.key, other.key));
 }
 
@@ -198,6 +202,8 @@ function peerHasAcknowledged(state: NodeState): boolean {
   if (peerDigest === undefined) return true;
   const { digest } = reportedLists(state);
   if (peerDigest === digest) return true;
+  // The lists differ. So the peer must have sent its own in full, and must have seen the report that first carried our
+  // current ones (`listsVersion`).
   const known = groups.every(({ resources }) => resources !== undefined);
   return known && digest === state.published.listsDigest && ack >= state.published.listsVersion;
 }
@@ -214,6 +220,7 @@ export function knowsPeerLists(state: NodeState): boolean {
   );
 }
 
+/** Returns the group's active entry for the same resource, which may be spelled differently. */
 export function findActive(group: GroupState, resource: ResourceConfiguration): ResourceConfiguration | undefined {
   return activeResources(group).find((other) => sameResource(other, resource));
 }

@@ -27,6 +27,7 @@ export function resourceId(resource: ResourceConfiguration): string {
         resource.type,
         ...(resource.kind === 'call' ? argumentsWithoutName(resource) : resource.args),
       ].join(':');
+  // The seed is FNV's standard offset basis.
   const id = fingerprint(text, 0x811c9dc5);
   ids.set(resource, id);
   return id;
@@ -139,7 +140,8 @@ export function recordIdenticalResources(state: NodeState, configured: readonly 
   for (const [id, { size }] of holders) if (size < 2) holders.delete(id);
   if (holders.size === 0) return;
   // A repeated entry is stored once, because an unmanaged resource keeps its former parameters through any number of
-  // unrelated commits.
+  // unrelated commits. The history has one map for each recent configuration, from a resource ID to the groups that
+  // share it.
   const others = (state.resourceHolderHistory ?? []).filter((known) => textOfHolders(known) !== textOfHolders(holders));
   state.resourceHolderHistory = [...others, holders].slice(-configurationsKept);
 }
@@ -162,6 +164,7 @@ export const areIdenticalResources = (
  * intended.
  */
 function isConfiguredIn(state: NodeState, key: string, id: string): boolean {
+  // `wanted` is the group's latest configuration, even if it has not taken effect yet.
   const group = findGroup(state, key);
   return group?.wanted?.resources.some((resource) => resourceId(resource) === id) === true;
 }

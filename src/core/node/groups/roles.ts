@@ -34,6 +34,7 @@ export const findHeldRole = ({ groups }: NodeState, { key }: GroupState): GroupS
  */
 export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterStop): void {
   const role = findHeldRole(state, group);
+  // A role that is still being promoted or demoted is left to finish first.
   if (role === undefined) stopGroup(state, group, after);
   else if (role.ownership === 'running') stopGroup(state, role, 'stopped');
 }
@@ -69,6 +70,7 @@ export function checkRoleFromExitCode(
     if (!isHeld(role.ownership) && !isUnmanaged(state, role)) sendToGroup(state, role, { type: 'suspect' });
     return undefined;
   }
+  // The instance runs unpromoted. The role's only resource has index 0, and an interval of 0 means no monitor.
   const isWatched = intervalOf(state.options.monitoring, role.configuration, 0) > 0;
   return role.ownership === 'running' && !isWatched ? role : undefined;
 }

@@ -41,12 +41,15 @@ export function settleGroups(state: NodeState, manager: Manager): void {
   stopDependents(state);
   // These groups have to wait until their dependents have stopped.
   const waiting = waitingToStop(state);
+  // Whether the peer's report shows a live migration, which this node may have to take part in.
   const isPeerSending = isPeerMigrating(state);
   for (const group of state.groups) {
+    // An unmanaged resource that the peer has found running may have been moved there manually, so it is probed again.
     reprobeFoundByPeer(state, group);
     const { ownership } = group;
     const mayStop = !waiting.has(group.key);
-    // `unknown` means that the group may run. Unless a probe is deciding on it, it is stopped.
+    // `unknown` means that the group may run. Unless a probe is deciding on it, it is stopped. `isBackingOff` delays
+    // the repetition of a failed stop, and `stopRoleFirst` demotes before it stops.
     if (ownership === 'unknown' && group.probe !== undefined) settleProbe(state, group, mayStop);
     else if (
       ownership === 'unknown' &&
@@ -58,6 +61,7 @@ export function settleGroups(state: NodeState, manager: Manager): void {
       stopRoleFirst(state, group, stageOf(state) === 'leaving' || isGivingAway(state, group) ? 'offered' : 'stopped');
     }
     if (group.takenUnfenced && ownership === 'running') settleTakenUnfenced(state, group);
+    // Retries a failed demotion once the role's instance has stopped.
     settleRole(state, group);
     if (isPeerSending || isInMigration(group)) settleMigration(state, group);
     manager.settleGroup(state, group);
@@ -72,6 +76,8 @@ function settleTakenUnfenced(state: NodeState, group: GroupState): void {
   if (!peerHasAcknowledgedHold(state, group)) return;
   // Until the peer's resource lists are known, it might hold the same resource under another name.
   if (!knowsPeerLists(state)) return;
+  // The competing statement is what the peer reports about this group, a role that excludes it, or the same resource
+  // under another name.
   if (group.isShared || !isHeld(competingPeerStatement(state, group)?.ownership ?? 'stopped'))
     group.takenUnfenced = false;
 }
@@ -99,6 +105,7 @@ export function handlePeerGone(state: NodeState): void {
     // interval.
     if (withRole.has(group.configuration.key)) checkResourceNow(state, group, 0);
     group.disputedSinceUs = undefined;
+    // The delay after failed starts ends too, so that the new attempt is made at once.
     endBackOff(state, group, 'start');
     if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   }

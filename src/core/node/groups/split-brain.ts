@@ -132,11 +132,13 @@ function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStat
   // without fencing.
   if (peerStatement.ownership === 'stopFailed')
     return group.takenUnfenced && (!peerStatement.takenUnfenced || group.ownership === 'starting');
+  // `isLinkOneWay` becomes true once the peer has reported for the grace period that it does not receive us.
   if (state.peer.notReceivingSinceUs !== undefined) return isLinkOneWay(state);
   // Until the peer has acknowledged our hold, its report may predate it, and the two nodes would decide on different
   // facts.
   if (!peerHasAcknowledgedHold(state, group)) return false;
   if (group.takenUnfenced !== peerStatement.takenUnfenced) return group.takenUnfenced;
+  // `nobody` means a tie or no ping nodes. While the counts are still being exchanged (`undecided`), no node yields.
   const better = betterReach(state);
   if (better !== 'nobody') return better === 'theirs';
   return compareText(state.options.uuid, state.peer.uuid) > 0;
@@ -182,9 +184,11 @@ function beginDispute(state: NodeState, group: GroupState): void {
     level: 'critical',
     message: { code: 'split-found', fields: { group: key, peer: state.options.peer } },
   });
+  // This node will probably keep the group, so it draws the clients back at once with gratuitous ARP.
   if (!group.takenUnfenced) announceAddresses(state, [group]);
   // Duplicate addresses corrupt no data, so only other groups are recorded for the administrator to acknowledge.
   if (group.configuration.resources.every(isAddress)) return;
+  // `state.split` is that record. It keeps the start of the first split brain that has not been acknowledged.
   const before = state.split;
   const groups = before === undefined ? [key] : [...new Set([...before.groups, key])];
   state.split = {
@@ -224,5 +228,6 @@ function endDispute(state: NodeState, group: GroupState, stillHeldByPeer: boolea
  * dead, it will not yield, so we do.
  */
 export function mustYieldToHeartbeat({ peer, nowUs }: NodeState): boolean {
+  // `returnedUs` is when the peer was heard again after a silence. Without a silence, no announcement is expected.
   return peer.returnedUs === undefined || nowUs - peer.returnedUs >= declarationGraceMs * usPerMs;
 }

@@ -37,6 +37,7 @@ export function stopDependents(state: NodeState): void {
   const isUp = (group: GroupState): boolean =>
     group.ownership === 'running' && group.unmanaged === undefined && !isUnmanaged(state, group);
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
+  // The loop also visits the keys that it adds, so indirect dependents are included.
   for (const key of stopping)
     for (const dependent of heldStoppingBefore(key, held, options.crm?.stopOrder)) stopping.add(dependent);
   for (const group of groups)
@@ -52,6 +53,7 @@ export function dependencyStatus(state: NodeState, { key }: GroupState): Depende
   const table = state.options.crm?.stopOrder;
   let status: 'satisfied' | 'undecided' = 'satisfied';
   for (const name of table?.[key]?.dependsOn ?? []) {
+    // A base that must itself stop before this group depends on it in turn, and is skipped.
     const base = findGroup(state, name);
     if (
       base === undefined ||
@@ -93,6 +95,7 @@ export function waitingAmong(
   const isUnordered = ({ key, configuration: { roleOf } }: GroupState): boolean =>
     roleOf === undefined && (stopOrder?.[key]?.after.length ?? 0) === 0;
   if (stopping.every(isUnordered)) return noGroups;
+  // An instance always waits for its role, whatever the table says.
   const waiting = new Set<string>(stopping.flatMap(({ configuration: { roleOf } }) => roleOf ?? []));
   // The keys are sorted so that both nodes begin with the same one if the orders form a cycle.
   const keys = new Set<string>([...stopping.map(({ key }) => key), ...stoppingAtPeer].sort());

@@ -40,6 +40,7 @@ export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem 
   // The peer has been asked to take the group, and may agree at any moment.
   if (isHandingOver(state) && isInHandover(state, key)) return { code: 'transition-in-progress', fields };
   const service = serviceOf(state, group);
+  // A clone instance and its role become unmanaged together, so neither may be starting or stopping.
   if (service.some((part) => part.ownership !== 'running')) return { code: 'transition-in-progress', fields };
   for (const part of service) part.unmanaged = by;
   log(state, 'group-unmanaged', { group: key, who: by.who });
@@ -91,6 +92,7 @@ export function adoptUnmanaged(
     if (group?.ownership !== 'running') continue;
     for (const part of serviceOf(state, group)) if (part.ownership === 'running') part.unmanaged = { who, at };
   }
+  // This is what the file holds now. If a flag was not restored, `recordUnmanaged` sees a change and rewrites it.
   state.persisted.unmanaged = recordOf(entries);
 }
 

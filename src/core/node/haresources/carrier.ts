@@ -25,6 +25,7 @@ import { peerReach } from '../ping/reach.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { askStandby } from './handover.ts';
 
+/** The least time between two requests. The field `carrier.askAgainUs` holds the time at which it ends. */
 const askAgainUs = 10 * usPerSecond;
 
 /** Hands over unreachable groups, or raises an alarm for them. Called in every settle round. */
@@ -52,6 +53,8 @@ function noteTimes(state: NodeState): void {
   const { lostSinceUs, servedThereSinceUs } = state.carrier;
   const isHeard = isReady(state);
   for (const group of state.groups) {
+    // `servedHere` is `undefined` for a group without an address or with an unknown carrier, which never counts as
+    // lost.
     trackSince(lostSinceUs, keyOf(group), servedHere(state, group) === false, state.nowUs);
     trackSince(
       servedThereSinceUs,
@@ -85,6 +88,7 @@ function dueUsOf(state: NodeState, group: GroupState): Microseconds {
   const { lostSinceUs, servedThereSinceUs, askAgainUs: againUs } = state.carrier;
   const hereUs = lostSinceUs.get(keyOf(group)) ?? Number.POSITIVE_INFINITY;
   const thereUs = servedThereSinceUs.get(keyOf(group)) ?? Number.POSITIVE_INFINITY;
+  // A group under `pairbeat unmanage` is never moved. `lostForUs` is the two seconds, which let a replugged cable pass.
   if (group.unmanaged !== undefined || !mayStayThere(state)) return Number.POSITIVE_INFINITY;
   return Math.max(hereUs + lostForUs, thereUs + lostForUs, againUs);
 }
@@ -96,6 +100,7 @@ function armNext(state: NodeState, lost: readonly GroupState[]): void {
     (state.carrier.lostSinceUs.get(keyOf(group)) ?? 0) + lostForUs,
   ]);
   const nextUs = Math.min(...times.filter((us) => us > state.nowUs));
+  // The timer only makes the rules run again.
   if (nextUs === Number.POSITIVE_INFINITY) disarm(state.timers, 'carrier');
   else arm(state.timers, 'carrier', nextUs);
 }
@@ -113,6 +118,8 @@ function mayStayThere(state: NodeState): boolean {
  */
 function give(state: NodeState, groups: readonly GroupState[]): void {
   const keys = groups.map(keyOf);
+  // This begins a handover of just `keys`, with no command to reply to. If none can begin now, it does nothing, and a
+  // later round tries again.
   askStandby(state, 'all', 'carrier', undefined, keys);
   if (!isHandingOver(state)) return;
   state.carrier.askAgainUs = state.nowUs + askAgainUs;

@@ -57,7 +57,8 @@ type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
 /**
  * Begins to hand this node's groups of the scope to the peer, restricted to `only` if that is given. If that is
- * impossible, the request fails at once.
+ * impossible, the request fails at once. The scope is `local` (the groups that haresources assigns to this node),
+ * `foreign` or `all`. `requestId` identifies the administrator's command, if there is one to reply to.
  */
 export function askStandby(
   state: NodeState,
@@ -66,7 +67,9 @@ export function askStandby(
   requestId: number | undefined,
   only?: readonly string[],
 ): void {
+  // While a Heartbeat 3 peer hands over an empty set of groups, the command is put aside until that has ended.
   if (reason === 'standby' && deferStandby(state, { scope, requestId, only })) return;
+  // `only` is refused if it names an unknown group, or only part of a scope for a Heartbeat 3 peer.
   const problem = cannotNarrow(state, scope, only) ?? cannotHandOver(state, scope, only);
   if (problem !== undefined) {
     if (requestId !== undefined) state.effects.push({ type: 'reply', requestId, ok: false, problem, final: true });
@@ -101,12 +104,17 @@ export function handoverMessage(state: NodeState, event: MessageEvent): void {
   if (info === 'done' && isHeartbeat3Peer(state)) receiveHeartbeat3Done(state, event);
 }
 
+/**
+ * Handles the timers: `handover again` repeats an unanswered request, and `handover limit` ends the handover. `handover
+ * doubt` only makes the rules run again.
+ */
 export function handoverTimer(state: NodeState, name: string): void {
   if (name === 'handover again' && state.handoverPhase.value === 'asking') {
     if (isHeartbeat3Peer(state)) warnOfIgnoredRequest(state);
     sendAskResources(state, 'me');
     armAskAgain(state);
   }
+  // A Heartbeat 3 peer ignores requests while it is busy, so an unanswered one is extended for up to a minute.
   if (name === 'handover limit' && isHeartbeat3Peer(state) && extendRequest(state)) return;
   if (name === 'handover limit')
     finish(state, { type: 'timeout' }, { code: 'handover-timeout', fields: { peer: state.options.peer } });
@@ -114,8 +122,10 @@ export function handoverTimer(state: NodeState, name: string): void {
 
 /** Advances the handshake when its phase is complete. Called in every settle round. */
 export function settleHandover(state: NodeState): void {
+  // Continues a command that `askStandby` has put aside.
   resumeStandby(state, ({ scope, requestId, only }) => askStandby(state, scope, 'standby', requestId, only));
   const { handover } = state;
+  // After a failed stop, a Heartbeat 3 peer still waits for our `done`. It gets one for groups that do not run here.
   if (handover === undefined) return settleUnfinished(state);
   if (state.peer.presence !== 'up' || !state.peer.fresh) {
     finish(state, { type: 'peerGone' }, { code: 'peer-gone', fields: { peer: state.options.peer } });
@@ -138,6 +148,8 @@ export function settleFailback(state: NodeState): void {
   if (stageOf(state) !== 'member' || peer.report?.stage !== 'member' || isHandingOver(state)) return;
   // `disputedSinceUs` is set while a split brain over the group is unresolved.
   if (state.groups.some((group) => isInTransition(group.ownership) || group.disputedSinceUs !== undefined)) return;
+  // The failback waits while the groups would come straight back, for example because the peer reaches fewer ping
+  // nodes.
   if (!mayFailBack(state)) return;
   peer.failbackDue = false;
   // These flags delayed the failback of groups that came here because the peer had lost its ping nodes or its carrier.
@@ -190,24 +202,27 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
   const scope = scopeOf(event);
   const keys = isHeartbeat3Peer(state) ? groupsToTake(state, scope).map((group) => group.configuration.key) : named;
   // `pbto` names the run of this daemon that the request was sent to. A request to an earlier one is refused.
-  const fresh = isHeartbeat3Peer(state)
+  const isAcceptable = isHeartbeat3Peer(state)
     ? canTake(state, scope)
     : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
   const peerFirst = isHeartbeat3Peer(state) || compareText(state.options.self, state.options.peer) > 0;
   const crossing = state.handoverPhase.value === 'asking' && peerFirst;
   // Nothing moves in the peer's handover, so the administrator's request is postponed instead of failing.
-  const postponed = crossing && fresh && keys.length === 0 && isHeartbeat3Peer(state) ? takeRequest(state) : undefined;
+  const postponed =
+    crossing && isAcceptable && keys.length === 0 && isHeartbeat3Peer(state) ? takeRequest(state) : undefined;
   if (crossing) finish(state, { type: 'refused' }, { code: 'peer-asked-first', fields: { peer: state.options.peer } });
   if (state.handoverPhase.value === 'asking' || state.handoverPhase.value === 'releasing') return;
   const hasWork = keys.length > 0 || isHeartbeat3Peer(state);
-  const willing = fresh && stageOf(state) === 'member' && state.hostReady && hasWork;
+  const willing = isAcceptable && stageOf(state) === 'member' && state.hostReady && hasWork;
   if (willing && state.handoverPhase.value === 'idle') {
     state.handover = { reason: 'peer', scope, keys, requestId: undefined, startedUs: state.nowUs, moving: false };
     step(state, { type: 'asked' });
+    // If the peer gives the groups up for lack of ping nodes or a carrier, this schedules their later failback.
     noteFetched(state, keys);
     recordRequest(state, 'standby', state.options.peer, state.options.self);
     arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
   }
+  // The peer's handover is now in progress, so this call puts the command aside until it has ended.
   if (postponed !== undefined) askStandby(state, postponed.scope, 'standby', postponed.requestId);
   if (willing || !isHeartbeat3Peer(state)) return sendAskResources(state, willing ? 'other' : 'no');
   // A Heartbeat 3 peer keeps its groups if it gets no reply.
@@ -241,6 +256,7 @@ function stopToGive(state: NodeState, keys: readonly string[]): void {
   for (; at < keys.length && !mayWait(); at++) {
     const group = findGroup(state, keys[at]);
     if (group?.ownership !== 'running') continue;
+    // This runs Heartbeat's `local_giveip` hook.
     emitGiveIp(state, group.key);
     stopGroup(state, group, 'offered');
   }
@@ -253,6 +269,7 @@ function settleReleasing(state: NodeState, groups: readonly GroupState[]): void 
   if (groups.some((group) => group.ownership === 'stopping' || group.ownership === 'unknown')) return;
   const stopFailed = groups.find((group) => group.ownership === 'stopFailed');
   if (stopFailed !== undefined) {
+    // Records that the peer has agreed and keeps waiting for a `done`.
     if (isHeartbeat3Peer(state)) noteUnfinished(state);
     finish(
       state,
@@ -270,6 +287,7 @@ function settleReleasing(state: NodeState, groups: readonly GroupState[]): void 
     record: { kind: 'handoverReleased', us: state.nowUs, from: state.options.self },
   });
   sendAskResources(state, 'done');
+  // From now on these groups count as starting on the Heartbeat 3 peer.
   if (isHeartbeat3Peer(state) && state.handover !== undefined) noteHanded(state, state.handover.scope);
 }
 
@@ -299,6 +317,8 @@ function settleHeartbeat3Handing(state: NodeState, groups: readonly GroupState[]
 function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
   const { handover } = state;
   if (handover === undefined) return;
+  // A Heartbeat 3 peer may hand over a scope in which nothing has to move. The next test would then succeed at once,
+  // but our `done` must wait for the peer's.
   if (groups.length === 0 && !givenByPeer(state, handover.scope))
     return settleHeartbeat3Taking(state, handover, groups);
   if (groups.every((group) => group.ownership === 'running')) {
@@ -310,6 +330,8 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
   const unable = groups.find((group) => group.ownership === 'startFailed' || group.ownership === 'stopFailed');
   if (unable !== undefined) {
     const fields = { group: unable.configuration.key, reason: unable.lastFailure ?? '' };
+    // A Heartbeat 3 peer waits for our `done` even after a failure. It is sent once the other starts and stops have
+    // ended.
     if (isHeartbeat3Peer(state) && groups.some((group) => isInTransition(group.ownership))) return;
     if (isHeartbeat3Peer(state)) sendAskResources(state, 'done');
     finish(state, { type: 'failed' }, { code: 'group-start-failed', fields });
@@ -357,11 +379,13 @@ function isMoving(ownership: OwnershipState): boolean {
   return ownership === 'stopping' || ownership === 'unknown' || isOffered(ownership);
 }
 
+/** Ends the handover if the event leads back to `idle`, logs the outcome, and replies to the command. */
 function finish(state: NodeState, event: HandoverEvent, problem: Problem | undefined): void {
   const { handover } = state;
   step(state, event);
   if (state.handoverPhase.value !== 'idle' || handover === undefined) return;
   state.handover = undefined;
+  // The permission to start that a Heartbeat 3 peer gave with its `done` ends with the handover.
   noteTakingEnded(state);
   disarm(state.timers, 'handover again');
   disarm(state.timers, 'handover limit');
@@ -380,6 +404,7 @@ function finish(state: NodeState, event: HandoverEvent, problem: Problem | undef
   else state.effects.push({ type: 'reply', requestId: handover.requestId, ok: false, problem, final: true });
 }
 
+/** Writes the journal record from which the duration of the handover is measured. */
 function recordRequest(state: NodeState, reason: 'standby' | 'failback', from: NodeName, to: NodeName): void {
   state.effects.push({ type: 'record', record: { kind: 'handoverRequested', us: state.nowUs, reason, from, to } });
 }
@@ -390,6 +415,7 @@ function sendAskResources(state: NodeState, info: 'me' | 'other' | 'no' | 'done'
   state.effects.push({ type: 'send', message: messageOf('ask_resources', fields) });
 }
 
+/** Moves the handshake to its next phase. */
 function step(state: NodeState, event: HandoverEvent): void {
   state.handoverPhase = advance<undefined, typeof handoverMachine>(
     handoverMachine,

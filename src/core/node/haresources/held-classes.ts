@@ -22,7 +22,9 @@ import { isBecomingStable, isTakingOver } from './heartbeat3/takeover-under-way.
 
 export interface HeldClasses {
   readonly hold: StandbyScope | 'none';
+  /** Whether nothing is being started, stopped or handed over here. */
   readonly stable: boolean;
+  /** Tells a Heartbeat 3 peer why classes are being given up: for a handover, or because this node leaves. */
   readonly info: 'standby' | 'shutdown' | undefined;
 }
 
@@ -85,6 +87,7 @@ function isGivingClass(state: NodeState, resourceClass: ResourceClass): boolean 
   const phase = state.handoverPhase.value;
   // In these phases this node is stopping the groups, or has stopped them and waits for the peer to start them.
   const giving = phase === 'releasing' || phase === 'handing';
+  // `'us'` names this node as the giver, which decides whose groups the scope `local` means.
   return giving && handover !== undefined && classesInScope(handover.scope, 'us')[resourceClass];
 }
 
@@ -95,6 +98,7 @@ function countsAsHeld(state: NodeState, group: NodeState['groups'][number]): boo
   if (!isHeartbeat3Peer(state)) return isHeld(ownership);
   if (isGivingAway(state, group)) return false;
   if (isHeld(ownership)) return true;
+  // A group whose start failed stays claimed until the peer claims its class (`held`) or has been given it.
   const { held, handed } = state.peer.heartbeat3;
   const own = classOf(state, group);
   return ownership === 'startFailed' && !held[own] && !handed[own];

@@ -32,22 +32,26 @@ import { askTakeover, settleTakeoverRequest } from './takeover.ts';
 import { haresourcesTraits } from './traits.ts';
 
 export const haresources: Manager = {
+  // The flags and small functions by which shared code follows the differences between the two modes.
   ...haresourcesTraits,
   settle(state) {
     settleHandover(state);
     settleFailback(state);
     // For a Heartbeat 3 peer: hands over the groups of one owner after a failed start.
     settleFailedClass(state);
+    // For a Heartbeat 3 peer with `auto_failback legacy`: requests and releases single groups with `ip-request`.
     settleLegacyFailback(state);
     settleIpfail(state);
     // Hands over a group whose network device has lost its link signal.
     settleCarrier(state);
     // For a Heartbeat 3 peer: asks for its groups if they run nowhere.
     settleOrphanedClass(state);
+    // Repeats or answers a pending `hb_takeover`.
     settleTakeoverRequest(state);
   },
   settleGroup(state, group) {
     if (group.ownership === 'offered') settleOffer(state, group);
+    // A group is not ready while a reload is still moving its resources, or the delay after a failed start lasts.
     if (group.ownership !== 'stopped' || !isReadyToStart(state, group)) return;
     const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
     // A node whose own devices have all lost their link signal concludes nothing from the peer's silence.
@@ -62,8 +66,10 @@ export const haresources: Manager = {
   reconfigured: () => {},
   persist: () => {},
   probed: () => undefined,
+  // With false, the shared rules restart a failed resource in place (groups/monitor.ts).
   handleMonitorFailure: () => false,
   seenRunning: () => {},
+  // A status check that times out proves nothing, and causes no restart.
   isTimeoutFailure: false,
   /** Offers each group to the peer as soon as it has stopped, so that its outage is only its own stop and start. */
   leave(state) {
@@ -71,6 +77,7 @@ export const haresources: Manager = {
       const { ownership } = group;
       if ((ownership === 'running' || ownership === 'starting') && !isStepFull(state))
         stopGroup(state, group, 'offered');
+      // A group that is already stopped is offered too, so that the peer may start it although it is not the owner.
       if (ownership === 'stopped') sendToGroup(state, group, { type: 'offer' });
     }
   },

@@ -30,6 +30,7 @@ export function settleTakeoverRequest(state: NodeState): void {
   const pending = state.pendingTakeover;
   if (pending === undefined) return;
   const { peer } = state.options;
+  // `setOf` caches the list as a set. `peerStatementOf` returns what the peer last reported about a group.
   const groups = state.groups.filter((group) => setOf(pending.keys).has(group.key));
   const stopFailed = groups.find((group) => peerStatementOf(state, group)?.ownership === 'stopFailed');
   if (groups.every((group) => group.ownership === 'running')) answerTakeover(state, undefined);
@@ -51,6 +52,7 @@ function askAgain(state: NodeState, pending: PendingTakeover): void {
   if (state.nowUs >= again.untilUs)
     return answerTakeover(state, { code: 'handover-timeout', fields: { peer: state.options.peer } });
   state.effects.push({ type: 'send', message: again.question });
+  // This is the time since the command. For a Pairbeat peer, the pause grows with it from one to five seconds.
   const waitedUs = state.nowUs - (again.untilUs - askedForUs);
   const pauseUs = isHeartbeat3Peer(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
   pending.again = { ...again, atUs: Math.min(state.nowUs + pauseUs, again.untilUs) };
@@ -88,6 +90,7 @@ export function askTakeover(
   const named = { rsc_hold: scope, ...(only === undefined ? {} : { pbask: keys.join(' ') }) };
   const again = { question: messageOf('hb_takeover', named), atUs: state.nowUs, untilUs: state.nowUs + askedForUs };
   state.pendingTakeover = { requestId, keys, limitUs: state.nowUs + takeoverLimitUs, again };
+  // Both takeover timers only make `settleTakeoverRequest` run again.
   arm(state.timers, 'takeover limit', state.nowUs + takeoverLimitUs);
   // An earlier failed start here would block the new one, so it is cleared.
   for (const group of wanted) if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
@@ -108,6 +111,7 @@ function refusalOfTakeover(state: NodeState, runningCount: number, managedCount:
   return runningCount > 0 ? 'unmanaged-at-peer' : 'nothing-to-take';
 }
 
+/** Ends the pending takeover and replies to its command. Without a `problem`, it has succeeded. */
 export function answerTakeover(state: NodeState, problem: Problem | undefined): void {
   const { pendingTakeover } = state;
   if (pendingTakeover === undefined) return;

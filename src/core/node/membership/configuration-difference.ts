@@ -23,6 +23,7 @@ import { createConfigurationExchange } from './exchange-state.ts';
 /** The entry in `pbcaps`, the keepalive's list of capabilities, of a node that answers `pbask`. */
 export const configurationCapability = 'configuration';
 
+/** The number of leading digits of the digest by which a request names the configuration that it wants. */
 export const digestDigits = 16;
 const partLength = 1024;
 const partsMax = 128;
@@ -35,7 +36,8 @@ const slowAskUs = 60 * usPerSecond;
 const linesLogged = 8;
 
 /**
- * Starts or repeats the transfer if necessary. Called for every status of the peer, with the digest that it carries.
+ * Starts or repeats the transfer if necessary. Called for every status of the peer, with the digest that it carries. A
+ * status is a keepalive, and `differs` says that its digest is not ours.
  */
 export function followDifference(state: NodeState, digest: string, differs: boolean, status: Message): void {
   const { exchange } = state;
@@ -52,6 +54,7 @@ export function followDifference(state: NodeState, digest: string, differs: bool
   exchange.received = [];
   exchange.nextAskUs = state.nowUs + (exchange.asked < quickAsks ? quickAskUs : slowAskUs);
   exchange.asked++;
+  // Parts are accepted only from now until the last one has arrived.
   exchange.isOpen = true;
   ask(state);
 }

@@ -34,6 +34,7 @@ import { isRefusedHere } from './stale-incarnation.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
+/** Marks the peer as up when it is first heard, has restarted, or is heard again after a silence (`returning`). */
 export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   const { peer } = state;
   peer.linkViewVersion = Math.max(peer.linkViewVersion, event.linkViewVersion);
@@ -43,10 +44,12 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   peer.fresh = false;
   // A Heartbeat 3 peer must prove again, by answering a request for its node list, that it receives our packets.
   peer.heartbeat3 = { ...peer.heartbeat3, knowsUsSince: undefined, nodesAskedUs: undefined, firstAskedUs: undefined };
+  // The peer is alive, so a pending order to fence it, a running attempt and a confirmation that it is off all end.
   endOrderOnPeerReturn(state);
   resetFencing(state);
   // An earlier reason to fence it has lapsed too, until its next report gives one: S6 (no fencing without a reason).
   state.fencing.mustFencePeer = false;
+  // From now on, a silence of the peer is a failure that may be fenced, and not just a peer that has yet to boot.
   state.fencing.peerSeen = true;
   // What the previous daemon knew about the peer is superseded.
   state.fencing.inherited = undefined;
@@ -137,6 +140,7 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
     endAlarm(state, 'peer-does-not-hear-us');
   }
   readStatus(state, event);
+  // A short status is a keepalive without the report.
   if (isShortStatus(event.message)) {
     // The peer is alive, but none of its reports has arrived complete for a deadtime.
     peer.fresh = false;
@@ -149,10 +153,11 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
 
 /**
  * Handles `shutdone`, the end of the peer's graceful stop. Its groups are free at once, except for the unmanaged ones
- * that it lists.
+ * that it lists. Returns true if the peer was up, and has thereby left.
  */
 export function peerLeft(state: NodeState, shutdone: Message): boolean {
   if (state.peer.presence !== 'up') return false;
+  // Remembers the unmanaged resources that keep running on the peer, so that they are not started here.
   noteUnmanagedIn(state, decodeReport(shutdone));
   state.peer.presence = 'left';
   state.peer.silentSinceUs = state.nowUs;
@@ -193,6 +198,7 @@ function join(state: NodeState): void {
 
 function readStatus(state: NodeState, event: EventOf<'message'>): void {
   const { peer } = state;
+  // Heartbeat's fields: `t` is the message type, `st` the sender's status, and `dt` its deadtime in hexadecimal.
   const status = textOf(event.message, 'st');
   if (textOf(event.message, 't') !== 'status') return;
   if (status !== undefined) peer.status = status;
@@ -203,6 +209,7 @@ function readStatus(state: NodeState, event: EventOf<'message'>): void {
   readProduct(state, isHeartbeat ? 'heartbeat' : 'pairbeat');
   peer.configurationDigest = textOf(event.message, 'pbdig') ?? (isHeartbeat ? undefined : peer.configurationDigest);
   compareConfigurations(state, event.message);
+  // This sets `notReceivingSinceUs` while the peer says that it does not receive our packets.
   readPeerVisibility(state, textOf(event.message, 'pbsees'));
 }
 
@@ -225,6 +232,7 @@ function peerIsLeaving(state: NodeState): void {
 function compareConfigurations(state: NodeState, status: Message): void {
   const { configurationDigest: theirs } = state.peer;
   const differs = theirs !== undefined && theirs !== state.options.configurationDigest.slice(0, theirs.length);
+  // Fetches the peer's configuration, so that the differing lines can be shown.
   followDifference(state, theirs ?? '', differs, status);
   if (!differs) return configurationsAgree(state);
   if (hasAlarm(state, 'configuration-differs')) return;
@@ -274,6 +282,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
     return;
   }
   if (beginsToLeave(last, report)) peerIsLeaving(state);
+  // Unchanged group states are decoded to the same list object, so the work for changes can be skipped.
   const ranBefore = last?.groups === report.groups ? [] : state.groups.filter((group) => runsAtPeer(state, group));
   if (last?.groups !== report.groups) noteUnmanagedIn(state, report);
   peer.report = report;

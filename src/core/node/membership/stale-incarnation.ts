@@ -59,10 +59,12 @@ export function refusedHere(state: NodeState, { node, isDuplicate, invited }: Ev
   if (invited !== undefined) acceptInvitation(state, invited);
 }
 
+/** Returns whether the peer currently rejects this node. */
 export const isRefusedHere = (state: NodeState): boolean => ownCodes.some((code) => hasAlarm(state, code));
 
 /** Ends the refusal and its alarms once the rejected node has been silent for long enough. */
 export function settleRefusal(state: NodeState): void {
+  // `isStalePeerAlive` is true until `refusedUntilUs`, when the timer `refused` makes this rule run.
   if (state.peer.refusedUntilUs !== undefined && !isStalePeerAlive(state)) endRefusal(state);
 }
 
@@ -93,6 +95,7 @@ export function renewed(state: NodeState, generation: number): void {
   state.generation = generation;
   state.rejoinAsked = false;
   state.renewing = false;
+  // What the peer reported, and any fencing in progress, belong to the previous incarnation.
   forgetPeerReports(state);
   resetFencing(state);
   endRefusal(state);
@@ -102,6 +105,7 @@ export function renewed(state: NodeState, generation: number): void {
   // The membership machine returns to `joining` only by way of `paused`.
   sendToMembership(state, { type: 'paused' });
   sendToMembership(state, { type: 'rejoined' });
+  // For two deadtimes, the peer's silence permits no start.
   waitForPeer(state, 2 * state.options.deadtimeMs);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
 }

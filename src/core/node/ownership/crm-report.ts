@@ -25,6 +25,7 @@ import type { CrmReport } from './report-state.ts';
 export const failuresMax = 64;
 /** The number of leading digits of the configuration digest that a report carries. */
 export const digestDigits = 16;
+/** The operations whose failure a report can carry. */
 const tasks = ['start', 'stop', 'monitor'] as const;
 
 /**
@@ -46,13 +47,17 @@ export function encodeCrmReport(report: CrmReport): Field[] {
   } = report;
   const head = [coordinator, canCoordinate ? 'y' : 'n', configuration === '' ? '-' : configuration, ...stops];
   const fields = [{ name: 'pbcrm', value: head.join(' ') }];
+  // Only starts of clone instances are listed. The coordinator orders any other start by offering the resource to the
+  // peer in the main part of the report.
   if (starts.length > 0) fields.push({ name: 'pbcrs', value: starts.join(' ') });
   if (moves.length > 0) fields.push({ name: 'pbcrg', value: moves.join(' ') });
   if (failures.length > 0) fields.push({ name: 'pbcrf', value: failures.map(failureText).join(' ') });
   if (outdated !== undefined) fields.push({ name: 'pbcro', value: outdated.join(' ') });
+  // These are the receiver's instances that the plan is about to demote or stop.
   if (suspendedMonitors !== undefined) fields.push({ name: 'pbcrq', value: suspendedMonitors.join(' ') });
   if (formerNames !== undefined)
     fields.push({ name: 'pbcrk', value: Object.entries(formerNames).map(pairText).join(' ') });
+  // The coordinator asks the receiver to fence it if its own plan demands that, for example after a failed stop.
   if (report.requestsFencing === true) fields.push({ name: 'pbcre', value: 'fence' });
   return [...fields, ...encodeNotifications(report)];
 }

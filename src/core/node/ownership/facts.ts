@@ -30,7 +30,7 @@ import { mayRunUnmanagedAtPeer } from './unmanaged-at-peer.ts';
 
 /**
  * Returns the facts for one group. `isPromised` means that the group is being handed to the peer, which may start it on
- * our message alone.
+ * our message alone. `record` is the part of a group's state that concerns its ownership.
  */
 export function factsFor(state: NodeState, record: OwnershipRecord, isPromised = false): OwnershipFacts {
   const { peer, options } = state;
@@ -75,6 +75,7 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
       // administrator, that the peer is off.
       fencingRequired: needsProof(state),
       proof: state.fencing.proof,
+      // The wait for a peer that was never heard is over. It is initdead after a boot, and shorter after a rejoin.
       initdeadPassed: state.nowUs >= waitsUntilUs(state),
     },
   };
@@ -125,5 +126,6 @@ export function forgetPeerReports(state: NodeState): void {
   peer.latestReport = undefined;
   peer.fresh = false;
   peer.notReceivingSinceUs = undefined;
+  // What the peer's guardian has reported about stopped groups is discarded too.
   forgetGuardian(state);
 }

@@ -111,8 +111,10 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   if (facts.ownState !== 'stopped')
     return failure('start-refused-not-stopped-here', { letter: encodeOwnership(facts.ownState) });
   if (isSharedByBoth(facts)) return success({ kind: 'shared', configuration: facts.sharedBy! });
+  // The peer only seems absent because one node rejects the other's messages, so it may be running the group.
   if (facts.peer.isStalePeerAlive === true && facts.peer.presence !== 'up')
     return failure('start-refused-peer-refused');
+  // An unmanaged resource survives the end of the peer's daemon, so only proof that the machine is off will do.
   if (facts.peer.mayRunUnmanaged === true) return fromProof(facts) ?? failure('start-refused-unmanaged-at-peer');
   switch (facts.peer.presence) {
     case 'up':
@@ -120,9 +122,9 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
     case 'left':
       return blockedByFailedStop(facts) ?? success({ kind: 'peerShutDown', peerGeneration: facts.peer.generation });
     case 'silent':
-      return fromProof(facts) ?? fromGuardian(facts) ?? withoutProof(facts, true);
+      return fromProof(facts) ?? fromGuardian(facts) ?? withoutProof(facts, /* peerSeen */ true);
     case 'never':
-      return fromProof(facts) ?? fromGuardian(facts) ?? withoutProof(facts, false);
+      return fromProof(facts) ?? fromGuardian(facts) ?? withoutProof(facts, /* peerSeen */ false);
   }
 }
 
@@ -143,6 +145,7 @@ export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): 
   assert(facts.ownState === 'unknown', 'a probed group stays unknown until its fate is decided');
   const { self, peer } = facts;
   const { statement } = peer;
+  // The ordinary rules are applied as if the group were stopped here and both nodes named this node as its owner.
   const countsAsOwner = readsReports && statement !== undefined;
   const evidence = evidenceFor({
     ...facts,
@@ -150,6 +153,7 @@ export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): 
     ...(countsAsOwner ? { ownerByUs: self, peer: { ...peer, statement: { ...statement, owner: self } } } : {}),
   });
   if (!evidence.ok || evidence.value.kind !== 'peerConfirmedStopped') return evidence;
+  // `found` records why this start was permitted to a node that may not be the owner.
   return success({ ...evidence.value, found: true });
 }
 
@@ -176,6 +180,7 @@ function fromProof({ peer }: OwnershipFacts): Result<StartEvidence> | undefined 
   if (proof.by === 'operator') return success({ kind: 'operator', who: proof.name });
   // `word` is the action of an administrator's confirmation, which was handled above.
   assert(proof.action !== 'word', "S8 (only confirmed fencing counts): a device's confirmation names its action");
+  // `verified` means that the device's status query returned OFF after the action.
   const { action, verified, peerGeneration, requestedUs, confirmedUs } = proof;
   return success({
     kind: 'peerFenced',

@@ -78,7 +78,7 @@ function nameForStart(state: NodeState, { key, configuration: { roleOf }, isShar
 
 /**
  * Returns the former names that agents on this node still receive, by group key and without roles, or `undefined` if
- * there are none.
+ * there are none. The peer and the scheduler receive them, to match attributes and clone instances by name.
  */
 export function formerAgentNames({ groups }: NodeState): Readonly<Record<string, string>> | undefined {
   let formerNames: Record<string, string> | undefined;
@@ -90,7 +90,10 @@ export function formerAgentNames({ groups }: NodeState): Readonly<Record<string,
   return formerNames;
 }
 
-/** Gives the agent of a stopped group its current name again. */
+/**
+ * Gives the agent of a stopped group its current name again. This is called once it has stopped, when no state under
+ * the former name matters any more.
+ */
 export function resetAgentName(group: GroupState): void {
   setAgentName(group, group.key);
 }

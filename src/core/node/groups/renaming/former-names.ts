@@ -38,6 +38,7 @@ import { activeResources, type GroupState } from '../group-state.ts';
 import { areIdenticalResources, firstPlaceAtPeer, isSameList, placesAtPeer, resourceId } from '../resource-lists.ts';
 import type { FormerGroup } from './former-group.ts';
 
+/** Bounds the table of a daemon that runs through many renames. The oldest entries are dropped first. */
 const formerGroupsMax = 1000;
 
 /**
@@ -70,6 +71,7 @@ function recordFormerNames(
 ): void {
   const present = keysOf(next);
   const gone = before.filter(({ key }) => !present.has(key));
+  // An earlier entry is dropped if its name is configured again, or if it gets a new entry below.
   const supersededKeys = new Set<string>([...present, ...gone.map(({ key }) => key)]);
   const earlier = (state.formerGroups ?? []).filter(({ key }) => !supersededKeys.has(key));
   if (gone.length === 0 && earlier.length === (state.formerGroups?.length ?? 0)) return;
@@ -151,6 +153,7 @@ function namesAtPeer(state: NodeState, group: GroupState): readonly string[] {
 
 /** Returns the guardian's holds, with an added hold for each of our groups that it may hold under another name. */
 export function resolveGuardianHolds(state: NodeState, holds: readonly GuardianHold[]): readonly GuardianHold[] {
+  // Nothing needs resolving if every hold names a configured group.
   if (holds.every(({ key }) => state.groups.some((group) => group.key === key && group.wanted !== undefined)))
     return holds;
   const unknownHold = holds.find(({ key }) => isUnknownName(state, key));
@@ -158,6 +161,7 @@ export function resolveGuardianHolds(state: NodeState, holds: readonly GuardianH
     if (holds.some(({ key }) => key === group.key)) return [];
     const names = namesAtPeer(state, group);
     const wasHeldByPeer = isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
+    // A hold under an unknown name could be any group that the peer last held, so it blocks each of them.
     const hold = holds.find(({ key }) => names.includes(key)) ?? (wasHeldByPeer ? unknownHold : undefined);
     return hold === undefined ? [] : [{ ...hold, key: group.key }];
   });

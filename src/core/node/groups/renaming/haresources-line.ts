@@ -35,6 +35,7 @@ export function runsUntilPeerReloads(
   group: GroupState,
   configured: readonly GroupConfiguration[],
 ): boolean {
+  // A Heartbeat 3 peer does not report which groups it has, so its reload could never be noticed and is not awaited.
   const { peer } = state;
   if (
     !traitsOf(state).regroupsResources ||
@@ -48,7 +49,8 @@ export function runsUntilPeerReloads(
     case 'up':
       return peer.report === undefined || isUnknownToPeer(peer.report, successors);
     case 'never':
-      // This daemon has just started. The old group runs until the gate permits a successor to start.
+      // This daemon has just started. The old group runs until the gate permits a successor to start. The gate is asked
+      // about a blank, stopped record, because the successor may not exist as a group yet.
       return !successors.some(({ key, owner }) => evidenceFor(factsFor(state, createOwnershipRecord(key, owner))).ok);
     default:
       // The peer may return with its old file, and its absence alone is no reason to interrupt a service. So the
@@ -73,6 +75,7 @@ function sharesResource({ configuration }: GroupState, resources: GroupConfigura
 
 /**
  * Returns the name of the old group in which resources of this stopped group still run, on either node, or `undefined`.
+ * The status shows it as the reason why the group has not started.
  */
 export function runningUnderName(state: NodeState, { key, ownership, wanted }: GroupState): string | undefined {
   if (!traitsOf(state).regroupsResources || ownership !== 'stopped' || wanted === undefined) return undefined;

@@ -73,9 +73,11 @@ function renamesOf(state: NodeState, former: GroupState): readonly Rename[] {
     (former.ownership !== 'running' && former.ownership !== 'starting' && !isBeingProbed(former))
   )
     return noRenames;
+  // `formerGroups` maps each removed name to the added group with the same definition (former-names.ts).
   const successor = findGroup(state, state.formerGroups?.find(({ key }) => key === former.key)?.name);
   if (successor === undefined || !canRename(state, former, successor)) return noRenames;
   const [role, nextRole] = [roleIn(state, former), roleIn(state, successor)];
+  // If only one of the two is promotable, more than the name has changed.
   if ((role === undefined) !== (nextRole === undefined)) return noRenames;
   if (role === undefined || nextRole === undefined || !isHeld(role.ownership)) return [[former, successor]];
   if (role.ownership === 'stopFailed' || !canRename(state, role, nextRole)) return noRenames;
@@ -121,6 +123,10 @@ function isOtherResourceAtPeer(state: NodeState, { takenUnfenced }: GroupState, 
   );
 }
 
+/**
+ * Returns whether the peer is stopping the group, has failed to, or does not know whether it runs. A clone instance
+ * there is independent of ours.
+ */
 function isStoppingAtPeer(state: NodeState, group: GroupState): boolean {
   const peerStatement = currentPeerStatement(state, group);
   return (
@@ -138,6 +144,7 @@ const currentPeerStatement = (state: NodeState, group: GroupState): GroupStateme
 /** Replaces the stopped successor by the running group, and moves its failures, probes and alarms to the new key. */
 function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner }: GroupState): void {
   if (wanted === undefined) return;
+  // The resources take the new definition but keep `written`, the name with which the agent started them.
   const { resources: running } = former.configuration;
   const resources = mapNonEmpty(wanted.resources, (resource, at) => ({
     ...resource,
@@ -162,6 +169,7 @@ function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner 
   renameAlarms(state, from, key);
   const fields = { from, group: key };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-renamed', fields } });
+  // The agent host moves its inventory entries to the new name, where the next daemon looks for them.
   state.effects.push({ type: 'rename', from, group: configuration.key, resources });
 }
 

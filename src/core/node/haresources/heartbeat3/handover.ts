@@ -25,6 +25,7 @@ type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
 /** Returns the groups that move when this node gives the scope: those that the peer does not already hold. */
 export function groupsToGive(state: NodeState, scope: StandbyScope): GroupState[] {
+  // The second argument of `classesInScope` names the giver, because the scope `local` means the giver's own groups.
   return groupsOf(state, classesInScope(scope, 'us')).filter((group) => !heldByPeer(state, group));
 }
 
@@ -48,7 +49,8 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
   const unmanaged = groups.find((group) => group.unmanaged !== undefined);
   if (unmanaged !== undefined)
     return { code: 'class-unmanaged', fields: { ...fields, group: unmanaged.configuration.key } };
-  // Heartbeat tracks who holds a class even if it has no groups, so an empty class is worth handing over.
+  // Heartbeat tracks who holds a class even if it has no groups, so an empty class is worth handing over. A group whose
+  // start failed here still counts as ours, and only a handover lets the peer try it.
   const holds = groups.some((group) => group.ownership === 'running' || group.ownership === 'startFailed');
   const classes = classesInScope(scope, 'us');
   const empty = (['ours', 'theirs'] as const).some(
@@ -78,6 +80,7 @@ export function givenByPeer(state: NodeState, scope: StandbyScope): boolean {
 /** Records that this node has sent `done` as the giver, so the peer may now start the scope. */
 export function noteHanded(state: NodeState, scope: StandbyScope): void {
   const { heartbeat3 } = state.peer;
+  // `eitherOf` is the union of two sets of classes.
   heartbeat3.handed = eitherOf(heartbeat3.handed, classesInScope(scope, 'us'));
   // This is set again by the peer's own `done`, to that message's sequence number.
   heartbeat3.takenSequence = undefined;
@@ -96,6 +99,7 @@ export function receiveHeartbeat3Done(state: NodeState, event: MessageEvent): vo
   // The peer has taken what this node handed over: in an ordinary handover, or by a `done` outside one (unfinished.ts).
   if (phase !== 'taking' && (handed.ours || handed.theirs)) return noteTaken(state, event);
   if (handover === undefined) return;
+  // The peer, as the giver, has stopped its groups. `noteGiven` marks their classes as `offered`.
   if (phase === 'taking') noteGiven(state, classesInScope(handover.scope, 'peer'), event);
 }
 

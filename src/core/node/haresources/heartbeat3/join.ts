@@ -48,6 +48,7 @@ function askForNodes(state: NodeState): void {
   heartbeat3.firstAskedUs ??= state.nowUs;
   heartbeat3.nodesAskedUs = state.nowUs;
   state.effects.push({ type: 'send', message: messageOf('reqnodes', {}), dest: state.options.peer });
+  // The timers named `classic ...`, after Heartbeat's classic protocol, only make these rules run again.
   arm(state.timers, 'classic nodes', state.nowUs + askAgainUs);
   if (state.nowUs - heartbeat3.firstAskedUs < oneWayAfterUs || hasAlarm(state, 'peer-does-not-hear-us')) return;
   const problem = { code: 'peer-does-not-hear-us', fields: { node: state.options.peer } };
@@ -67,6 +68,8 @@ function introduce(state: NodeState): void {
   if (state.options.legacyFailback === true || !state.hostReady || heartbeat3.knowsUsSince === undefined) return;
   const isJoining = stageOf(state) === 'joining';
   if (!isJoining && (stageOf(state) !== 'member' || isHandingOver(state))) return;
+  // A claim is current if the peer sent it after its reply to `reqnodes`. It is `stable` if nothing was starting or
+  // stopping there. A peer that has announced its shutdown (`leaving`) is not asked.
   const isKnown = heartbeat3.claimSequence > heartbeat3.knowsUsSince && (isJoining || heartbeat3.stable);
   if (isKnown || heartbeat3.leaving) return;
   const pauseUs = isJoining ? askAgainUs : doubtUs;

@@ -32,7 +32,8 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
   const group = findGroup(state, textOf(message, 'ipaddr'));
   if (group === undefined) return;
   const { key } = group.configuration;
-  // `wanted` holds the peer's open requests, and `released` our groups that the peer has confirmed not to run.
+  // `wanted` holds the peer's open requests, and `released` our groups that the peer has confirmed not to run. Each
+  // request is stored with whether the group ran or may have run here (`isHeld`) when it arrived.
   if (type === 'ip-request') heartbeat3.wanted = new Map(heartbeat3.wanted).set(key, isHeld(group.ownership));
   if (type === 'ip-request-resp' && textOf(message, 'ok') === 'OK' && !isHeld(group.ownership))
     heartbeat3.released = new Set([...heartbeat3.released, key]);
@@ -40,6 +41,7 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
 
 /** Releases the requested groups and requests our own. Called in every settle round. */
 export function settleLegacyFailback(state: NodeState): void {
+  // `fresh` means here that the peer has proved that it receives the current run of this daemon.
   if (!isLegacy(state) || state.peer.presence !== 'up' || !state.peer.fresh) return;
   for (const [key, wasHeld] of state.peer.heartbeat3.wanted) {
     const group = findGroup(state, key);
@@ -65,6 +67,7 @@ function releaseRequested(state: NodeState, group: GroupState, wasHeld: boolean)
   const rest = new Map(heartbeat3.wanted);
   rest.delete(key);
   heartbeat3.wanted = rest;
+  // Our reply lets the peer start the group, so its earlier confirmation that it does not run it is void.
   heartbeat3.released = new Set([...heartbeat3.released].filter((released) => released !== key));
   const fields = { ipaddr: key, weown: wasHeld ? 'yes' : 'no', ok: 'OK' };
   state.effects.push({ type: 'send', message: messageOf('ip-request-resp', fields), dest: state.options.peer });
@@ -84,6 +87,7 @@ function askForOwn(state: NodeState): void {
   );
   if (missing.length === 0) return;
   heartbeat3.requestedUs = state.nowUs;
+  // The timer only makes the rules run again.
   arm(state.timers, 'classic request', state.nowUs + askAgainUs);
   for (const group of missing) {
     state.effects.push({ type: 'send', message: messageOf('ip-request', { ipaddr: group.configuration.key }) });

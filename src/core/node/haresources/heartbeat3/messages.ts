@@ -46,9 +46,11 @@ export function readHeartbeat3Message(state: NodeState, event: MessageEvent): vo
 /** Handles the peer's `done` as the giver: this node may now start the classes. */
 export function noteGiven(state: NodeState, classes: ClassFlags, event: MessageEvent): void {
   const { heartbeat3 } = state.peer;
+  // `eitherOf` is the union of two sets of classes, and `without` their difference.
   heartbeat3.offered = eitherOf(heartbeat3.offered, classes);
   heartbeat3.held = without(heartbeat3.held, classes);
   heartbeat3.releasing = without(heartbeat3.releasing, classes);
+  // `done` counts as the newest claim, so that an older one that arrives late cannot claim the classes again.
   heartbeat3.claimSequence = Math.max(heartbeat3.claimSequence, sequenceOf(event));
 }
 
@@ -88,6 +90,7 @@ function nodesAnswered(state: NodeState, event: MessageEvent): void {
  */
 function peerStarts(state: NodeState, event: MessageEvent): void {
   state.peer.heartbeat3.introduced = true;
+  // A peer that sends `starting` after its reply to us waits for our claim before it starts anything (report.ts).
   state.peer.heartbeat3.startedSequence = sequenceOf(event);
   state.published.heldClasses = '';
 }
@@ -108,9 +111,11 @@ function readClaim(state: NodeState, event: MessageEvent): void {
   noteTakeover(state, textOf(message, 'info'), claimed.ours);
   heartbeat3.claimSequence = sequence;
   heartbeat3.introduced = true;
+  // This ends the wait after which join.ts would ask the peer for a claim.
   heartbeat3.doubtSinceUs = undefined;
   const isFull = textOf(message, 'rtype') === 'full';
   const held = isFull || claimed === noClass ? claimed : eitherOf(heartbeat3.held, claimed);
+  // The peer is stable while none of its groups is being started or stopped.
   const stability = textOf(message, 'isstable');
   if (stability !== undefined) heartbeat3.stable = stability === '1';
   heartbeat3.leaving = textOf(message, 'info') === 'shutdown';

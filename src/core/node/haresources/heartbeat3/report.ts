@@ -65,6 +65,7 @@ function isFresh({ peer, nowUs, options }: NodeState): boolean {
 /** A peer that reports its resources as unstable counts as `joining`, so that no handover begins. */
 function stageOfPeer({ peer, options }: NodeState): ReportStage {
   if (peer.heartbeat3.leaving) return 'leaving';
+  // `auto_failback legacy` has no claims. The status in the peer's keepalives becomes `active` once it has started up.
   if (options.legacyFailback === true) return peer.status === 'active' ? 'member' : 'joining';
   return peer.heartbeat3.stable ? 'member' : 'joining';
 }
@@ -81,7 +82,11 @@ function ownershipFromClaims(state: NodeState, group: GroupState): OwnershipStat
   if (offered[resourceClass]) return 'offered';
   if (held[resourceClass]) return 'running';
   if (releasing[resourceClass]) return 'stopping';
+  // An unstable peer is starting or stopping something. `unknown` means that the group may run there, and blocks a
+  // start here.
   if (!stable && !startsKnowingUs(state)) return 'unknown';
+  // `stopped` would let only the owner start the group. `offered` lets this node start the rest of a class that it
+  // holds.
   return resourceClass === 'theirs' && isHeldHere(state) ? 'offered' : 'stopped';
 }
 
