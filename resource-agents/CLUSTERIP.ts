@@ -12,6 +12,11 @@
  * After a node has stopped its last part, it keeps serving its established connections until they end. That is
  * called lingering. With the option `mac`, both nodes receive every packet at one hardware address, and there is no
  * director.
+ *
+ * `partsHeld` returns the parts that run or are starting on this node, without those that are stopping. `applyParts`
+ * makes the address and the packet filter rules match a list of parts. `context.withLock` keeps the parts of one
+ * address from changing the rules at the same time. `context.exclusive` is the lock under which all agents change
+ * addresses.
  */
 
 import { success } from '../src/core/base/result.ts';
@@ -79,6 +84,11 @@ export const CLUSTERIP: BuiltInAgent = {
 
 type PartAction = (request: PartRequest, memory: ClusterMemory, context: AgentContext) => Promise<AgentResult>;
 
+/**
+ * Parses the parameters, and runs `action` with the `memory` that all parts of the address share in this process.
+ * There, `loaded` is the text of the rules as last loaded, and `listed` is the kernel's listing of them. `peer` is
+ * where packets are forwarded to, and is dropped after several probes without a reply, which `misses` counts.
+ */
 async function withPart(context: AgentContext, action: PartAction): Promise<AgentResult> {
   const request = partFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
@@ -88,6 +98,8 @@ async function withPart(context: AgentContext, action: PartAction): Promise<Agen
 
 const start: PartAction = async (request, memory, context) => {
   setLingerEnd(undefined, request, context);
+  // `partsOf` returns this resource's own parts: one, or a share combined with the director role. `isOfDirector` is
+  // true if they include that role.
   const applied = await context.withLock(lockName(request), () =>
     applyParts(context, request, memory, [...new Set([...partsHeld(context, request), ...partsOf(request)])]),
   );
@@ -102,6 +114,7 @@ const stop: PartAction = async (request, memory, context) => {
   // (`urgent` means that the peer may already run the resource, so that nothing may be waited for.)
   if (isLast() && !context.urgent && memory.loaded === undefined)
     return removeAddressAndRules(request, memory, context, isLast);
+  // With `mac`, the peer receives the same packets and now answers all of them, so this node does not linger either.
   if (isLast() && (context.urgent || request.mac !== undefined)) {
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
@@ -190,6 +203,7 @@ function setLingerEnd(end: (() => Promise<void>) | undefined, request: PartReque
   else lingeringIn(context).set(address, end);
 }
 
+/** Returns the number of parts of the address: the shares and, without `mac`, the director. */
 const allParts = ({ shares, mac }: PartRequest): number => (mac === undefined ? shares + 1 : shares);
 
 const lockName = ({ ip }: PartRequest): string => `CLUSTERIP ${ip}`;
@@ -203,12 +217,18 @@ const monitor: PartAction = async (request, memory, context) => {
     return repair(context, request, memory);
   }
   const found = await findClusterPlacement(context, request);
+  // This process has not started the part, so the call asks whether it was left running. Only the address can show
+  // that, and `held` lists the places where this node has it.
   const isHere = found.ok && found.value.held.length > 0;
   // If this process knows which parts run here, then the address belongs to another part.
   const isAnother = partsHeld(context, request).length > 0 || memory.loaded !== undefined;
   return { exitCode: isHere && !isAnother ? ocf.success : ocf.notRunning };
 };
 
+/**
+ * Applies the running parts again, which restores a lost address, reloads rules that another program has changed, and
+ * forwards to the peer as it is now known.
+ */
 async function repair(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<AgentResult> {
   const parts = partsHeld(context, request);
   return context.withLock(lockName(request), async () => {

@@ -11,6 +11,9 @@
  *
  * The address is announced at once, and again after 0.2 s and 1 s in the background. Starting a started address and
  * stopping a stopped one both succeed.
+ *
+ * `context.exclusive` is the lock under which all agents change addresses. It is needed because the kernel may delete
+ * the secondary addresses of a subnet together with the primary one. `deleteKeepingOthers` adds those again.
  */
 
 import { type Result, success } from '../src/core/base/result.ts';
@@ -118,6 +121,8 @@ async function remove(context: AgentContext, request: AddressRequest): Promise<A
     const deleted = await deleteKeepingOthers(context, address, addresses.value);
     if (!deleted.ok) return refusal(deleted.problem);
   }
+  // With `lvs_support`, the stop moves the address to the loopback, so that this node still serves the connections that
+  // the load balancer forwards to it.
   const loopback = links.value.find((link) => link.loopback);
   if (loopback === undefined || !announcementOptionsOf(context.parameters).staysOnLoopback)
     return { exitCode: ocf.success };
@@ -148,6 +153,7 @@ async function monitor(context: AgentContext): Promise<AgentResult> {
   const [here] = held;
   if (here === undefined) return { exitCode: ocf.notRunning };
   const link = links.value.find(({ index }) => index === here.index);
+  // `arp_count_refresh` makes every monitor announce the address this many times. The default is none.
   const { announcements } = announcementOptionsOf(context.parameters);
   if (link !== undefined)
     for (let count = 0; count < announcements; count += 1) await announceOnce(context, { link, address: here });
@@ -172,6 +178,10 @@ interface Found {
   readonly links: readonly NetworkLink[];
 }
 
+/**
+ * Chooses the device and prefix length for the address (its placement). It first removes the address if a stopped
+ * CLUSTERIP resource still keeps it for open connections, because that resource would otherwise delete it later.
+ */
 async function findPlacement(context: AgentContext): Promise<Result<Found>> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return request;
@@ -198,6 +208,10 @@ async function findPlacement(context: AgentContext): Promise<Result<Found>> {
   return success({ request: request.value, placement: placement.value, held, links: links.value });
 }
 
+/**
+ * Returns the places where this node has the address. A copy on the loopback serves a load balancer, so it counts only
+ * if the loopback is the configured device.
+ */
 function heldAddresses(
   request: Pick<AddressRequest, 'address' | 'nic'>,
   links: readonly NetworkLink[],
@@ -265,6 +279,7 @@ function reportConflict(
   watch.close();
   if (owner === undefined) return;
   context.log('error', { code: 'address-conflict', fields: { ...named(placement), hardware: owner } });
+  // The start has already returned, so the conflict is reported separately, and raises the alarm.
   context.conflict(owner);
 }
 

@@ -5,6 +5,10 @@
  * Agents have no side effects of their own: they reach the network, processes, timers and the log only through
  * `AgentContext`. The agent host, the stand-alone OCF executable, the simulator and the unit tests therefore run the
  * same agent code. A method may return at once (netlink) or later (a fallback command), so agents always `await` it.
+ *
+ * In links, addresses and routes, `index` is the kernel's number of the network device. A `Problem` is a message code
+ * with its fields. IPsrcaddr is the agent that makes outgoing connections use a service address as their source, which
+ * it does by adding "source routes".
  */
 import type { Problem, Result } from '../src/core/base/result.ts';
 
@@ -164,8 +168,8 @@ export interface AgentContext {
    */
   detach(task: () => Promise<Problem | undefined>): Promise<void>;
   /**
-   * Whether this is a cold start with no outage in progress. The agent then checks for an address conflict first, and
-   * fails if it finds one.
+   * Whether this is a cold start: no client is waiting for a takeover, so there is time to check for an address
+   * conflict first. A start then fails if it finds one, and a monitor reports it.
    */
   readonly careful: boolean;
   /** The setting `conflict_check`. If false, the agent never probes whether another machine has the address. */

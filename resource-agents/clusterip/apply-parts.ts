@@ -20,7 +20,10 @@ import { type PartRequest, partFromParameters, partsOf } from './parameters.ts';
 import type { PeerView } from './peer.ts';
 import { clusterRules, tablesOf, withoutRules } from './rules.ts';
 
-/** The state that this process keeps for one CLUSTERIP address. */
+/**
+ * The state that this process keeps for one CLUSTERIP address. `PeerView` adds `peer`, the peer's IP and hardware
+ * address as found by probing. Packets are forwarded to it.
+ */
 export interface ClusterMemory extends PeerView {
   /** The rules as last loaded. `listed` is the same rules as `nft list` prints them. */
   loaded?: string;
@@ -28,13 +31,14 @@ export interface ClusterMemory extends PeerView {
   isDirector?: boolean;
   /** The shared hardware address that the device has been set to receive. */
   receivedMac?: string;
+  /** A probe for the peer is in progress, so the other parts need not send one. */
   isProbing?: boolean;
 }
 
 export interface ClusterPlacement {
   readonly link: NetworkLink;
   readonly address: NetworkAddress;
-  /** The node's own address in the same network. */
+  /** The node's own address in the same network. The node needs it to resolve the hardware addresses of clients. */
   readonly own: NetworkAddress;
   /** The existing instances of the cluster address on this node's devices. */
   readonly held: readonly NetworkAddress[];
@@ -80,7 +84,7 @@ export async function findClusterPlacement(
 
 /**
  * Applies the rules and the address for `parts`. With no parts, the node serves only its established connections, and a
- * removed address is not added again.
+ * removed address is not added again. `announcedUs` is the time at which this call announced the address, if it did.
  */
 export async function applyParts(
   context: AgentContext,
@@ -94,6 +98,7 @@ export async function applyParts(
   const { link, address, own, held, links } = found.value;
   if (parts.length === 0 && held.length === 0) return success({});
   const { family } = address;
+  // With `mac`, both nodes give the same hardware address, so each answers ARP as a director would.
   const isDirector = request.mac !== undefined || parts.includes('director');
   const rules = clusterRules({
     family,
@@ -176,6 +181,7 @@ export async function removeAddress(context: AgentContext, { address }: PartRequ
   const addresses = await context.net.addresses();
   if (!addresses.ok) return addresses;
   for (const held of addresses.value.filter((other) => sameAddress(other, address))) {
+    // The kernel may delete the secondary addresses of the subnet too. `deleteKeepingOthers` adds them again.
     const deleted = await deleteKeepingOthers(context, held, addresses.value);
     if (!deleted.ok) return deleted;
   }
@@ -214,6 +220,7 @@ export async function rulesWereChanged(
   if (!shown.ok) return shown;
   const isWhole = tablesIn(memory.loaded).every((table) => shown.value.includes(table));
   const isOther = !isWhole || (memory.listed !== undefined && memory.listed !== shown.value);
+  // Forgetting the loaded rules makes the next `applyParts` load them again.
   if (isOther) {
     delete memory.loaded;
     delete memory.listed;

@@ -84,6 +84,7 @@ export const readOption = (cib: Cib, address: OptionAddress): string | undefined
 /** Returns whether a parameter may still come from elsewhere: a set with a rule, a template, a parent or a member. */
 export function inheritsParameter(cib: Cib, address: OptionAddress): boolean {
   const resource = findDefinition(cib, address.owner);
+  // The members of a group or clone are not searched. Any of them may define the parameter.
   if (resource?.kind !== 'primitive') return true;
   const owners = [resource.id, resource.template, outermostParentOf(cib, resource.id)?.id];
   return owners.some((owner) => owner !== undefined && readOption(cib, { ...address, owner }) !== undefined);
@@ -92,6 +93,7 @@ export function inheritsParameter(cib: Cib, address: OptionAddress): boolean {
 /** Checks the value of a meta attribute or utilization. Only the agent knows which values a parameter accepts. */
 export function checkOptionValue({ kind, name }: OptionAddress, value: string): Result<void> {
   if (kind === 'params') return success(undefined);
+  // `clone` selects the table of clone options, which includes the meta attributes of all resources.
   return checkValue(kind === 'meta' ? 'clone' : 'utilization', name, value);
 }
 
@@ -113,6 +115,7 @@ function addOption(cib: Cib, address: OptionAddress, value: string, { addsToFirs
   const sets = setsOf(cib, address);
   const takenIds = idsOf(cib);
   const usualSetId = `${address.owner}-${elementNames[address.kind]}`;
+  // A set with `idRef` only refers to another set, and cannot have pairs of its own.
   const target = sets.find(
     ({ id, rule, idRef }) => rule === undefined && idRef === undefined && (addsToFirstSet || id === usualSetId),
   );
@@ -169,6 +172,7 @@ export function setMetaOnResources(
     const resources = resourcesNamed(cib, id);
     if (!resources.ok) return resources;
     for (const resource of resources.value) {
+      // Pairbeat stores bundles but does not run them, so they are not accepted as resources here.
       if (resource.kind === 'bundle') return noSuchObject(resource.id, 'resource');
       for (const member of descendantsOf(resource))
         changed = deleteUnconditional(changed, { owner: member.id, kind: 'meta', name });
@@ -211,6 +215,7 @@ function resetMeta(cib: Cib, ids: readonly string[], name: string, defaultValue:
   const resourceIds = expandTags(cib, ids);
   if (!resourceIds.ok) return resourceIds;
   const opposite = defaultValue === 'false';
+  // `scheduledOptionsOf` returns the options as the scheduler sees them, with the inherited values filled in.
   const inheritingOpposite = resourceIds.value.filter(
     (id) => parseBoolean(scheduledOptionsOf(removed.value, id)?.meta.get(name)) === opposite,
   );

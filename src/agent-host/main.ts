@@ -75,14 +75,18 @@ const plannedRestartSeconds = 30;
 const faultReleaseTimeoutMaxMs = 60_000;
 
 export async function runAgentHost(runDir: string): Promise<void> {
+  // This process may run with real-time priority, which agents and their services must not inherit.
   resetPriorityOfChildren();
   const files = hostFiles(runDir);
+  // Only one host may run. If another one keeps the lock, this one exits.
   if (!(await lockWithin(files.lock, lockTimeoutMs))) return;
   process.umask(0o022);
   process.chdir('/');
   const log = createHostLog(files.log);
+  // Reads the previous host's inventory, and kills the processes of the operations that it left unfinished.
   const predecessor = await takeOverFromPredecessor(files, log);
   killFenceProgramsOfPredecessor(files, log);
+  // A daemon finds this process through this file. The start time tells it from a later process with the same ID.
   replacePlainFile(files.identity, JSON.stringify({ pid: process.pid, startTime: startTime() }), 0o600);
   serve(files, predecessor, log);
 }
@@ -126,6 +130,7 @@ function serve(
     peerAddresses: () => networkRefresher.peerAddresses(),
     pingAddresses: () => networkRefresher.pingAddresses(),
     log,
+    // An agent has found that another machine answers for an address that it has just added.
     conflict: (conflict) => sessions.current()?.send({ type: 'conflict', conflict }),
   });
   // Lets built-in agents repair their resources when this machine's network changes.
@@ -232,6 +237,7 @@ function serve(
     acted: (remaining) => sessions.current()?.send({ type: 'guardianActed', inventory: remaining }),
     releaseFailed: () => watchdog.stopFeeding(),
     onlyUnmanagedLeft: () => watchdog.release(),
+    // Fencing attempts are cancelled, because the daemon that wanted them is dead or hangs.
     deadlinePassed: () => fencer.endAll(),
     nothingLeft: () => exitUnless(() => sessions.current() !== undefined),
     isConnected: () => sessions.current() !== undefined,
@@ -270,6 +276,7 @@ function serve(
         settings = withFormerCalls(message.settings);
         mkdirSync(settings.agentStateDir, { recursive: true });
         sender.daemonConnected(message.credentials);
+        // Built-in agents learn the addresses of the peer and the ping nodes from the credentials.
         networkRefresher.setCredentials(message.credentials);
         priority.apply(message.guardianSettings);
         answerHello(session, message.guardianSettings, message.settings.stopOrder);
@@ -335,6 +342,7 @@ function serve(
         guardian.keepaliveSent(message.sentUs);
         watchdog.keepaliveSent();
         break;
+      // The daemon checks that this process still responds. This has nothing to do with ping nodes.
       case 'ping':
         session.send({ type: 'pong', number: message.number });
         break;
@@ -410,21 +418,27 @@ function serve(
       Math.min(faultReleaseTimeoutMaxMs, settings?.stopTimeoutMs ?? initialHostSettings.stopTimeoutMs),
     exit: endProcess,
   });
+  // These signals are ignored, because the host must not end while it guards resources.
   for (const signal of ['SIGHUP', 'SIGINT'] as const) process.on(signal, () => undefined);
   // Every process gets SIGTERM when the machine shuts down. If a daemon is connected, it handles the shutdown.
   process.on('SIGTERM', () => {
     if (sessions.current() === undefined) guardian.act();
   });
   sessions.listen(handle, () => {
+    // Unlike `endAll`, this also kills the fence programs that the daemon ran in its own process.
     fencer.daemonDisconnected();
     guardian.disconnected();
   });
   // Collects garbage after the warm-up, so that the first full collection does not delay an early operation. It is
   // skipped if there is anything to guard.
   const collectGarbageIfIdle = (): void => (inventory.isEmpty() && !executor.isBusy() ? collectGarbage() : undefined);
+  // The warm-up rehearses an address start, so that the first takeover is fast. It is skipped without netlink
+  // (`nativeNetwork`), because every call would then run a command.
   const warmedUp = nativeNetwork()
     ? warmUp(net, clock, initialHostSettings).then(collectGarbageIfIdle)
     : Promise.resolve();
+  // With `realtime on`, the host runs one level above the daemon after the warm-up, so that a daemon in an endless loop
+  // cannot starve its guardian.
   const priority = createHostPriority(warmedUp, clock, log, () => sessions.current()?.pid);
 }
 

@@ -63,7 +63,8 @@ export function createSessions(path: string): Sessions {
   ): void => {
     const session = sessionOn(socket);
     let hasGreeted = false;
-    // After a stall of this process the timer fires before a pending hello is read, so the socket is read first.
+    // After a stall of this process the timer fires before a pending hello is read. So the check waits for two
+    // iterations of the event loop, in which the socket is read.
     const helloTimer = setTimeout(() => afterIterations(2, () => hasGreeted || socket.destroy()), helloTimeoutMs);
     const read = lineReader(parseMessageToHost, (message) => {
       if (message.type === 'hello' && message.version === hostProtocolVersion && current?.session !== session) {
@@ -78,7 +79,9 @@ export function createSessions(path: string): Sessions {
       else if (!replaced.has(socket)) socket.destroy();
     });
     socket.setEncoding('utf8');
+    // `read` returns false for an invalid or overlong line.
     socket.on('data', (chunk: string) => void (read(chunk) || socket.destroy()));
+    // An error is followed by `close`, which does the clean-up.
     socket.on('error', () => undefined);
     socket.once('close', () => {
       clearTimeout(helloTimer);
@@ -94,6 +97,7 @@ export function createSessions(path: string): Sessions {
     listen(handle, disconnected) {
       rmSync(path, { force: true });
       const server = createServer((socket) => accept(socket, handle, disconnected));
+      // The socket is created with mode 0600, so that no other user can connect before the `chmod`.
       const umask = process.umask(0o177);
       server.listen(path);
       process.umask(umask);

@@ -21,7 +21,9 @@ import type { Clock } from '../ports/clock.ts';
 import { createInventory } from './inventory/inventory.ts';
 import { createExecutor } from './runners/executor.ts';
 
+/** The number of rounds on the fake network. The code is repeated so that the JavaScript engine compiles it. */
 const rounds = 60;
+/** The number of rounds with real system calls. */
 const realRounds = 20;
 /** Addresses from the documentation ranges of RFC 5737 and RFC 3849, which no real network uses. */
 const address = '192.0.2.1';
@@ -30,6 +32,7 @@ const addresses: Readonly<Record<AddressFamily, string>> = { ipv4: address, ipv6
 export async function warmUp(net: NetworkTools, clock: Clock, settings: HostSettings): Promise<void> {
   const runOperation = createWarmUpRunner(clock, settings);
   for (let round = 0; round < rounds; round += 1) {
+    // Yields to the event loop, so that the warm-up does not hold up a daemon's messages.
     await nextTurn();
     runOperation('start');
     runOperation('stop');
@@ -69,6 +72,7 @@ function operationFor(action: AgentAction): Operation {
   return { id: 1, group: groupKey('warm-up'), index: 0, resource, action, timeoutMs: 1000 };
 }
 
+/** No device has the index 0, so the calls that would change or send something fail. Their results are ignored. */
 async function exerciseSystemCalls(net: NetworkTools, family: AddressFamily): Promise<void> {
   const bytes = bytesOfAddress(addresses[family]) ?? new Uint8Array();
   const nowhere: NetworkAddress = { index: 0, family, address: bytes, prefixLength: 32, secondary: false };

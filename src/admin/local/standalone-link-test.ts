@@ -6,6 +6,8 @@
  *
  * The transport is the daemon's pure state machine for packets and liveness: it takes events and returns effects. The
  * node state machine, which manages the resources, is not run.
+ *
+ * A probe is a numbered test packet. Each node sends probes over every link and answers those of the peer.
  */
 import { randomBytes } from 'node:crypto';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -45,6 +47,8 @@ export async function testLinksAlone(
   if (configuration.realtime.enabled) setRealtime(configuration.realtime.priority);
   const links = configuration.links.map((link) => movedTo(link, options.port));
   const clock = createClock();
+  // The engine is the daemon's two state machines, of which only `transport` is used. The identity is made up for this
+  // run.
   const engine = createEngine(
     { ...configuration, links, timing: withLongDeadtime(configuration.timing) },
     {
@@ -55,6 +59,7 @@ export async function testLinksAlone(
       seed: randomBytes(4).readUInt32LE(),
       entropy: randomBytes(32).toString('hex'),
       wallSeconds: clock.wallSeconds(),
+      // Keepalives carry a line of /proc/loadavg. No decision depends on it, so a constant will do.
       loadAverage: '0.00 0.00 0.00 1/1 1',
     },
   );
@@ -71,6 +76,7 @@ export async function testLinksAlone(
     );
     const report = await tester.run(options.durationMs);
     await loop.answerRemainingProbes(options.signal);
+    // `sidePort` tells the report that the test used a separate port and not the daemon's.
     return report.ok ? success({ ...report.value, sidePort: options.port }) : report;
   } finally {
     loop.close();
@@ -153,7 +159,8 @@ class TransportLoop {
   #execute(effect: TransportEffect): void {
     const nowUs = this.#clock.nowUs();
     if (effect.type === 'transmit') this.#network.transmit(effect.link, effect.bytes);
-    // The reply is deferred, because the transport is still inside the step that asked for it.
+    // A daemon would store the peer's generation on disk. Here it is confirmed without being stored. The reply is
+    // deferred, because the transport is still inside the step that asked for it.
     if (effect.type === 'persistPeerGeneration')
       queueMicrotask(() => this.dispatch({ type: 'peerGenerationPersisted', nowUs, requestId: effect.requestId }));
     // Before it declares the peer silent, the transport has all waiting datagrams read.

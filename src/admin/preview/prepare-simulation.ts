@@ -27,10 +27,12 @@ export interface SimulationRequest {
   /** The time to simulate, in ISO 8601. It defaults to the CIB's `execution-date`, or else to the current time. */
   readonly now?: string;
   readonly nodesUp: readonly string[];
+  /** The nodes that have left cleanly, with their resources stopped. */
   readonly nodesDown: readonly string[];
+  /** The nodes that were lost without warning, so that their resources may still run. */
   readonly nodesFailed: readonly string[];
   readonly quorum?: boolean;
-  /** The operation results to begin with, such as `web_monitor_10000@node1=7`. */
+  /** The operation results to begin with, as `RESOURCE_ACTION_INTERVAL@NODE=EXITCODE`: `web_monitor_10000@node1=7`. */
   readonly operations: readonly string[];
   /** The operations that fail during the transition, in the same syntax. */
   readonly failures: readonly string[];
@@ -51,6 +53,7 @@ export interface PreparedSimulation {
   readonly failures: readonly OperationSpec[];
   /** The validation findings for the original, with line and column. Empty unless `validated` is set. */
   readonly findings: readonly CibFinding[];
+  /** The scheduler's decision, and the state of the cluster after its actions. */
   readonly simulation: Simulation;
 }
 
@@ -119,6 +122,8 @@ export function md5(text: string): string {
 
 /** Fails with `crm-simulate-no-live-cluster` if the cluster is not running. */
 async function readCluster(environment: Readonly<Record<string, string | undefined>>): Promise<Result<string>> {
+  // `CIB_file` would select a file instead of the cluster. A stopped cluster yields its stored CIB, which is not
+  // `isLive` and does not describe the present status.
   const source = await openCib({ environment: { ...environment, CIB_file: undefined } });
   if (!source.ok) return source;
   if (!source.value.isLive) return failure('crm-simulate-no-live-cluster', {});

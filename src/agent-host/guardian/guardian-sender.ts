@@ -111,6 +111,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
   const failed = new Set<GroupKey>();
   const waiting: (() => void)[] = [];
 
+  /** Ends the periodic reports, and runs the callbacks of `afterFinalReport`. It stops no resource. */
   const stop = (): void => {
     cancelTimer();
     isSending = false;
@@ -138,11 +139,13 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     const { groups, busy } = system.held();
     const unmanaged = system.leftRunning?.();
     const all = [...new Set([...groups, ...busy])].map((key): GuardianHold => {
+      // A hold must have a state, so an unmanaged group is listed as `stopping`. The flag says that it keeps running.
       if (unmanaged?.has(key) === true) return { ...holdOf(key, 'stopping'), isUnmanaged: true };
       return holdOf(key, failed.has(key) && !busy.has(key) ? 'stopFailed' : 'stopping');
     });
     if (isStartBarred && system.isInventoryComplete()) return all;
-    // Without the guarantee, the list would not be reliable. `anyGroup` tells the peer that anything may still run.
+    // Without the guarantee, the list would not be reliable. `anyGroup` tells the peer that anything may still run. If
+    // no managed group is left, the list is empty, and `sendReport` ends the reports without sending it.
     return all.every(({ isUnmanaged }) => isUnmanaged) ? [] : [holdOf(anyGroup, 'stopping')];
   };
 
@@ -184,6 +187,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
       return encoded.ok ? encoded.value : undefined;
     };
     const wholeBytes = packet.value.length;
+    // `splitIntoParts` cuts a report that is too large into messages that each fit into one datagram.
     const cutting = { plain: report, message: report, wholeBytes, limitBytes, hashes, encode: encodePart };
     sockets?.send(wholeBytes <= limitBytes ? [packet.value] : splitIntoParts(cutting), () => {
       // `classic` is Heartbeat's line-based packet format. UDP links get its `netstring` format.

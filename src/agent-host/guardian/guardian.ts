@@ -14,6 +14,10 @@
  * host's list of the resources that it has started and not stopped, which are called held. The hello is the host's
  * first message to a daemon that connects. An incarnation is one run of a daemon; once the guardian has reported it as
  * ended, nothing is started for it any more.
+ *
+ * The deadline is the time of the last keepalive plus the deadtime, less a margin that keeps the guardian ahead of the
+ * peer. To "act" is to stop the resources. `timers.afterReading` runs a callback once the daemon's pending messages
+ * have been read, and `timers.soon` once the work that needs no waiting has finished.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -107,6 +111,7 @@ export interface Guardian {
 /** A failed stop is tried ten times, once a second, as with Heartbeat's HA_STOPRETRYMAX. */
 const stopAttempts = 10;
 const stopRetryUs = 1_000_000;
+/** A more distant deadline is approached in steps of this length. */
 const longestTimerUs = 60_000_000;
 
 export function createGuardian(system: GuardianSystem): Guardian {
@@ -123,7 +128,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let isPastDeadline = false;
   let cancelTimer = (): void => undefined;
   let operationIds = 0;
-  /** The number of starts that were accepted. */
+  /** Counts the starts that were accepted. A change during the guardian's stops shows that a daemon is back. */
   let starts = 0;
   /** Whether the guardian left an unmanaged resource running when it last acted. */
   let leftUnmanagedRunning = false;
@@ -184,6 +189,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
 
   const isIdle = (): boolean => toStop().length === 0 && !system.executor.isBusy();
 
+  /** Lets the host exit after the final report, if nothing is left to stop and no daemon is connected. */
   const endIfIdle = (): void => {
     const isOver = (): boolean => isIdle() && !system.isConnected();
     if (!isOver()) return;
@@ -218,7 +224,9 @@ export function createGuardian(system: GuardianSystem): Guardian {
       system.log('warning', { code: 'guardian-acted', fields: { held: entries.length, addresses: addresses.length } });
       system.acted(markLeftRunning(system.inventory.entries(), system.stopOrder?.()));
       reportSoon();
+      // Each group (a line of haresources, or one resource in crm mode) stops once those that must stop before it have.
       stopInOrder(toStop(), system.stopOrder?.(), stopGroup, () => {
+        // If the guardian has acted again meanwhile, the list belongs to that later run and must stay.
         if (waitingForEnd === waiting) waitingForEnd = undefined;
         if (leftUnmanagedRunning) finishWithUnmanaged();
         for (const callback of waiting) callback();

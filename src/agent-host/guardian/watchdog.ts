@@ -62,6 +62,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   let settings: WatchdogSettings | undefined;
   let view: WatchdogView | undefined;
   let device: WatchdogDevice | undefined;
+  /** The earliest time of the next attempt to open the device. With 0, the next keepalive opens it. */
   let openNotBeforeUs = 0;
   let isFeedingStopped = false;
   let writeErrorLogged = false;
@@ -75,6 +76,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     system.changed(view);
   };
 
+  /** Disarms and closes the device. Unlike the method of the same name, it does so unconditionally. */
   const release = (): void => {
     // With the driver's `nowayout`, closing does not disarm the device, so the machine will be reset.
     if (device?.noWayOut === true) system.log('critical', { code: 'watchdog-goes-on', fields: logFields(view) });
@@ -95,6 +97,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     }
     device = opened.value;
     const set = device.setTimeoutSeconds(timeoutSeconds);
+    // The driver may round or refuse the timeout, so the one in force counts. It is undefined if it cannot be read.
     const effective = set.ok ? set.value : device.timeoutSeconds();
     if (!set.ok) {
       const fields = { device: path, seconds: timeoutSeconds, reason: set.problem };
@@ -170,6 +173,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       openNotBeforeUs = 0;
     },
     release() {
+      // After a failed stop the reset must happen, because a resource may still be running here.
       if (!isFeedingStopped) release();
       openNotBeforeUs = 0;
     },

@@ -22,6 +22,7 @@ import type { AgentCall } from '../../ports/planner.ts';
 
 interface StoredCalls {
   readonly calls: Readonly<Record<string, AgentCall>>;
+  /** The order in which the resources are stopped if the daemon dies and the agent host has to stop them itself. */
   readonly stopOrder: StopOrderTable;
 }
 
@@ -57,7 +58,8 @@ const bytesMax = 64 << 20;
 
 /**
  * Returns a function that completes a daemon's settings with the calls and stop order of running resources that the
- * daemon no longer knows, and stores the result.
+ * daemon no longer knows, and stores the result. If the file cannot be written, `unwritable` is called with the reason,
+ * and the completed settings are still returned.
  */
 export function createCallStore(
   file: string,
@@ -78,6 +80,7 @@ export function createCallStore(
     const removedGroups = new Set(held.flatMap(({ group }) => (next[group] === undefined ? [group] : [])));
     stored = {
       calls: { ...Object.fromEntries(former), ...settings.calls },
+      // Running resources that the new order lacks keep their entries from the stored one.
       stopOrder: withRemovedResources(next, stored.stopOrder, removedGroups),
     };
     const text = JSON.stringify(storedNames.encode(stored));
@@ -94,6 +97,7 @@ export function createCallStore(
 /** Returns the stop order that the last agent host of this boot stored. */
 export const storedStopOrder = (file: string): StopOrderTable => readStoredCalls(file).stopOrder;
 
+/** A missing or damaged file counts as empty, so that it does not keep the host from starting. */
 function readStoredCalls(file: string): StoredCalls {
   try {
     const stored = parseStoredCalls(readPlainFile(file, bytesMax)?.toString() ?? '{}');

@@ -10,6 +10,9 @@
  * resources if the daemon dies or hangs. A listed resource is called held. A group is a line of haresources, or one
  * resource or promoted role in crm mode. A token is the unique ID of one operation, by which the next host recognizes
  * its processes.
+ *
+ * An entry's key consists of its group and its resource as written in the configuration. Its `index` is the resource's
+ * position in the group, which is stopped from last to first.
  */
 
 import type { InventoryFile, InventoryRecord } from '../../io/agent-host/inventory-file.ts';
@@ -128,6 +131,8 @@ export function createInventory(
       const held = entries.get(key);
       if (operation.action === 'status' && outcome === 'running' && held !== undefined)
         entries.set(key, { ...held, statusSeenRunning: true });
+      // For a status query, `gone` means that it has shown a resource to be stopped whose stop had failed, or that the
+      // resource was never held.
       if (operation.action === 'status' && gone) entries.delete(key);
       // After a reload, the resource must be stopped with its new parameters.
       if (operation.action === 'reload-agent' && outcome === 'done' && held !== undefined)
@@ -142,11 +147,13 @@ export function createInventory(
   };
 }
 
+/** `migrate_from` completes a live migration to this node, so it leaves the resource running here as a start does. */
 const isStarting = ({ action }: Operation): boolean => action === 'start' || action === 'migrate_from';
 
 /**
- * Converts an entry of a crashed host. Its state becomes `unknown`, and `wasRunning` records that it was running with
- * no start or stop in progress. The state `stop-failed` is kept: S9 (a failed stop blocks every start).
+ * Converts an entry of a crashed host. Its state becomes `unknown`. `wasRunning` records that it was running with no
+ * start or stop in progress, so that the daemon can tell it from one that is half started or half stopped. The state
+ * `stop-failed` is kept: S9 (a failed stop blocks every start).
  */
 function inheritedEntry(entry: InventoryEntry): InventoryEntry {
   if (entry.state === 'stop-failed') return entry;

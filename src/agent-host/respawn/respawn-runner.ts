@@ -29,6 +29,7 @@ import type { RespawnRecord } from './respawn-record.ts';
 
 export interface RespawnSystem {
   readonly clock: Clock;
+  /** Stores the process IDs of the programs, so that the next host can end them if this one crashes. */
   readonly record: RespawnRecord;
   /** Returns the environment of agents. The user's own variables are added to it. */
   environment(): Readonly<Record<string, string>>;
@@ -90,6 +91,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
         const pid = processes.get(effect.id)?.pid;
         // The program is still waiting for the lookup of its user. It gets the signal as soon as it has started.
         if (pid === undefined) pendingSignals.set(effect.id, effect.signal);
+        // The negative ID addresses the whole process group, so that the program's children get the signal too.
         else signal(-pid, effect.signal);
         return;
       }
@@ -119,7 +121,8 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
       });
       if (child.pid === undefined) return undefined;
       onStarted(id, configuration, child, child.pid);
-      // The program runs, but without the supplementary groups of its user.
+      // This platform lacks the system calls that set the supplementary groups of the user, so the program runs without
+      // them.
       if (!withGroups)
         system.log('warning', { code: 'service-without-groups', fields: { program: configuration.file } });
       return undefined;
@@ -129,6 +132,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
   };
 
   const onStarted = (id: string, configuration: RespawnConfiguration, child: ChildProcess, pid: number): void => {
+    // The host may be protected from the OOM killer, and the program must not inherit that protection.
     resetOutOfMemoryScore(pid);
     processes.set(id, child);
     record();

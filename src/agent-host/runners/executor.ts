@@ -10,6 +10,9 @@
  * resources if the daemon dies or hangs. The inventory is the agent host's list of the resources that it has started
  * and not stopped, which are called held. In a result, `gone` means that the resource certainly does not run, so that
  * it leaves the inventory without a stop.
+ *
+ * `builtIn.serves` is true for a resource that a built-in agent handles. `builtIn.isAddress` is true if that resource
+ * is also an IP address.
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
@@ -148,6 +151,8 @@ export function createExecutor(system: ExecutorSystem): Executor {
     if (system.builtIn.isAddress(operation)) return callAgent(current, operation, token);
     const settings = system.settings();
     if (!usesFallbackAgent(operation.resource, settings)) return callAgent(current, operation, token);
+    // A start by the fallback leaves a marker file. A resource that this node started without one was started by the
+    // script that is now missing. The fallback would wrongly report it as stopped, so its stop and status are refused.
     const refused = checkFallbackOperation(settings.agentStateDir, operation, current.heldBefore && !current.wasFound);
     if (refused !== undefined) return { ...refused, gone: false };
     const result = await callAgent(current, operation, token);
@@ -181,8 +186,8 @@ export function createExecutor(system: ExecutorSystem): Executor {
     if (system.builtIn.serves(operation)) return system.builtIn.run(operation);
     // `announce` repeats the gratuitous ARP of a built-in address agent. Scripts have no such action.
     if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
-    // A status query may wait for a slot. A cancelled one must finish at once, because the operation that cancelled it
-    // is queued behind it.
+    // A status query has low priority for a slot. A cancelled one is served next, because the operation that cancelled
+    // it is queued behind it.
     const canWait = (): boolean => operation.action === 'status' && current.cancelled === undefined;
     const releaseSlot = await slots.acquire(canWait);
     try {
@@ -192,12 +197,15 @@ export function createExecutor(system: ExecutorSystem): Executor {
       // A script's "stopped" after a failed stop is trusted only if that script has reported "running" before.
       const statusSeenRunning = system.inventory.statusSeenRunning(operation);
       const started = (pid: number): void => {
+        // The start time lets the next host tell this process from a later one with the same ID.
         const startTime = processRecord(pid)?.startTime ?? 0;
+        // The host may be protected from the OOM killer, and agents must not inherit that protection.
         resetOutOfMemoryScore(pid);
         system.inventory.processStarted(operation, token, { pid, startTime });
       };
       current.script = runScript(operation, system.settings(), token, statusSeenRunning, started, changed);
       const result = adjustForMissingAgent(current, await current.script.result);
+      // The script runner reports a killed script as a timeout, which would count as a failure of the resource.
       const wasKilled = current.cancelled === cancelledByGuardian && result.outcome === 'timeout';
       return wasKilled ? { ...result, ...notRunResult(operation, cancelledByGuardian) } : result;
     } finally {

@@ -2,6 +2,8 @@
  * Runs hooks for the daemon: the administrator's scripts in `rc.d`, and alert programs. Hooks of one queue run in
  * sequence, in parallel with other queues and with agents, so a slow hook delays only its own queue. The result of a
  * hook is logged and never affects a resource.
+ *
+ * It is part of the agent host, the separate process that runs external programs for the daemon.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
@@ -46,6 +48,7 @@ export function createHookRunner(
 
   return {
     submit(call, ended) {
+      // Hooks that name no queue share one.
       const name = call.queue ?? '';
       const waiting = queues.get(name);
       if (waiting !== undefined && waiting.length >= hooksWaitingMax) {
@@ -72,6 +75,7 @@ function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult>
     // `hook` takes the place of the operation ID that marks an agent's processes.
     environment: { ...agentEnvironment(settings, 'hook'), ...call.environment },
     timeoutMs: call.timeoutMs,
+    // The agent host may be protected from the OOM killer, and hooks must not inherit that protection.
     started: resetOutOfMemoryScore,
   }).ended;
 }

@@ -64,6 +64,7 @@ export function runScript(
   settings: HostSettings,
   token: string,
   statusSeenRunning: boolean,
+  /** Called for each process that the operation starts, so that the executor can record it. */
   started: (pid: number) => void,
   /** For `reload-agent`: the names of the changed parameters. */
   changed: readonly string[] = [],
@@ -81,6 +82,7 @@ export function runScript(
       const end = await callOnce(agent, action);
       const isLast = killed || deadline - performance.now() < retryDelayMs;
       if (end.kind !== 'not-started') return end;
+      // The system's error is misleading if the `#!` line names a missing interpreter or has a Windows line ending.
       if (!end.isTransient) return { ...end, reason: explainShebangFault(agent.found.file) ?? end.reason };
       if (operation.action === 'status' || isLast) return end;
       await delay(retryDelayMs);
@@ -88,6 +90,7 @@ export function runScript(
   };
 
   const callOnce: Call = async (agent, action) => {
+    // After `kill`, no further process is started. The result is that of a process that was killed.
     if (killed) return { kind: 'timeout', output: '', errorOutput: '' };
     current = runAgentProcess({
       // `systemctl` is searched for in the agents' PATH.
@@ -135,6 +138,7 @@ async function perform(
   const { convention } = agent.found;
   if (operation.action === 'reload-agent') {
     if (convention !== 'ocf') return { outcome: 'failed', reason: 'its script cannot reload parameters' };
+    // This runs `reload-agent` only if the agent's meta-data offer it and mark every changed parameter as reloadable.
     return runReload(
       changed,
       (action) => call(agent, action),
@@ -158,6 +162,7 @@ async function perform(
     );
   if (convention === 'ocf' && isRole(operation)) {
     // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.
+    // `actionVariable` is OCF_RESKEY_CRM_meta_name, which must name the action that the agent is really called with.
     const asRole = (action: string): Promise<ProcessResult> =>
       call({ ...agent, environment: { ...agent.environment, [actionVariable]: action } }, action);
     return runRole(operation, asRole, (end) => actionResult(operation, end));
@@ -280,6 +285,7 @@ function environmentFor(
  * haresources entry may contain a path.
  */
 function fallbackCall({ file, parameters }: AgentFile, { resource }: Operation): AgentCall | undefined {
+  // Only a fallback agent comes with `parameters`. They are derived from the arguments of the missing script.
   if (parameters === undefined) return undefined;
   const instance = resource.written.replace(/[^A-Za-z0-9_.-]+/g, '_');
   return { resource: instance, class: 'ocf', type: basename(file), parameters };

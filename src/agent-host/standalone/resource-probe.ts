@@ -42,6 +42,7 @@ export function createResourceProbe({
   const perform = (resource: ResourceConfiguration, action: AgentAction, timeoutMs: number): Promise<OperationResult> =>
     new Promise((resolve) => {
       id += 1;
+      // `index` is the resource's position in its group. Nothing is stopped in order here, so any number will do.
       executor.submit({ id, group: manualGroup, index: id, resource, action, timeoutMs }, resolve);
     });
   return {
@@ -55,6 +56,7 @@ export function createResourceProbe({
  * Returns undefined if it is not a valid entry.
  */
 export function resourceNamed(text: string, groups: readonly GroupConfiguration[]): ResourceConfiguration | undefined {
+  // `written` is the entry as it appears in haresources, such as `IPaddr::192.0.2.10/24`.
   const known = groups.flatMap(({ resources }) => resources).find(({ written }) => written === text);
   if (known !== undefined) return known;
   // The parser wants facts about the machine, which do not matter here. Its findings are discarded.
@@ -71,6 +73,7 @@ function executorFor(haDir: string, runDir: string): Executor {
     haDir,
     initDir: '/etc/init.d',
     ocfRoot: '/usr/lib/ocf',
+    // Agents keep their state files here. It is the cluster's directory, so they find what the cluster has started.
     agentStateDir: `${runDir}/agents`,
     environment: {},
     // Only a start would check whether another machine uses an address.

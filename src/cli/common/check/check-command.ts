@@ -3,6 +3,9 @@
  * every finding with its source line, and then summarizes what would run. It changes nothing, and needs no daemon. The
  * exit code is 0, or 6 (LSB: not configured) if the files would be refused by Pairbeat or, with `--as-heartbeat`, by
  * Heartbeat 3.0.6.
+ *
+ * A finding is an error, a warning or a note about a place in the files. `loaded.configuration` is undefined if the
+ * files have errors.
  */
 
 import { existsSync } from 'node:fs';
@@ -58,6 +61,7 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
 const hasCib = (): boolean => existsSync(join(directoriesFrom({}, process.env).stateDir, 'crm', 'cib.xml'));
 
 function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptions): string {
+  // This leaves out the findings that only concern how Heartbeat would treat the files.
   const findings = pairbeatFindings(loaded.findings);
   const parts = findings.map((finding) => `${renderFinding(finding)}\n`);
   const counted = countText(findings);
@@ -126,6 +130,8 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
             autoFailback: configuration.autoFailback,
             groups: configuration.groups,
             ...fencingAnswer(configuration.fencing),
+            // `tuning` has Pairbeat's own settings with their defaults, and `parameters` the single-valued directives
+            // of ha.cf. `digest` is a hash of the settings that both nodes must share.
             tuning: effectiveTuning(configuration),
             parameters: configuration.parameters,
             digest: configuration.digest,
@@ -173,6 +179,7 @@ function jsonFinding(finding: Finding): object {
 function wrapLines(text: string, columns: number): string {
   return text.replace(/^( *)(.+)\n/gm, (line, indent: string, content: string) => {
     if (line.length - 1 <= columns || /^(\d+ )?\|/.test(content)) return line;
+    // The first line keeps its indentation. The following lines get the same, or two spaces if it has none.
     return wrap(content, columns, indent || '  ', indent);
   });
 }

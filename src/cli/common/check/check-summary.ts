@@ -5,6 +5,8 @@
  * The last two rows are always printed. The protection row is labelled PROTECTED (a node fences its peer before a
  * takeover), UNPROTECTED (it does not) or CANNOT FAIL OVER. The digest is a hash of the settings and groups that both
  * nodes must share.
+ *
+ * A group is one line of haresources, and its `owner` is the preferred node that the line names.
  */
 
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
@@ -34,6 +36,7 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
     rows.push(['programs', configuration.respawnPrograms.map(respawnText).join('\n')]);
   if (configuration.fencing !== undefined) rows.push(['fencing', fencingText(configuration, configuration.fencing)]);
   if (configuration.watchdog !== undefined) rows.push(['watchdog', watchdogText(configuration)]);
+  // `weaknesses` are sentences that say why the keys in authkeys protect the packets poorly.
   if (authentication.weaknesses.length > 0) rows.push(['WEAK AUTH', authentication.weaknesses.join('\n')]);
   rows.push([protection.state, `${protection.reason}\nto improve: ${protection.advice}`]);
   rows.push(['digest', `${configuration.digest.slice(0, 16)} (must be the same on both nodes)`]);
@@ -55,7 +58,10 @@ function takeoverText({ timing, fencing, tuning }: Configuration): string {
   return `${silence}, once the peer is fenced${tuning.waitForAll ? '' : `; ${boot}, also after fencing`}`;
 }
 
-/** Returns the tuning settings with computed defaults filled in. */
+/**
+ * Returns Pairbeat's own settings (`tuning`) with computed defaults filled in. The guardian margin is how long before
+ * the deadtime a node whose daemon has died stops its resources. If it is 0, it is derived from the deadtime.
+ */
 export function effectiveTuning({ timing, tuning }: Configuration): Tuning {
   return { ...tuning, guardianMarginMs: tuning.guardianMarginMs || guardianMarginMs(timing.deadtimeMs) };
 }

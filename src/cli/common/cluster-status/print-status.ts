@@ -2,6 +2,9 @@
  * Prints the cluster status once, as text, XML, HTML, JSON or a single line for monitoring. `crm status` runs
  * `statusCommand`, and `crm_mon` adds repeated and background operation to it. The options, layouts and exit codes are
  * those of Pacemaker's `crm_mon`.
+ *
+ * In the option table, options with the same `exclusive` label cannot be combined. A `Snapshot` has everything that the
+ * status shows, and its `view` has the nodes and resources.
  */
 import { renameSync, statSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
@@ -97,6 +100,7 @@ export const statusCommand: CrmCommand = {
   async run(call) {
     if (call.options.has('simple-status')) return printSimpleStatus(call);
     const format = formatOf(call);
+    // The formats that programs read include all sections by default. Text and HTML include only the usual ones.
     const shown = selectSections(call.options, format === 'xml' || format === 'old-xml' || format === 'json');
     if (!shown.ok) {
       call.terminal.error(`crm_mon: ${shown.problem.fields['reason']}\n`);
@@ -136,11 +140,13 @@ export const outputFile = ({ options }: Call): string | undefined => {
   return file === '-' ? undefined : file;
 };
 
+/** Returns the time between two updates. `--interval` is an option that `crm_mon` adds to the table above. */
 export const intervalMs = ({ options }: Call): number =>
   Math.max(1000, parseMilliseconds(options.get('interval') ?? '5') ?? 5000);
 
 /** Reads the CIB of the running cluster or of `CIB_file`, and keeps only what `--node` and `--resource` select. */
 export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
+  // This fails if the cluster is stopped, because its stored CIB does not describe the present status.
   const source = await call.openRunning();
   const cluster = source.ok ? await readCluster(source.value) : source;
   if (!cluster.ok) return cluster;
@@ -172,6 +178,7 @@ export function renderStatus(call: Call, format: Format, snapshot: Snapshot, sho
  * their name.
  */
 function jsonOf(call: Call, snapshot: Snapshot, shown: SelectedSections): string {
+  // `false` means that resources are not grouped by node, so JSON has the same shape with and without `-n`.
   const parts = elementsOfStatus(snapshot, shown, false).map((part) => [part.name, fieldsOf(part)]);
   const status = { code: 0, message: 'OK' };
   return `${JSON.stringify({ apiVersion: '1', request: call.request, ...Object.fromEntries(parts), status }, undefined, 2)}\n`;

@@ -1,6 +1,10 @@
 /**
  * Renders the cluster status as the text of `crm_mon -1`, one function per section. The wording, order and spacing are
  * those of Pacemaker 2.1, because scripts and resource agents parse them.
+ *
+ * An `Outline` collects Pacemaker's nested `  * item` lists: `list` writes a heading and indents what its callback
+ * writes, and `item` writes one entry. `Snapshot` has the data of all sections, and its `view` has the nodes and
+ * resources.
  */
 
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
@@ -103,6 +107,7 @@ function writeSummary(
     }
   });
   if (!sections.has('maint-mode')) return;
+  // These are the cluster properties `maintenance-mode` and `stop-all-resources`.
   if (options.maintenance) {
     outline.blank();
     outline.item('              *** Resource management is DISABLED ***');
@@ -163,6 +168,7 @@ function writeResources(outline: Outline, { view }: Snapshot, show: TextOptions)
     for (const resource of shown) {
       if (single.includes(resource as PrimitiveView)) continue;
       if (brief && !byNode && resource.kind === 'group')
+        // `headingLabels` adds a suffix such as ` (unmanaged, disabled)`.
         outline.list(`Resource Group: ${resource.id}${headingLabels(resource)}`, () =>
           writeBrief(outline, resource.members, inactive),
         );
@@ -206,6 +212,7 @@ function writeHistories(outline: Outline, { histories }: Snapshot, { sections, t
       resources: resources.filter((resource) => isFull || resource.failCount !== undefined),
     }))
     .filter(({ resources }) => resources.length > 0);
+  // The test is not on `shown`, so the heading also appears when no resource has a fail count.
   if (histories.length === 0) return;
   outline.list(isFull ? 'Operations' : 'Migration Summary', () => {
     for (const { node, resources } of shown)
@@ -213,6 +220,7 @@ function writeHistories(outline: Outline, { histories }: Snapshot, { sections, t
         for (const { id, orphan, threshold, failCount, lastFailure, operations } of resources) {
           const failed = failCount === undefined ? '' : ` fail-count=${failCount}`;
           const last = lastFailure === undefined ? '' : ` last-failure='${lastFailure}'`;
+          // An orphan has a history but is no longer configured, so it has no threshold.
           const head = `${id}:${orphan ? ' orphan' : ` migration-threshold=${threshold}`}${failed}${last}`;
           if (!isFull) outline.item(head);
           else
@@ -224,6 +232,7 @@ function writeHistories(outline: Outline, { histories }: Snapshot, { sections, t
   });
 }
 
+/** `call` is the operation's sequence number on its node, `task` is its action, and `rc` is the agent's exit code. */
 function operationText(
   { call, task, rc, intervalMs, changed, execMs, queueMs }: ShownOperation,
   timing: boolean,

@@ -29,7 +29,9 @@ import { describePastedValue } from './pasted-values.ts';
 
 /** The Pacemaker version that these commands report. Scripts compare it to find out which features exist. */
 export const pacemakerVersion = '2.1.5';
+/** The CRM feature set that is reported with that version. */
 export const featureSet = '3.16.1';
+/** The version of the XML output schema, for the `api-version` attribute. */
 export const apiVersion = '2.25';
 
 export interface CrmCommand {
@@ -57,7 +59,10 @@ export const duration: ValueCheck = {
   accepts: (value) => parseMilliseconds(value) !== undefined,
 };
 
-/** The options of every command. A command's own table overrides those with the same long name. */
+/**
+ * The options of every command. A command's own table overrides those with the same long name. Each character of
+ * `short` selects the option, so `h?` means `-h` and `-?`.
+ */
 export const commonOptions: OptionTable = [
   { long: 'output-as', value: 'FORMAT', check: oneOf('text', 'xml', 'none'), help: 'output format: text, xml or none' },
   { long: 'output-to', value: 'FILE', help: 'write the output to FILE instead of standard output' },
@@ -122,6 +127,10 @@ export class Call {
     return code;
   }
 
+  /**
+   * Prints the problem and returns its exit code. A stopped cluster and a missing file get Pacemaker's wording, which
+   * scripts look for.
+   */
   failWithProblem(problem: Problem): number {
     if (isNotRunning(problem)) {
       this.printError(`${this.name}: Could not connect to the CIB: Transport endpoint is not connected`);
@@ -177,6 +186,7 @@ export async function runCrmCommand(
 ): Promise<number> {
   const ownNames = command.optionTable.map(({ long }) => long);
   const optionTable = [...command.optionTable, ...commonOptions.filter(({ long }) => !ownNames.includes(long))];
+  // With `equalsAfterLetter`, `-n=value` means `-n value`, as in Pacemaker's tools.
   const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
   if (!parsed.ok) {
     terminal.error(`${name}: ${parsed.problem.fields['reason']}\n`);
@@ -198,6 +208,8 @@ export async function runCrmCommand(
     terminal.error(`${name}: Unexpected argument "${surplus}". See ${name} --help.\n`);
     return exitCodes.usage;
   }
+  // Warns of options that have no effect, and then of values that were probably pasted with a typographic quotation
+  // mark or a carriage return. `options.order` lists the options as they were given.
   for (const warning of optionWarnings(optionTable, options)) terminal.error(`${name}: warning: ${warning}\n`);
   for (const { long, value } of options.order) {
     const warning = describePastedValue(long, value);

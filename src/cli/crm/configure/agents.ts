@@ -4,6 +4,8 @@
  * It reports agents that are not installed, missing and unknown parameters, values that must be unique, unknown
  * operations and short timeouts. `crm configure verify` and `commit` use it through working-copy.ts. Errors block a
  * commit unless it is forced; warnings do not. Most texts are those of crmsh, because scripts match them.
+ *
+ * The draft is the configuration, as an XML tree, with the changes that are not yet committed.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { optionNamed } from '../../../core/cib/options.ts';
@@ -151,6 +153,7 @@ function similarAgent(agentClass: string, type: string, list: ListAgents): strin
   return same?.agent;
 }
 
+/** Ignores case, and allows one differing character in a name of at least four. */
 const isSimilarName = (left: string, right: string): boolean =>
   editDistance(left.toLowerCase(), right.toLowerCase()) <= Math.min(1, Math.floor(left.length / 4));
 
@@ -226,15 +229,19 @@ export function withAdvisedTimeouts(resource: RawElement, { actions = [] }: Part
   };
 }
 
+/** Returns the attributes that name the agent (class, provider and type): the primitive's own, or its template's. */
 export function agentAttributesOf(draft: Draft, resource: RawElement): Readonly<Record<string, string>> {
   const { template } = resource.attributes;
   return template === undefined ? resource.attributes : (draft.find(template)?.attributes ?? {});
 }
 
+/** Returns the contents of all children with this name, such as the pairs of all `meta_attributes` sets. */
 const childrenOf = ({ children }: RawElement, name: string): readonly RawElement[] =>
   children.filter((child) => child.name === name).flatMap((child) => child.children);
 
+/** Returns whether the agent has meta-data to check against. */
 const isComplete = (facts: Partial<AgentFacts>): facts is AgentFacts => facts.parameters !== undefined;
 
+/** Returns whether the name is a known meta attribute of any kind of resource. */
 const isMeta = (name: string): boolean =>
   (['resource', 'group', 'clone'] as const).some((scope) => optionNamed(scope, name) !== undefined);

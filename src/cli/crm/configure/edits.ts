@@ -7,6 +7,10 @@
  *
  * The draft is the configuration with the changes that are not yet committed. Remarks are the INFO and WARNING lines
  * that a command prints.
+ *
+ * A `Cursor` hands out the words of the line. `take` consumes the next word, and its first argument names that word in
+ * the error if it is missing. `takeKeyword` and `match` consume it only if it fits, and `end` fails if words are left.
+ * Strings such as `<node>`, also those given to `expect`, say what may stand there, for error hints and tab completion.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -68,6 +72,7 @@ export const edits: readonly Edit[] = [
       cursor.requireArguments(2);
       const from = cursor.take('id', '<object>');
       const to = cursor.take('new id', '<new id>');
+      // `settings` are the sets of cluster properties, resource defaults and operation defaults.
       const isSettings = draft.settings().some((set) => idOf(set) === from);
       if (!isSettings && existing(draft, from).name === 'node') throw new StatementError('cannot rename nodes');
       if (!isId(to)) cursor.failAtPrevious(`Invalid id "${to}"`, '<new id>');
@@ -144,6 +149,11 @@ function existing(draft: Draft, id: string): RawElement {
   return found;
 }
 
+/**
+ * Deletes an object. `dropReferences` then removes it from the constraints, or puts its successor in its place, and
+ * returns a message for each change. "Hanging" is crmsh's word for an object that is deleted because what it refers to
+ * is gone.
+ */
 function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
   const settings = (['crm_config', 'rsc_defaults', 'op_defaults'] as const).find((section) =>
     draft.childrenOf(section).some((set) => idOf(set) === id),
@@ -161,6 +171,7 @@ function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
       section,
       draft.childrenOf(section).filter((object) => object !== found),
     );
+    // A resource may have the same name as a node, and references to that resource must stay.
     if (found.name !== 'node')
       for (const text of dropReferences(draft, id, undefined)) remarks.push({ level: 'INFO', text });
     return;
@@ -198,6 +209,7 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
       throw new StatementError(
         `configure.modgroup: ${resource} is the last member of ${id}; use "delete ${id}" to remove the group`,
       );
+    // The resource is taken out of the group and stays in the configuration at the top level.
     const member = draft.detach(resource)!;
     draft.add(member);
     return undefined;

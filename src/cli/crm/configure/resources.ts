@@ -5,6 +5,13 @@
  * Each `read...` function turns the words of a statement into a CIB element, and each `...Text` function does the
  * reverse for `show`. An example is `primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s`. statements.ts
  * registers these functions.
+ *
+ * A `Cursor` hands out the words of the line. `take` consumes the next word, and its first argument names that word in
+ * the error if it is missing. `takeKeyword` and `match` consume it only if it fits, and `end` fails if words are left.
+ * Strings such as `<node>`, also those given to `expect`, say what may stand there, for error hints and tab completion.
+ *
+ * `readSet` reads the pairs after a keyword such as `params` into a set with the given element name. `lineBreak`
+ * continues a printed statement on the next line. `PrintOptions` say, among other things, which values are masked.
  */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import {
@@ -42,6 +49,7 @@ export function readId(cursor: Cursor, what = 'identifier', expected = '<new id>
 
 export function readNode(cursor: Cursor): RawElement {
   cursor.requireArguments(1);
+  // The ID is optional, and is written before the name as `$id=1` or as `1:`.
   const id = cursor.match(/^\$id=(.+)$/)?.[1] ?? cursor.match(/^([^:]+):$/)?.[1];
   const named = cursor.match(/^([^:]+)(?::(normal|member|ping|remote))?$/, '<node>');
   if (named === undefined) cursor.fail('Expected uname[:type]');
@@ -145,6 +153,7 @@ export function readClone(cursor: Cursor): Container {
   const id = readId(cursor);
   const member = readId(cursor, 'resource', '<resource>');
   const { attributes, children } = readParts(cursor, false);
+  // The statement `ms` creates `<master>`, the obsolete element for a promotable clone.
   const name = cursor.keyword === 'clone' ? 'clone' : 'master';
   return { element: element(name, { id, ...attributes }, children), members: [member] };
 }
@@ -161,7 +170,8 @@ interface Parts {
 
 /**
  * Parses the description, attribute sets and operations of a resource, in the order in which they are written. All
- * operations are collected at the position of the first.
+ * operations are collected at the position of the first. `hasOperations` is true for primitives and templates, which
+ * alone accept `op`, `operations` and `utilization`.
  */
 function readParts(cursor: Cursor, hasOperations: boolean): Parts {
   const children: RawElement[] = [];
@@ -185,6 +195,7 @@ function readParts(cursor: Cursor, hasOperations: boolean): Parts {
       operations.push(readOperation(cursor));
     } else if (hasOperations && cursor.takeKeyword('operations') !== undefined) {
       if (operationsIndex < 0) operationsIndex = children.length;
+      // `operations $id=X` names the list of operations, so that another resource can share it with `$id-ref=X`.
       const match = cursor.match(/^\$(id|id-ref)=(.+)$/, '$id=', '$id-ref=');
       if (match === undefined) cursor.fail('Expected $id-ref=<id> or $id=<id>');
       idRef = { [match![1]!]: match![2]! };

@@ -6,6 +6,10 @@
  * changes nothing. The session does no I/O; the caller prints the results and commits the draft.
  *
  * The draft is the `<configuration>` element with the changes that are not yet committed.
+ *
+ * Statements do not show the IDs of inner elements, and `show` masks passwords. So an object that is defined again
+ * inherits both from its former definition: `keepIds` takes them from the existing object, and `draft.withPreviousIds`
+ * from the configuration that is being replaced.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -82,10 +86,12 @@ export class ConfigureSession {
   }
 
   get isChanged(): boolean {
+    // The tree is immutable, and every change gives the draft a new root.
     return this.draft.root !== this.committed;
   }
 
   run(line: string): LineResult {
+    // Refuses typographic quotation marks and invisible characters, which come from pasted text.
     const unexpected = findUnexpectedCharacter(line);
     if (unexpected !== undefined) return failed(unexpected);
     if (/^\s*xml\s/i.test(line)) return this.#atomically(() => this.#applyXml(line), line);
@@ -131,6 +137,8 @@ export class ConfigureSession {
     const before = this.draft.root;
     const statement = statementNamed(typed);
     const edit = editNamed(typed);
+    // A cursor hands the words to a parser, and records which words it would have accepted next. `true` marks the line
+    // as unfinished, so that the number of arguments is not checked.
     const cursor = new Cursor(statement?.keyword ?? typed, words, true);
     try {
       if (edit !== undefined) edit.run(this, cursor, []);
@@ -173,6 +181,7 @@ export class ConfigureSession {
 
   #applyXml(line: string): undefined {
     const object = readXmlStatement(line, this.#options.previous);
+    // The XML is a whole section, such as `<rsc_defaults>`. Its children are added to that section of the draft.
     if (isSection(object.name)) {
       for (const set of object.children)
         this.draft.setChildren(object.name, [...this.draft.childrenOf(object.name), set]);
@@ -296,6 +305,8 @@ const done: LineResult = { output: '', remarks: [] };
 const failed = (fault: LineError): LineResult => ({ output: '', error: fault, remarks: [] });
 
 function toLineError({ message, word, expected }: StatementError, line: string): LineError {
+  // The cursor begins all syntax errors with "syntax in KEYWORD", as crmsh does. One without a `word` is at the end of
+  // the line.
   const isSyntax = message.startsWith('syntax in');
   const keyword = /^syntax in ([\w-]+)/.exec(message)?.[1];
   const hint = expectedText(expected, word?.text, keyword);

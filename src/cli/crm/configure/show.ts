@@ -7,6 +7,9 @@
  * statement.
  *
  * The draft is the configuration with the changes that are not yet committed.
+ *
+ * `cursor` hands out the words after `show`, and records which words are acceptable for tab completion.
+ * `draft.settings()` returns the sets of cluster properties and defaults, which `draft.objects()` does not include.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -31,6 +34,7 @@ export function showText({ draft, committed, isSorted }: SessionState, cursor: C
   const isXml = cursor.takeKeyword('xml') !== undefined;
   const reveal = cursor.takeKeyword('--reveal') !== undefined;
   if (isXml && cursor.isAtEnd) return writeXml(draft.root);
+  // During tab completion the arguments are parsed even if there are none, so that the cursor learns what may follow.
   if (cursor.isAtEnd && !cursor.isCompleting) return configurationText(draft, { reveal, isSorted });
   const { selected, hides } = selection(draft, committed, cursor);
   if (isXml && hides !== undefined && hides.length > 0) throw new StatementError('obscure: cannot be used with xml');
@@ -52,10 +56,12 @@ const topology = 'fencing_topology';
 
 const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonly RawElement[]>> = {
   type: (draft, wanted) => {
+    // The type is the keyword of a statement, or the name of an element in the CIB schema.
     const statement = statementNamed(wanted);
     if (statement === undefined && !Object.hasOwn(schema, wanted))
       throw new StatementError(`type:${wanted}: there is no such type of object`);
     const names = statement !== undefined && 'elements' in statement ? statement.elements : [wanted];
+    // `settingsOf` returns the section for `property`, `rsc_defaults` and `op_defaults`, and otherwise undefined.
     const place = wanted === topology ? 'fencing-topology' : settingsOf(wanted);
     return place === undefined ? draft.objects().filter(({ name }) => names.includes(name)) : draft.childrenOf(place);
   },
@@ -115,6 +121,7 @@ function objectsMatching(draft: Draft, committed: RawElement, word: string): rea
 }
 
 function changedObjects(draft: Draft, committed: RawElement): readonly RawElement[] {
+  // This text of a tree contains the text of each of its elements, so an object that is not found in it has changed.
   const before = comparableText(committed);
   return [...draft.objects(), ...draft.settings(), ...draft.childrenOf('fencing-topology')].filter(
     (object) => !before.includes(comparableText(object)),
@@ -151,6 +158,7 @@ export function configurationText(
   };
   const objects = selected ?? draft.objects();
   const texts = statements.flatMap((statement) => {
+    // A statement with `change`, such as `property`, stands for a whole section and prints that itself.
     if ('change' in statement) return statement.texts(draft, printOptions, { keyword: statement.keyword, selected });
     const own = objects.filter(({ name }) => statement.elements.includes(name));
     return (isSorted ? own.sort((left, right) => compare(sortKey(left), sortKey(right))) : own).map((object) =>
@@ -166,6 +174,8 @@ function objectText(statement: Statement, object: RawElement, printOptions: Prin
   const children = object.children.filter(({ name }) => name !== '#comment');
   const bare = { ...object, children };
   const whole = statement.text(bare, { ...printOptions, reveal: true, hides: [] });
+  // The statement is used only if parsing its unmasked text gives the same object again. Otherwise an `edit` would lose
+  // something.
   const hasStatementSyntax = whole !== undefined && survivesRoundTrip(statement, bare, whole);
   const text = hasStatementSyntax ? `${statement.keyword} ${statement.text(bare, printOptions)}` : xmlText(bare);
   return `${comments.join('')}${text}`;

@@ -4,6 +4,10 @@
  * Each entry has the statement's help text, its parser and its printer. The session, `help`, completion and `show` all
  * work from this table, and `show` prints objects in its order. The commands that edit existing objects are in
  * edits.ts.
+ *
+ * A `Cursor` hands the words of one line to a parser. The `Draft` is the configuration with the changes that are not
+ * yet committed. A `Remark` is an INFO or WARNING line for the user. `PrintOptions` say, among other things, which
+ * values are masked.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { aclTargetText, readAclTarget, readRole, roleText } from './acls.ts';
@@ -50,6 +54,10 @@ export interface CommandHelp {
 export interface Statement extends CommandHelp {
   /** The names of the CIB elements that the statement creates. */
   readonly elements: readonly string[];
+  /**
+   * Parses the statement. For a group, clone or bundle it returns a `Container`: the element, and the IDs of the
+   * members that the session moves into it.
+   */
   readonly read: (cursor: Cursor) => RawElement | Container;
   /** Prints the part after the keyword. Returns undefined if the statement cannot express the object. */
   readonly text: (object: RawElement, printOptions: PrintOptions) => string | undefined;
@@ -70,6 +78,10 @@ export interface SettingsStatement extends CommandHelp {
 
 const parts = '[description=TEXT] [params NAME=VALUE ...] [meta NAME=VALUE ...]';
 const partsOfPrimitive = `${parts} [utilization NAME=VALUE ...]`;
+/**
+ * The resources of a constraint. WORD is a role in a colocation and an action in an order. Brackets form a resource
+ * set.
+ */
 const sets = 'RESOURCE[:WORD] ... | ( RESOURCE ... ) | [ RESOURCE ... ]';
 
 export const statements: readonly (Statement | SettingsStatement)[] = [

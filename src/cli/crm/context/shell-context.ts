@@ -2,6 +2,10 @@
  * The state of one run of the crm shell, which every command receives. It selects the CIB to work on (the cluster, a
  * file or a shadow CIB), and holds the uncommitted work of the `configure` and `cibstatus` levels. All commands read
  * and commit through it, so that `--dry-run` and `crm undo` work for each of them.
+ *
+ * A shadow CIB is a named copy of the CIB in a file, for experiments. A `CibSnapshot` is one version of the CIB, as
+ * text and parsed. Its `base` identifies that version, and a commit passes it back so that a concurrent change is
+ * detected.
  */
 
 import { type CibSnapshot, commitCib, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
@@ -104,6 +108,7 @@ export class ShellContext {
    */
   nearestName(kind: string, written: string): string | undefined {
     const names = this.#lastRead === undefined ? [] : namesOf(this.#lastRead.configuration);
+    // `namesOf` lists pairs of a kind and a name, and calls the kind of arbitrary objects `id`.
     const wanted = kind === 'object' ? 'id' : kind;
     return nearestWord(
       written,
@@ -111,6 +116,9 @@ export class ShellContext {
     );
   }
 
+  /**
+   * Returns the handle through which the selected CIB is read and committed. It is reused until the selection changes.
+   */
   async source(): Promise<Result<CibSource>> {
     const { file } = this;
     if (this.#source !== undefined && this.#sourceFile === file) return success(this.#source);
@@ -126,6 +134,7 @@ export class ShellContext {
     const reading = await this.#readText();
     const snapshot = reading.ok ? parseSnapshot(reading.value) : reading;
     if (!snapshot.ok) return snapshot;
+    // Caches the configured names in a file, from which tab completion reads them.
     writeCompletionNames(this.system, snapshot.value.cib);
     this.#lastRead = snapshot.value.cib;
     return snapshot;
@@ -160,7 +169,10 @@ export class ShellContext {
     return success(this.editing.workingCopy);
   }
 
-  /** Commits `after` atomically, and records it for `crm undo`. With `--dry-run` it only computes the difference. */
+  /**
+   * Commits `after` atomically, and records it for `crm undo`. With `--dry-run` it only computes the difference. `tool`
+   * names the command that makes the change, such as `crm resource move`.
+   */
   async commit(
     before: CibSnapshot,
     after: Cib,
@@ -169,6 +181,7 @@ export class ShellContext {
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
+    // At most 40 differences are listed, and a last line counts the rest.
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;
     if (this.options.dryRun) return success({ version: `${epoch} (nothing committed)`, difference });

@@ -4,6 +4,10 @@
  * one.
  *
  * A command with `hasNoDryRun` writes or deletes a file directly, so the shell does not run it under `--dry-run`.
+ *
+ * The shell checks a command's arguments against its `syntax`, or else its `usage`, before it calls `run`.
+ * `call.answer` prints a result (its data with `--json`, otherwise its text), and `call.refuse` prints a failure. Both
+ * return the exit code.
  */
 
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
@@ -54,6 +58,7 @@ export const cib: Level = {
       summary: 'list the shadows',
       examples: ['list'],
       run: (call) => {
+        // All shadows are in one directory, so any name leads to it.
         const folder = dirname(shadowPath(call.context.system, 'x'));
         const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.xml')) : [];
         const shadows = names.map((name) => name.slice(0, -'.xml'.length)).sort();
@@ -193,6 +198,7 @@ async function copyLive(call: Call, name: string): Promise<number> {
  * code.
  */
 async function liveText({ context, refuse }: Call): Promise<string | number> {
+  // `options.file` is the file that `-c` or `CIB_file` puts in place of the cluster. It is normally undefined.
   const source = await context.system.openCib(context.options.file);
   const snapshot = source.ok ? await source.value.read() : source;
   return snapshot.ok ? snapshot.value.text : refuse(snapshot.problem);
@@ -237,6 +243,7 @@ async function commit(call: Call): Promise<number> {
 
 function replaceConfiguration(call: Call, name: string, { configuration }: Cib): Promise<number> {
   const { context, request } = call;
+  // `withSnapshot` reads the current CIB. Only its configuration is replaced, and its status stays.
   return withSnapshot(call, async (snapshot) => {
     const committed = await context.commit(snapshot, { ...snapshot.cib, configuration }, request);
     if (!committed.ok) return call.refuse(committed.problem);
@@ -244,6 +251,8 @@ function replaceConfiguration(call: Call, name: string, { configuration }: Cib):
     // `notice` is a warning that the commit is stored on this node only.
     printWarning(context, notice);
     const text = context.options.dryRun ? dryRunText(difference) : `The shadow ${name} is now the configuration.\n`;
+    // With `--wait`, this also waits for the cluster to act. The outcome is passed twice: as the commit to wait for,
+    // and as the data for `--json`.
     return answerAfterWaiting(call, committed.value, committed.value, text);
   });
 }

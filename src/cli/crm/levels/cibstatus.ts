@@ -6,6 +6,11 @@
  * `previewCluster` runs the scheduler on a CIB without changing anything. In its report, `nodesBefore` and `current`
  * are the states of the nodes and resources before the planned `actions`. A node with several states has them joined by
  * `+`.
+ *
+ * The shell checks a command's arguments against its `syntax`, or else its `usage`, before it calls `run`.
+ * `call.answer` prints a result (its data with `--json`, otherwise its text), and `call.refuse` prints a failure. Both
+ * return the exit code. A command with `hasNoDryRun` cannot preview its effect, so the shell does not run it under
+ * `--dry-run`.
  */
 
 import { existsSync } from 'node:fs';
@@ -131,6 +136,7 @@ export const cibstatus: Level = {
       keyword: 'run',
       aliases: ['simulate'],
       usage: '',
+      // These are crmsh's flags for details of the output. They are accepted and have no effect.
       syntax: { options: simulationFlags },
       summary: 'show what the cluster would do in the scenario',
       examples: ['run'],
@@ -196,6 +202,7 @@ async function scenarioOf({ context }: Call, text?: string): Promise<Result<Cib>
   if (!snapshot.ok) return snapshot;
   const { cib } = snapshot.value;
   const nodes = cib.status.nodes.length > 0 ? [] : cib.configuration.nodes;
+  // The last argument is the time of the injected events. These only set up the initial state, so it is 0.
   const initial = inject(
     cib,
     nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const),
@@ -207,6 +214,7 @@ async function scenarioOf({ context }: Call, text?: string): Promise<Result<Cib>
 
 async function injectEvent(call: Call, injection: Injection): Promise<number> {
   const cib = await scenarioOf(call);
+  // `withCibNodeNames` spells the node's name as the CIB does, so that its case does not matter.
   const changed = cib.ok
     ? inject(cib.value, withCibNodeNames(cib.value, [injection]), Math.floor(Date.now() / 1000))
     : cib;

@@ -9,6 +9,11 @@
  * The working copy holds the draft, and the `session` that edits it. Its `document()` is the draft as a CIB, or
  * undefined if the draft is invalid. `context.editing.reading` is the CIB from which the draft was made. `remarks` are
  * warnings.
+ *
+ * The shell checks a command's arguments against its `syntax`, or else its `usage`, before it calls `run`.
+ * `call.answer` prints a result (its data with `--json`, otherwise its text), and `call.refuse` prints a failure. Both
+ * return the exit code. A command with `hasNoDryRun` cannot preview its effect, so the shell does not run it under
+ * `--dry-run`.
  */
 
 import { readFileSync } from 'node:fs';
@@ -40,6 +45,7 @@ export const configure: Level = {
       keyword: 'commit',
       usage: '[force] [--confirm TIME]',
       syntax: {
+        // crmsh's `replace` is accepted and has no effect.
         forms: [
           '[force|--force|replace] [--confirm] [force|--force]',
           '[force|--force|replace] --confirm TIME [force|--force]',
@@ -75,6 +81,7 @@ export const configure: Level = {
       keyword: 'simulate',
       aliases: ['ptest'],
       usage: '',
+      // These are crmsh's flags for details of the output. They are accepted and have no effect.
       syntax: { options: simulationFlags },
       summary: 'show the actions that committing the draft would cause',
       examples: ['simulate'],
@@ -227,6 +234,7 @@ function withWorkingCopy(run: (call: Call, workingCopy: WorkingCopy) => number |
   };
 }
 
+/** `update` adds and replaces objects. `replace` and `push` both replace the whole configuration. */
 async function loadFile(call: Call, workingCopy: WorkingCopy): Promise<number> {
   const { context, words } = call;
   const [method = '', file = ''] = words[0] === 'xml' ? words.slice(1) : words;
@@ -236,12 +244,14 @@ async function loadFile(call: Call, workingCopy: WorkingCopy): Promise<number> {
   try {
     text = readText(readFileSync(file === '-' ? 0 : file));
   } catch (error) {
+    // Node appends the system call and the path, as in ", open 'web.crm'". The message below already names the file.
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');
     return reportLineError(context, { message: `could not open ${file}: ${reason}` }, sourceOfLine(call.line));
   }
   const { draft } = workingCopy.session;
   const before = draft.root;
   const { faults, remarks } = load(workingCopy.session, method, text);
+  // Unlike `delete`, a load may remove running resources. The user gets a warning for each.
   printRemarks(context, [...remarks, ...(await deletionWarnings(context, draft, before))], []);
   for (const { fault, line } of faults) reportLineError(context, fault, { file, line });
   return faults.length === 0 ? exitCodes.ok : exitCodes.error;
@@ -255,6 +265,7 @@ function saveFile(call: Call, workingCopy: WorkingCopy): number {
   if (file === undefined) return call.misuse('The file name is missing');
   const { draft } = workingCopy.session;
   const chosen = selection(call, workingCopy.session, ids);
+  // A number is the exit code after an unknown ID has been reported. Without IDs, `selected` is undefined, meaning all.
   if (typeof chosen === 'number') return chosen;
   const { selected } = chosen;
   // `reveal` prints passwords. `isWhole` prints every inner ID that is referred to, so that the file can be loaded

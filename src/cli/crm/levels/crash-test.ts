@@ -2,6 +2,10 @@
  * `crm cluster crash_test`, a failover drill on the running cluster. It either puts the active node in standby and
  * brings it back, or kills the local daemon and waits for systemd to restart it. It starts only if both nodes are
  * online and the cluster has settled, and it reports where each resource ended up.
+ *
+ * The cluster has settled when no operation is in progress and none is planned. The shell checks a command's arguments
+ * against its `syntax`, or else its `usage`, before it calls `run`. `call.answer` prints a result (its data with
+ * `--json`, otherwise its text), and `call.refuse` prints a failure. Both return the exit code.
  */
 
 import { withAttributeChanges } from '../../../admin/attributes.ts';
@@ -128,10 +132,12 @@ async function setStandby(
   const { cib } = snapshot.value;
   const node = requireNode(cib, name);
   if (!node.ok) return refuse(node.problem);
+  // `nodes` selects the permanent node attributes, as opposed to those in the status section. `undefined` removes one.
   const changed = withAttributeChanges(cib, attributeChanges([node.value], 'nodes', 'standby', value));
   // The test reverts this commit itself, so it is not recorded for `crm undo`.
   const done = await context.commit(snapshot.value, changed, request, { skipUndo: true });
   if (!done.ok) return refuse(done.problem);
+  // `notice` is the warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);
   return done.value.notice === undefined ? exitCodes.ok : exitCodes.error;
 }
@@ -139,6 +145,7 @@ async function setStandby(
 /** Kills the daemon, and waits until a new daemon process answers and the cluster has settled. */
 async function killAndWait(call: Call): Promise<number> {
   const { directories, terminal, runProgram } = call.context.system;
+  // `ask` sends a request to the local daemon. Its status includes its process ID.
   const status = await ask(directories.runDir, 'status', {});
   if (!status.ok) return call.refuse(status.problem);
   const killed = await runProgram('kill', ['-KILL', String(status.value.pid)]);

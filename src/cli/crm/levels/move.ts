@@ -8,6 +8,10 @@
  * `isLive` means that the CIB comes from the running cluster, and not from a file. `--sticky` keeps the constraint
  * until `clear`. A promotable clone is moved by its promoted role, so `movableRoleOf` returns only the promoted node
  * for it.
+ *
+ * `withSnapshot` reads the current CIB. `commitChange` reads it too, commits the CIB that its callback returns, and
+ * prints the `message` (or `data`, with `--json`). A commit's `notice` is a warning that it is stored on this node
+ * only.
  */
 import type { CibSnapshot } from '../../../admin/cib-session.ts';
 import { findNode, pairNodesOf, requireNode } from '../../../admin/nodes.ts';
@@ -125,6 +129,7 @@ function moveRequestOf(
 ): Result<PlacementRequest> {
   const { role, nodes: activeNodes } = movableRoleOf(cib, resource);
   if (namedNode === undefined && activeNodes.length === 0) return failure('crm-runs-nowhere', { resource });
+  // The CIB may still list former nodes, which cannot run resources. They are left out here.
   const pair = pairNodesOf(cib);
   const node = namedNode ?? pair.find((name) => !activeNodes.includes(name));
   if (node === undefined) return failure('crm-runs-everywhere', { resource });
@@ -162,6 +167,7 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
 /** Runs the scheduler, and returns whether the resource (or its promoted instance) would end up on the node. */
 function wouldRunOn(cib: Cib, resource: string, node: string): boolean {
   const preview = previewCluster(cib);
+  // `applied.cib` is the CIB as it would be after all planned actions.
   return preview.ok && movableRoleOf(preview.value.simulation.applied.cib, resource).nodes.includes(node);
 }
 
@@ -176,6 +182,7 @@ function ban(call: Call): Promise<number> {
     if (node === undefined && locations.length === 0) return failure('crm-runs-nowhere', { resource });
     if (node === undefined)
       return failure('usage', { reason: `${resource} runs on both nodes. Name the node to ban.` });
+    // `Started` bans the resource in every role, and not only from being promoted.
     const banned = banResource(cib, { resource, node, role: 'Started', expiresAt });
     return success({ cib: banned, message: `${resource} is kept off ${node} ${durationText}.\n` });
   });
@@ -187,6 +194,7 @@ function clear(call: Call): Promise<number> {
     const node = nodeName === undefined ? undefined : requireNode(before, nodeName);
     const request = { resource, node: node?.ok ? node.value.uname : nodeName };
     const { cib, removed } = clearResource(before, request);
+    // A move or ban of another part of the same group or clone stays, and still affects the resource.
     const warnings = remainingConstraintWarnings(cib, request);
     // A constraint can be cleared even if its resource or node no longer exists.
     if (removed.length > 0)

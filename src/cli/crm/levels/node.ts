@@ -1,6 +1,12 @@
 /**
  * The crm shell's `node` level. This file has its command table, the queries `show` and `server`, and the two fencing
  * commands `fence` and `clearstate`. Standby, maintenance and attributes are in the neighbouring files.
+ *
+ * `withSnapshot` reads the current CIB, and `commitChange` commits the CIB that its callback returns.
+ * `requestFromDaemon` calls `send` and prints the `message`; with `--dry-run` it only prints "Would" and the `intent`.
+ * `ask` sends a request to the local daemon. The shell checks a command's arguments against its `syntax`, or else its
+ * `usage`, before it calls `run`. `call.answer` prints a result (its data with `--json`, otherwise its text), and
+ * `call.refuse` prints a failure. Both return the exit code.
  */
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';
@@ -83,7 +89,8 @@ function show(call: Call): Promise<number> {
     if (!definitions.ok) return call.refuse(definitions.problem);
     const preview = previewCluster(cib);
     if (!preview.ok) return call.refuse(preview.problem);
-    // `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
+    // The preview runs the scheduler without changing anything. `nodesBefore` has each node's current states, joined by
+    // `+`. `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
     const { assumesNodesUp, simulation } = preview.value;
     const nodes = definitions.value.map(({ uname, id, type, attributes }) => ({
       name: uname,
@@ -133,7 +140,8 @@ async function fence(call: Call): Promise<number> {
       message: `${name} was fenced, and its fence device has confirmed it.\n`,
       data: { node: name },
     });
-  // In a file, the node attribute `terminate` asks the scheduler to fence the node.
+  // In a file, the node attribute `terminate` asks the scheduler to fence the node. A dry run also comes here, and
+  // shows that change. `nodes` selects the permanent attributes, as opposed to those in the status section.
   return commitChange(call, (cib) => {
     const found = requireNode(cib, name);
     if (!found.ok) return found;

@@ -1,6 +1,11 @@
 /**
  * The top level of the crm shell: the commands that are typed directly after `crm`, such as `status`, `doctor` and
  * `undo`. This file has their table, and implements `explain`, `doctor` and `verify`.
+ *
+ * The shell checks a command's arguments against its `syntax`, or else its `usage`, before it calls `run`.
+ * `call.answer` prints a result (its data with `--json`, otherwise its text), and `call.refuse` prints a failure. Both
+ * return the exit code. A command with `hasNoDryRun` cannot preview its effect, so the shell does not run it under
+ * `--dry-run`.
  */
 
 import { requireNode } from '../../../admin/nodes.ts';
@@ -64,8 +69,8 @@ export const root: Level = {
     {
       keyword: 'undo',
       usage: '[COUNT]',
-      // The second form is for the process that `commit --confirm` leaves behind. Its number is a delay in
-      // milliseconds.
+      // The second form is for the process that `commit --confirm` leaves behind. It waits, and then undoes the commit
+      // that TOKEN identifies unless it has been confirmed. Its COUNT is the delay in milliseconds.
       syntax: { forms: ['[COUNT]', '--unconfirmed TOKEN COUNT'] },
       summary: 'undo your last configuration changes',
       examples: ['undo', 'undo 2'],
@@ -73,6 +78,8 @@ export const root: Level = {
         const [first, token = '', afterMs = '0'] = call.words;
         if (first === '--unconfirmed') return rollBackUnlessConfirmed(call, token, Number(afterMs));
         const count = Number(first ?? '1');
+        // The callback selects the oldest commit to undo, and all later ones are undone with it. The latest has
+        // `fromEnd` 1.
         return undoCommits(call, (_, fromEnd) => fromEnd === count);
       },
     },
@@ -93,6 +100,7 @@ async function explainResource(call: Call): Promise<number> {
   const [nodeName] = call.options.get('--on') ?? [];
   const snapshot = await call.context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
+  // This runs the scheduler without changing anything.
   const preview = previewCluster(snapshot.value.cib);
   if (!preview.ok) return call.refuse(preview.problem);
   const node = nodeName === undefined ? undefined : requireNode(snapshot.value.cib, nodeName);
@@ -101,6 +109,8 @@ async function explainResource(call: Call): Promise<number> {
   if (explanation === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
   // The daemon does not start resources that may still run on an absent peer, whatever the scheduler plans.
+  // `absentPeer` returns the daemon's alarm about that, if there is one. Its text names the resources and says what to
+  // do.
   const absent = await absentPeer(call.context);
   if (absent === undefined)
     return call.answer({ ...explanation }, fitToTerminal(call.context, explanationText(explanation)));
@@ -125,6 +135,7 @@ async function doctor(call: Call): Promise<number> {
   const { context } = call;
   const snapshot = await context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
+  // `prepareCheck` collects what the rules examine. `askAgent` reads the meta-data of an installed agent.
   let findings = runDoctorRules(prepareCheck(snapshot.value.cib, context.system.askAgent));
   const source = await context.source();
   // `isStored`: the daemon is down, and this is the CIB on its disk. `isLive`: the running cluster serves it.

@@ -5,6 +5,10 @@
  *
  * `previewCluster` runs the scheduler on a CIB without changing anything. In its `simulation`, `decision.cluster` is
  * the state before the planned actions, and `applied.cib` is the CIB after them.
+ *
+ * The shell checks a command's arguments against its `syntax`, or else its `usage`, before it calls `run`.
+ * `call.answer` prints a result (its data with `--json`, otherwise its text), and `call.refuse` prints a failure. Both
+ * return the exit code.
  */
 
 import { readFileSync } from 'node:fs';
@@ -47,6 +51,7 @@ export const whatIf: Command = {
     if (!after.ok) return call.refuse(after.problem);
     const actions = actionsCausedBy(before.value, after.value);
     const { cluster } = after.value.simulation.decision;
+    // The length of an outage is estimated from the recorded durations and the timeouts of the stop and the start.
     const outages = outagesOf(cib, actions).map(outageText);
     // The resources that would run without the event, but not with it. `simulation.after` is the state after the
     // transition.
@@ -71,6 +76,10 @@ export const whatIf: Command = {
 const noFencingWarning =
   'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
 
+/**
+ * Returns the preview of the cluster after the event, or an exit code if the file of `apply` was refused. `root` is the
+ * CIB as an XML tree, on which the statements of that file work.
+ */
 async function previewEvent(
   call: Call,
   event: string,
@@ -84,6 +93,7 @@ async function previewEvent(
       return previewPingLoss(cib, subject);
     case 'fail':
       return previewFailure(cib, subject);
+    // The syntax check leaves only `apply`.
     default:
       return previewFile(call, subject, cib, root);
   }
@@ -95,6 +105,7 @@ async function linkDown(call: Call, link: string): Promise<number> {
   const status =
     call.context.file === undefined ? await ask(call.context.system.directories.runDir, 'status', {}) : undefined;
   const links = status?.ok ? status.value.nodes.flatMap((node) => node.links) : [];
+  // A link can be named by its device, or by the name that the daemon's status gives it.
   if (links.length > 0 && !links.some((known) => known.device === link || known.link === link))
     return call.refuse({ code: 'crm-no-such-object', fields: { id: link, kind: 'link' } });
   const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.\nIf ${link} is the last one, each node declares its peer dead: see "crm what-if node-down NODE".\n`;
@@ -118,6 +129,8 @@ function previewFailure(cib: Cib, subject: string): Result<Preview> {
       ? failure('crm-runs-nowhere', { resource })
       : failure('crm-no-such-object', { id: resource, kind: 'resource' });
   }
+  // A monitor without an interval would be a probe, whose "not running" is no failure. The OCF exit code 7 means "not
+  // running", and 1 is a generic error.
   const intervalMs = task === 'monitor' ? 10_000 : 0;
   const operation = { resource, task, intervalMs, node: location.node, rc: task === 'monitor' ? 7 : 1 };
   const injections: Injection[] = [{ kind: 'operation', operation }];
@@ -165,6 +178,7 @@ function previewFile(call: Call, file: string, { status }: Cib, root: RawElement
   const workingCopy = new WorkingCopy(root);
   const { faults } = load(workingCopy.session, 'update', text);
   for (const { fault, line } of faults) call.context.system.terminal.error(lineErrorText(fault, { file, line }));
+  // `document()` is the edited configuration as a CIB, or undefined if it is not a valid one.
   const document = faults.length === 0 ? workingCopy.document() : undefined;
   return document === undefined ? exitCodes.error : previewCluster({ ...document.cib, status });
 }
