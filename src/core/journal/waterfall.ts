@@ -60,7 +60,10 @@ export interface Episode {
   readonly lastUs: Microseconds;
   /** The node started with nothing to run. Starts that a later configuration causes do not belong to this episode. */
   readonly isOver?: true;
-  /** The name of the recording node, once a `boot` record has been read. */
+  /**
+   * The name of the recording node, once a `boot` record has been read. It shows whether this node is the giver in a
+   * handover.
+   */
   readonly self?: string;
 }
 
@@ -104,6 +107,7 @@ function happened(episode: Episode): boolean {
   return episode.firstStartUs !== undefined || episode.releasedUs !== undefined;
 }
 
+/** Returns the new episode that the record begins, or `undefined` if it begins none. */
 function openedBy(record: FailoverRecord, current: Episode | undefined): Episode | undefined {
   const self = current?.self === undefined ? {} : { self: current.self };
   const opened = { starts: new Map<string, Start>(), unprotected: false, lastUs: record.us, ...self };
@@ -145,6 +149,8 @@ function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { 
   if (episode.isOver === true) return false;
   const isHandover = episode.kind === 'standby' || episode.kind === 'stop';
   if (isHandover && episode.from === episode.self) return false;
+  // The start of an offered group belongs to the handover even after a pause, because the giver may stop its groups
+  // slowly.
   const isOffered =
     isHandover && evidence.kind === 'peerConfirmedStopped' && decodeOwnership(evidence.letter) === 'offered';
   if (isOffered || us - episode.lastUs < pauseUs || episode.starts.size === 0) return true;
@@ -152,6 +158,8 @@ function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { 
 }
 
 function continuedBy(episode: Episode, record: FailoverRecord): Episode {
+  // `touched` is returned for a record that belongs to the episode, and so extends it. For any other record, `episode`
+  // is returned unchanged.
   const touched = { ...episode, lastUs: record.us };
   switch (record.kind) {
     case 'peerFenced': {
@@ -231,6 +239,9 @@ function phaseEnds(episode: Episode, starts: readonly Start[]): Readonly<Record<
   return { detect, decide, fence: fenced, stop, start, announce };
 }
 
+/**
+ * Returns when the resource began to serve. A start that failed or has not finished gives 0, and so extends no phase.
+ */
 function servesUs({ finishedUs, announcedUs }: Start): Microseconds {
   return Math.min(finishedUs ?? 0, announcedUs ?? Number.POSITIVE_INFINITY);
 }

@@ -47,6 +47,7 @@ export interface ImportResult {
 const preference = 100;
 const stickiness = 1000;
 
+/** Builds the CIB. `installed` gives access to this machine's scripts, which determine the agent for each resource. */
 export function importHaresources(cluster: HaresourcesCluster, installed: InstalledScripts): ImportResult {
   const notes: ImportNote[] = [];
   const taken = new Set<string>();
@@ -67,6 +68,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
       continue;
     }
     const members = group.resources.map((resource, index): Primitive => {
+      // `remark` is the code of a note about this resource, for example that its parameters could not be read.
       const { agent, remark } = translateResource(resource, installed);
       const id = uniqueId(idBaseOf(resource, agent));
       if (remark !== undefined)
@@ -92,6 +94,7 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
   for (const address of clusterAddresses) notes.push({ code: 'import-cluster-address', fields: { address } });
   const fencing = importFenceLines(cluster.fenceLines, cluster.nodes, uniqueId);
   notes.push(...fencing.remarks, ...clusterNotes(cluster));
+  // This is the number of monitor failures after which haresources mode gives a group up.
   const { failuresMax } = cluster.tuning.monitoring;
   const cib: Cib = {
     attributes: { admin_epoch: '0', epoch: '1', num_updates: '0', 'validate-with': 'pacemaker-3.0' },
@@ -113,8 +116,10 @@ export function importHaresources(cluster: HaresourcesCluster, installed: Instal
     status: { nodes: [], tickets: [] },
   };
   return {
+    // `completeIds` generates the IDs that are still missing, such as those of operations and attributes.
     cib: completeIds(cib),
     remarks: notes,
+    // `noProofReason` returns a reason for each device type whose success does not prove that the peer is off.
     canFence: cluster.fenceLines.some(({ type }) => noProofReason(type) === undefined),
   };
 }
@@ -130,6 +135,7 @@ function numbered(taken: ReadonlySet<string>, id: string): string {
 
 /** Returns a readable base for the resource's ID, such as `ip-192.0.2.10`. */
 function idBaseOf({ kind, args, type }: ResourceConfiguration, agent: Agent): string {
+  // The first argument of an OCF resource in haresources names its set of parameters.
   if (kind === 'ocf') return `${type}-${args[0]}`;
   if (addressTypes.includes(type)) return `ip-${agent.parameters['ip'] ?? ''}`;
   if (type === 'IPsrcaddr') return `source-${agent.parameters['ipaddress'] ?? ''}`;
@@ -156,6 +162,7 @@ function operationsOf(
     meta: [],
     params: [],
   });
+  // This is the monitor interval that haresources mode uses for the resource. It is 0 if it is not monitored.
   const intervalMs = intervalOf(monitoring, group, index);
   const monitor = intervalMs === 0 ? [] : [operation('monitor', intervalMs, statusTimeoutMs)];
   // An address needs no start and stop operations, because the default timeout of 20 s is enough.

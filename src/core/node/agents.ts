@@ -48,7 +48,7 @@ export interface Operation {
   readonly metaAttributes?: Readonly<Record<string, string>>;
   /**
    * Set on a `status` after a failed stop. If the resource is not running, the host removes it from its inventory
-   * without another stop.
+   * without another stop. The hold is that inventory entry, which says that the resource may still run here.
    */
   readonly endsHold?: true;
   /**
@@ -87,6 +87,7 @@ export const isDegraded = ({ outcome, exitCode }: Pick<OperationResult, 'outcome
 /** OCF_ERR_INSTALLED: the software of the resource is not installed. */
 export const notInstalled = 5;
 
+/** Returns whether a `status` shows that the resource is stopped. Software that is not installed cannot be running. */
 export function isNotRunningResult({ outcome, exitCode }: Pick<OperationResult, 'outcome' | 'exitCode'>): boolean {
   return outcome === 'not-running' || (outcome === 'failed' && exitCode === notInstalled);
 }
@@ -128,7 +129,10 @@ export interface InventoryEntry {
   readonly state: 'running' | 'unknown' | 'stop-failed';
   /** Its `status` has returned "running" at least once under this host, so a later "not running" can be trusted. */
   readonly statusSeenRunning?: boolean;
-  /** Set with `unknown` if the resource was running, with no operation in progress, when its host died. */
+  /**
+   * Set with `unknown` if the resource was running, with no operation in progress, when its host died. It tells such a
+   * resource from one that may be half started or half stopped.
+   */
   readonly wasRunning?: boolean;
   /** A probe found the resource running, and the daemon has not yet decided whether to keep it. */
   readonly found?: boolean;
@@ -156,7 +160,10 @@ export interface HostHello {
   readonly inventoryLost?: boolean;
   /** The guardian has released and stopped the resources by itself since it last heard from a daemon. */
   readonly guardianActed: boolean;
-  /** The time of the last keepalive that the previous daemon reported as sent (boot-time clock), or 0. */
+  /**
+   * The time of the last keepalive that the previous daemon reported as sent (boot-time clock), or 0. With the deadtime
+   * below, it shows whether the peer may have declared this node dead in the meantime.
+   */
   readonly lastBeatUs: Microseconds;
   /** The deadtime last advertised to the peer, as far as the guardian knows. It is 0 or absent if there was none. */
   readonly promisedDeadtimeMs?: number;

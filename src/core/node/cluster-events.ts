@@ -19,10 +19,14 @@ export function emitPeerMessage(state: NodeState, message: Message, from: NodeNa
   emitClusterEvent(state, { ...textFields(message), src: from }, state.published.peerStatus);
 }
 
-/** Emits the messages that this step sends, because hooks also run on the sending node. */
+/**
+ * Emits the messages that this step sends, because hooks also run on the sending node. A step is the handling of one
+ * event, and `state.effects` collects the actions that it requests.
+ */
 export function emitOwnMessages(state: NodeState): void {
   if (state.effects.length === 0) return;
   const status = ownStatus(state);
+  // The list is copied, because the loop appends to it.
   for (const effect of [...state.effects]) {
     if (effect.type === 'send' && !isInternalMessage(effect.message))
       emitClusterEvent(state, { ...textFields(effect.message), src: state.options.self }, status);
@@ -61,7 +65,10 @@ export function emitLinkChange(state: NodeState, node: NodeName, link: LinkId, u
   emitClusterEvent(state, { t: 'ifstat', node, ifname: link, st: up ? 'up' : 'dead' }, state.published.peerStatus);
 }
 
-/** Emits the event for the `local_giveip` hook, just before a group is stopped for a handover. */
+/**
+ * Emits the event for the `local_giveip` hook, just before a group is stopped for a handover. `key` is the name of the
+ * group. The peer is given as the source, because it is the node that receives the group.
+ */
 export function emitGiveIp(state: NodeState, key: string): void {
   emitClusterEvent(state, { t: 'local_giveip', ipaddr: key, src: state.options.peer }, state.published.peerStatus);
 }
@@ -88,7 +95,8 @@ export function ownStatus(state: NodeState): string {
 
 /**
  * Returns the peer's status as `cl_status nodestatus` prints it. A peer is `dead` if it is silent, has left, or was not
- * heard during the initial wait.
+ * heard during the initial wait. It is `init` while that wait lasts. A peer that is in contact has the status that its
+ * keepalives state.
  */
 export function peerStatus(state: NodeState): string {
   if (state.peer.presence === 'up') return state.peer.status;

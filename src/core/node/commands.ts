@@ -44,6 +44,7 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
   switch (command.verb) {
     case 'standby':
     case 'takeover':
+      // Haresources mode hands groups over, whereas crm mode switches the standby of this node on or off.
       return manager.move(state, command, requestId);
     case 'cleanup':
       // `reprobe` is a refresh: it also ends the locks that `shutdown-lock` has put on the resource.
@@ -102,8 +103,11 @@ export function cleanup(
   for (const group of groups) {
     const ownership = group.ownership;
     clearMonitorFailures(state, group);
+    // Repeated failures delay the next start or stop. After a cleanup, both may be tried at once.
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
+    // A probe has found the resource's software missing. It is probed again below, since it may be installed by now.
     const isMissing = isNotInstalled(state, group.key);
+    // The event `cleanup` forgets a failed start, and repeats a failed stop.
     if (ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
     // Resources that a reload added, but whose start failed, get another attempt.
@@ -111,15 +115,20 @@ export function cleanup(
     if (reprobe === true || isMissing) probeAfterCleanup(state, group);
     if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
       stopFailedAtPeerKey = group.configuration.key;
+    // The peer's failed stop blocks a start here. The administrator's confirmation lifts that block.
     if (state.peer.presence !== 'up' && group.stopFailedAtPeer) group.confirmedStoppedBy = who;
+    // The two address alarms say that another host answered for the address, before or after its start.
     for (const code of ['group-stop-failed', 'address-in-use', 'address-shared'])
       endAlarm(state, code, group.configuration.key);
   }
   manager.clearFailures(state, key);
   // A full cleanup also enables the fence devices that were disabled after a false confirmation.
   if (key === undefined) trustDevicesAgain(state);
+  // These alarms say that a failed stop prevented a shutdown, and that the resources were stopped because the daemon
+  // was dead or hung.
   endAlarm(state, 'leave-refused');
   endAlarm(state, 'guardian-acted');
+  // The file of failed stops is rewritten, so that the next daemon does not restore those that were just cleared.
   persistFailedStops(state);
   state.effects.push({
     type: 'log',
@@ -146,7 +155,8 @@ function hasReliableMonitor(state: NodeState, { configuration: { resources, role
 
 /**
  * Probes a group again, running or not, because an administrator may have started or stopped it manually. A stopped
- * group is skipped while the peer reports that it runs or may run there.
+ * group is skipped while the peer reports that it runs or may run there. A running group is checked by its monitors.
+ * The empty list says that no earlier start of the group is on record.
  */
 function probeAfterCleanup(state: NodeState, group: GroupState): void {
   if (group.ownership === 'running') checkAllNow(state, group);

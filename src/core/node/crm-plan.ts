@@ -16,6 +16,7 @@ export type CrmPresence =
   | 'start-failed'
   | 'stop-failed';
 
+/** The failures of one operation of a resource on one node. `intervalMs` tells its monitors apart. */
 export interface CrmFailure {
   readonly resource: string;
   readonly task: 'start' | 'stop' | 'monitor';
@@ -105,6 +106,10 @@ export interface CrmNotify {
   readonly operation: 'start' | 'stop' | 'promote' | 'demote';
 }
 
+/**
+ * One action of a plan. The Promoted role of a clone instance is a resource of its own here, so a promotion is a
+ * `start` and a demotion is a `stop`.
+ */
 export interface CrmTask {
   /**
    * `migrate` is a live migration away from `node`, and `arrive` its arrival on `node`. `forget` clears the resource's
@@ -125,6 +130,10 @@ export interface CrmTask {
   readonly afterLostStops?: readonly string[];
 }
 
+/**
+ * The planner's answer to the question with the same `id`. It cannot force a start: the ownership gate, a check on the
+ * starting node, still demands evidence that the other node does not run the resource.
+ */
 export interface CrmPlan {
   readonly id: number;
   /**

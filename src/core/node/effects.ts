@@ -26,7 +26,7 @@ import type { FenceAction } from './fencing/settings.ts';
 import type { FailoverRecord } from './milestones.ts';
 
 export type NodeEffect =
-  /** Has the transport send one message. */
+  /** Has the transport send one message. Without `dest`, it is addressed to the whole cluster. */
   | { readonly type: 'send'; readonly message: Message; readonly dest?: NodeName }
   /** Sets the content of future keepalives. With `immediately`, the transport sends one now. */
   | {
@@ -41,9 +41,15 @@ export type NodeEffect =
    * resource: S2 (every start has true evidence).
    */
   | { readonly type: 'operation'; readonly operation: Operation; readonly evidence?: StartEvidence }
-  /** Adds resources that already run to the guardian's inventory, without calling an agent. There is no result. */
+  /**
+   * Adds resources that already run to the guardian's inventory, without calling an agent. There is no result. The
+   * guardian stops only what is in its inventory, so it would otherwise leave them running.
+   */
   | { readonly type: 'keep'; readonly operations: readonly Operation[] }
-  /** Removes all of this node's service addresses at once. */
+  /**
+   * Removes all of this node's service addresses at once. `operations` holds a stop for each address, and each gets its
+   * own result.
+   */
   | { readonly type: 'releaseAddresses'; readonly operations: readonly Operation[] }
   /** Gives the guardian a group's new resource list, which sets the stop order. Running resources keep running. */
   | { readonly type: 'regroup'; readonly group: GroupKey; readonly resources: readonly ResourceConfiguration[] }
@@ -56,7 +62,10 @@ export type NodeEffect =
    * `rejoined` to the node. `atLeast` is a lower bound for that generation, which the peer has proposed.
    */
   | { readonly type: 'rejoin'; readonly atLeast?: number }
-  /** Writes a failover milestone to the journal. */
+  /**
+   * Writes a failover milestone to the journal. The journal is the daemon's recording of its events, from which the
+   * phases of a failover are measured.
+   */
   | { readonly type: 'record'; readonly record: FailoverRecord }
   /** Reports a message or a status change to hooks and other listeners. No decision depends on it. */
   | { readonly type: 'clusterEvent'; readonly event: ClusterEvent }

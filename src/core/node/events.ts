@@ -41,7 +41,7 @@ export type NodeEvent =
       readonly stickyStopFailures: readonly string[];
       /**
        * The groups that a previous daemon of this boot took over without fencing, and that the peer has not
-       * acknowledged.
+       * acknowledged. The mark decides which node keeps a group if both turn out to run it.
        */
       readonly takenUnfenced?: readonly string[];
       /** The groups whose stop had failed on the peer, according to its last report. */
@@ -73,8 +73,12 @@ export type NodeEvent =
       /** Has the effect of a `network` event, but is known before the first decision or report. */
       readonly network?: NetworkReachability;
     }
-  /** The time returned by `nodeDeadline` has passed. */
+  /**
+   * The time returned by `nodeDeadline` has passed. That is the earliest time at which a rule has asked to run again,
+   * or a ping is due.
+   */
   | { readonly type: 'timer'; readonly nowUs: Microseconds }
+  /** The transport's events about the peer, such as its messages, its first keepalive and its silence. */
   | PeerEvent
   // From the operating system:
   /**
@@ -92,6 +96,7 @@ export type NodeEvent =
       readonly type: 'operationResult';
       readonly nowUs: Microseconds;
       readonly result: OperationResult;
+      /** The node may then put off its decisions until the last of these results. */
       readonly isFollowed?: true;
     }
   /** The agent host has died or cannot be reached. No agent can run until `hostReady`. */
@@ -131,7 +136,10 @@ export type NodeEvent =
     }
   /** A ping node has replied to a `ping` effect of this process. */
   | { readonly type: 'pingAnswer'; readonly nowUs: Microseconds; readonly address: string }
-  /** Carriers or addresses of this machine have changed in a way that affects the groups. */
+  /**
+   * Carriers or addresses of this machine have changed in a way that affects the groups. A carrier is the link signal
+   * of a network device.
+   */
   | { readonly type: 'network'; readonly nowUs: Microseconds; readonly reachability: NetworkReachability }
   // From the planner, in crm mode:
   | { readonly type: 'planned'; readonly nowUs: Microseconds; readonly plan: CrmPlan }

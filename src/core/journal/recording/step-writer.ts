@@ -66,7 +66,8 @@ export function createStepWriter(sink: StepSink): StepWriter {
   let underWay: { readonly event: NodeEvent; readonly packed: unknown } | undefined;
   let digested: { readonly step: number; readonly us: Microseconds } = { step: 0, us: 0 };
   let decided = false;
-  let rest: NodeState['idle'];
+  // The value of `state.idle` before the current step, which `after` compares with the value afterwards.
+  let idleBefore: NodeState['idle'];
 
   function writeQuiet(): void {
     if (quiet === undefined) return;
@@ -75,6 +76,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
     sink.append({ kind: 'steps', us: lastUs, fromUs, step, steps });
   }
 
+  /** Buffers a step that decided nothing. `digest` stands for its effects, if it had any. */
   function hold(event: NodeEvent, digest: string | undefined): void {
     quiet ??= { fromUs: event.nowUs, lastUs: event.nowUs, steps: [] };
     quiet.steps.push(packQuiet(last, event, quiet.fromUs, digest));
@@ -83,6 +85,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
     if (quiet.steps.length >= quietMax) writeQuiet();
   }
 
+  /** Begins a new segment if one is due. The buffered steps are written first, since they belong to the old one. */
   function boundary(): void {
     if (!sink.isSegmentDue()) return;
     writeQuiet();
@@ -100,8 +103,9 @@ export function createStepWriter(sink: StepSink): StepWriter {
 
   return {
     before(state, event) {
+      // `settled` has not run before the first step, so a segment that is due already has to begin here.
       if (step === 0) boundary();
-      rest = state.idle;
+      idleBefore = state.idle;
       // A reload shares objects with the state, and is packed so that a replay sees the same identities.
       underWay = { event, packed: event.type === 'reconfigure' ? packReconfigure(state, event) : event };
     },
@@ -110,7 +114,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
       underWay = undefined;
       // `state.idle` is set while the node has nothing to decide, and lets routine events skip the rules
       // (node/idle.ts). If it is still the same object, the event took that fast path and nothing has changed.
-      if (rest !== undefined && state.idle === rest && effects.length === 0) return hold(event, undefined);
+      if (idleBefore !== undefined && state.idle === idleBefore && effects.length === 0) return hold(event, undefined);
       const now = summaryOf(state);
       if (now === lastSummary && mayBeQuiet(event) && areQuiet(effects)) {
         hold(event, effects.length === 0 ? undefined : digestOf(effects));
@@ -120,6 +124,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
       lastSummary = now;
       step += 1;
       decided ||= effects.some(({ type }) => decisive.has(type));
+      // If the event is a keepalive of the peer, it becomes the one that buffered keepalives are compared with.
       noteStatus(last, event);
       sink.append({
         kind: 'event',
@@ -149,6 +154,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
       sink.append({ kind: 'event', us: event.nowUs, to: 'node', step: step + 1, event: packed });
     },
     checkpoint(state) {
+      // A replay may begin at this checkpoint, so no later keepalive may be stored as differences from an earlier one.
       last.event = undefined;
       // A step whose effects are being executed has already changed the state. Its record follows the checkpoint.
       return { step: underWay === undefined ? step : step + 1, digest: digestOfNode(state), node: dumpNode(state) };
@@ -156,7 +162,10 @@ export function createStepWriter(sink: StepSink): StepWriter {
   };
 }
 
-/** The effects that count as a decision. `record` marks a milestone of a failover, and `rejoin` follows a stall. */
+/**
+ * The effects that count as a decision. `record` marks a milestone of a failover, and `rejoin` follows a stall. A stall
+ * means that the daemon did not run for longer than the deadtime.
+ */
 const decisive: ReadonlySet<NodeEffect['type']> = new Set([
   'operation',
   'releaseAddresses',
@@ -170,7 +179,7 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
  * Returns a short summary of the state, in which every decision without an effect shows. It has the membership stage,
  * one letter per group (with `*` after a takeover without fencing), the handover phase, whether the peer is up, whether
  * its list of group states is current (`fresh`), and the version of our own list. It is recorded as `said`, so its text
- * must stay.
+ * must stay. A handover is the orderly transfer of groups from one live node to the other.
  */
 export function summaryOf(state: NodeState): string {
   const letters = state.groups

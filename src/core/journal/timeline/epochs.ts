@@ -76,7 +76,8 @@ export function createEpochReader(): EpochReader {
   /** True while the daemon whose steps are read has started and has not recorded its exit. */
   let isDaemonRunning = false;
 
-  function epochOf(segment: SegmentRecord): void {
+  /** Begins a new epoch if the segment, which is one file of the journal, belongs to another boot. */
+  function beginEpochOnNewBoot(segment: SegmentRecord): void {
     const current = epochs.at(-1);
     if (current?.bootId === segment.bootId) return;
     if (current !== undefined) closeEpoch(current);
@@ -122,6 +123,7 @@ export function createEpochReader(): EpochReader {
 
   function takeStep(epoch: MutableEpoch, { event, effects = [], said, digest }: StepRecord): void {
     const taken = event as NodeEvent;
+    // If the event is a keepalive, it is stored in `last`, so that the packed ones after it can be restored.
     noteStatus(last, taken);
     takeEvent(epoch, taken);
     const started = new Set<string>();
@@ -154,6 +156,7 @@ export function createEpochReader(): EpochReader {
       case 'stopRequested':
         return note(epoch, us, 'decide', 'moment-stop-requested', {});
       case 'guardianActed':
+        // This ends the run of each resource that the event's inventory omits or lists as `unknown`.
         runSpans.guardian(event.inventory, us);
         return note(epoch, us, 'stop', 'moment-guardian-acted', {});
       case 'hostLost':
@@ -203,6 +206,7 @@ export function createEpochReader(): EpochReader {
       runSpans.stopped(resource.written, us);
       return note(epoch, us, 'stop', 'moment-stopped', fields);
     }
+    // An address counts as running from its first announcement, which may precede the end of its start.
     runSpans.started(resource.written, Math.min(us, announcedUs ?? us));
     if (announcedUs !== undefined) note(epoch, announcedUs, 'announce', 'moment-announced', fields);
     note(epoch, us, 'start', 'moment-started', fields);
@@ -216,7 +220,10 @@ export function createEpochReader(): EpochReader {
         if (action !== 'start' && action !== 'stop') return;
         operations.set(id, operation);
         if (action === 'stop') return note(epoch, us, 'stop', 'moment-stops', { resource: resource.written, group });
+        // This records whether the resource may run on both nodes. A restart in place does not tell, so it is skipped.
         if (evidence?.kind !== 'heldHere') runSpans.permitted(resource.written, evidence?.kind === 'shared');
+        // The start of a group's first resource marks the decision. Evidence is shown only there and for a restart in
+        // place, because the other starts repeat it.
         const first = operation.index === 0 && !started.has(group);
         started.add(group);
         const shown = first || evidence?.kind === 'heldHere' ? evidence : undefined;
@@ -229,6 +236,7 @@ export function createEpochReader(): EpochReader {
           shown,
         );
       }
+      // This effect removes all service addresses at once. Each of its operations gets a result of its own.
       case 'releaseAddresses': {
         for (const operation of effect.operations) operations.set(operation.id, operation);
         if (effect.operations.length === 0) return;
@@ -304,16 +312,21 @@ export function createEpochReader(): EpochReader {
         const event = unpackQuiet(last, quiet, record.fromUs);
         if (event?.type === 'message') noteReceivedMessage(epoch, event);
       }
-    } else if (record.kind === 'lost') note(epoch, record.us, '', 'moment-lost', { records: record.records });
+    } else if (record.kind === 'lost') {
+      // Records were dropped here, because they were too large or the disk was full or hung.
+      note(epoch, record.us, '', 'moment-lost', { records: record.records });
+    }
   }
 
   return {
     take(record) {
-      if (record.kind === 'segment') epochOf(record);
+      if (record.kind === 'segment') beginEpochOnNewBoot(record);
       const epoch = epochs.at(-1);
       if (epoch === undefined) return;
       if (isStep(record)) takeStep(epoch, record);
       else takeOther(epoch, record);
+      // `observe` updates the newest failover with the record, or begins another. It is given only the newest, because
+      // it would drop old ones from a longer list.
       epoch.episodes.push(...observe(epoch.episodes.splice(-1), record));
       // A new daemon's segment header must not move `lastUs`, which marks the end of the previous daemon.
       if (record.kind !== 'segment' && record.kind !== 'checkpoint') epoch.lastUs = Math.max(epoch.lastUs, record.us);

@@ -50,6 +50,7 @@ export interface OwnedByBoth {
   readonly uncertaintyMs: number;
   /** The node on which the resource ended first, and how it ended. */
   readonly endedOn: string;
+  /** `stopped` is a stop by its agent, `guardian` one by the guardian, and `ends` means that the journal ends. */
   readonly end: RunSpan['end'];
 }
 
@@ -74,6 +75,7 @@ const begins: ReadonlySet<string> = new Set([
 
 /** Merges the epoch `ours` with those of the peer's epochs that overlap it. */
 export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeline {
+  // `clocks.ours` converts a time of the peer to our clock, and `clocks.at` returns the offset at one of our times.
   const pairs = theirs.map((epoch) => ({ epoch, clocks: compareClocks(ours, epoch) }));
   const overlapping = pairs.filter(({ epoch, clocks }) => overlaps(ours, epoch, clocks.at(ours.lastUs)));
   const placed: Placed[] = ours.moments.map((moment) => ({ ...moment, atUs: moment.us }));
@@ -101,7 +103,11 @@ export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeli
   };
 }
 
-/** Returns whether two epochs ran at the same time: they share a message, or else their wall-clock periods overlap. */
+/**
+ * Returns whether two epochs ran at the same time: they share a message, or else their wall-clock periods overlap.
+ * `messages` counts the messages in both journals, `by` says whether they or the wall clocks gave the offset, and
+ * `segment.us` is the beginning of an epoch.
+ */
 function overlaps(ours: Epoch, theirs: Epoch, { offsetUs, by, messages }: ClockDifference): boolean {
   if (by === 'messages' || messages > 0) return true;
   return theirs.segment.us + offsetUs <= ours.lastUs && theirs.lastUs + offsetUs >= ours.segment.us;
@@ -159,7 +165,9 @@ const marginUs = 10 * usPerMs;
 function failoverOf(moments: readonly Placed[], episodes: readonly PlacedEpisode[]): Incident['failover'] {
   const [fromUs, toUs] = [moments[0]!.atUs - marginUs, moments.at(-1)!.atUs + marginUs];
   const inside = episodes.filter(({ zeroUs }) => zeroUs >= fromUs && zeroUs <= toUs).map(({ episode }) => episode);
+  // `reports` computes the phases of each failover. The current time is given as 0, because the age is dropped below.
   const shown = reports(inside, 0);
+  // Both nodes record a handover. The report that lists started groups is preferred, since it is the taker's.
   const found = shown.findLast(({ groups }) => groups.length > 0) ?? shown.at(-1);
   if (found === undefined) return undefined;
   const { agoMs: _sinceWhen, ...failover } = found;
@@ -175,6 +183,7 @@ function incidentOf(ours: Epoch, moments: readonly Placed[], episodes: readonly 
   return {
     fromWallSeconds: wallSecondsOf(ours.segment, first.atUs),
     kind: silent.size > 1 ? 'split' : kind,
+    // A silence or a fencing originates on the `peer` that it names, and a handover on the giving node (`from`).
     from: String(cause?.fields['peer'] ?? cause?.fields['from'] ?? cause?.node ?? first.node),
     totalMs: (moments.at(-1)!.atUs - first.atUs) / usPerMs,
     ...(failover === undefined ? {} : { failover }),

@@ -25,6 +25,9 @@ import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { applyOwnPending, changeAttribute, isAttributeName } from './attributes.ts';
 import type { AttributeChange, AttributeStore } from './attributes-state.ts';
 
+/**
+ * Checks the `wish` of a `pbattrset` message. `receiveChangeRequest` checks the optional fields that are not listed.
+ */
 const parseChangeRequest = jsonParser({
   type: 'object',
   properties: { name: { type: 'string' }, value: { type: 'string' } },
@@ -55,7 +58,10 @@ const timerName = 'tell attributes';
 const memberAttribute = '#member';
 const quorumAttribute = '#quorum';
 
-/** Updates the pseudo-attributes and sends unacknowledged changes. Called at the end of every full step. */
+/**
+ * Updates the pseudo-attributes and sends unacknowledged changes. Called at the end of every full step. A full step is
+ * one that runs the rules, which routine events of an idle node skip.
+ */
 export function publishAttributes(state: NodeState): void {
   const { peer, timers, attributes } = state;
   const { outgoing, incoming } = attributes;
@@ -69,6 +75,7 @@ export function publishAttributes(state: NodeState): void {
   if (outgoing.isQuorate !== isQuorate)
     emitAttribute(state, state.options.self, quorumAttribute, isQuorate ? '1' : undefined);
   outgoing.isQuorate = isQuorate;
+  // Heartbeat 3 does not know these messages. A peer that is absent or has restarted has to be sent everything again.
   const isPairbeatPeerUp = isMember && !isHeartbeat3Peer(state);
   if (!isPairbeatPeerUp || outgoing.generation !== peer.generation) {
     outgoing.generation = peer.generation;
@@ -80,6 +87,7 @@ export function publishAttributes(state: NodeState): void {
   // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
   if (isPairbeatPeerUp && hasReturned) acknowledge(state);
   if (!isPairbeatPeerUp || outgoing.confirmed >= outgoing.lastChange) return disarm(timers, timerName);
+  // `outgoing.sent` is the highest change number sent, and `attempts` counts how often the message with it was sent.
   const isWaiting = timers.armed.has(timerName) || outgoing.attempts >= attemptsMax;
   // New changes go out at once if nothing is unacknowledged. Otherwise they wait for the resend timer.
   if (outgoing.sent <= outgoing.confirmed || !isWaiting) sendUpdates(state);
@@ -141,8 +149,8 @@ function sendUpdates(state: NodeState): void {
 }
 
 function updateOf({ own, pending, hidden }: AttributeStore, name: string): AttributeUpdate {
-  const secret = hidden.get(name);
-  if (secret !== undefined) return { name, value: secret, hidden: true };
+  const hiddenValue = hidden.get(name);
+  if (hiddenValue !== undefined) return { name, value: hiddenValue, hidden: true };
   const value = own.get(name);
   const waiting = pending.get(name);
   return {
@@ -159,6 +167,7 @@ function receiveAcknowledgement(state: NodeState, upTo: number): void {
   if (outgoing.sent > outgoing.confirmed) return;
   outgoing.attempts = 0;
   disarm(state.timers, timerName);
+  // The entry of a deleted attribute was needed only until the peer knew of the deletion.
   for (const [name, number] of outgoing.changes)
     if (number <= outgoing.confirmed && !own.has(name) && !pending.has(name) && !hidden.has(name))
       outgoing.changes.delete(name);
@@ -172,6 +181,8 @@ export function receiveUpdates(state: NodeState, message: Message): void {
   const upTo = numberOf(message, 'upto');
   // An earlier release can repeat an empty update in reply to every acknowledgement, without end.
   if (after === upTo && upTo === attributes.incoming.upTo) return;
+  // A range that would leave a gap, or has nothing new, is not applied. The acknowledgement tells the peer where to
+  // continue.
   if (after <= attributes.incoming.upTo && upTo > attributes.incoming.upTo) {
     const updates = parseUpdates(textOf(message, 'told') ?? '');
     if (updates.ok) {

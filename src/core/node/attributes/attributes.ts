@@ -33,16 +33,20 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
   const { own, pending, hidden, delaysUs } = state.attributes;
   const { name } = change;
   const known = latestOwn(state, name);
+  // A change without a value is a deletion. `applyIncrement` computes values such as `value++` from the latest one.
   const value = change.value === undefined ? undefined : applyIncrement(name, change.value, known);
   const problem = checkAttribute(state, name, value);
   if (problem !== undefined) return { ok: false, problem };
   const givenUs = change.delayMs === undefined ? undefined : change.delayMs * usPerMs;
   if (change.keepsDelay === true) delaysUs.set(name, givenUs ?? 0);
   const dampenUs = givenUs ?? delaysUs.get(name) ?? 0;
+  // An attribute stays private or public for as long as it has a value, whatever a later change asks for.
   if (hidden.has(name) || (change.isHidden === true && !own.has(name))) applyHidden(state, name, value);
   else if (own.get(name) === value) cancelPending(state, name);
   else if (dampenUs === 0) applyValue(state, name, value);
   else {
+    // A further change replaces the pending value but keeps its due time, so that frequent changes cannot postpone it
+    // forever. The timer only wakes the daemon, which then calls `settleAttributes`.
     const waiting = pending.get(name);
     if (waiting === undefined) {
       const dueUs = state.nowUs + dampenUs;
@@ -100,13 +104,17 @@ export function attributeFields({ attributes: { own, outgoing } }: NodeState): F
   return [{ name: 'pbattr', value: entries.map(([name, value]) => `${name}=${escaped(value)}`).join(' ') }];
 }
 
+/** Returns the value of the `pbattr` field, or an empty text if keepalives omit it. */
 export function attributeText(state: NodeState): string {
   return attributeFields(state)
     .map((field) => field.value)
     .join('');
 }
 
-/** Returns whether the `pbattr` field differs from the one last published. */
+/**
+ * Returns whether the `pbattr` field differs from the one last published. `published` describes the keepalives that are
+ * being sent.
+ */
 export function attributesChanged(state: NodeState): boolean {
   if (state.attributes.own.size === 0) return state.published.attributes !== '';
   return attributeText(state) !== state.published.attributes;
@@ -114,6 +122,7 @@ export function attributesChanged(state: NodeState): boolean {
 
 /** Reads the peer's attributes from a keepalive, unless the peer sends them in `pbattrs` messages. */
 export function readAttributes({ attributes }: NodeState, message: Message): void {
+  // `upTo` is the number of the peer's last change that arrived in a `pbattrs` message, or 0.
   if (attributes.incoming.upTo > 0) return;
   const text = textOf(message, 'pbattr') ?? '';
   const read = new Map<string, string>();
@@ -135,6 +144,7 @@ function applyValue(state: NodeState, name: string, value: string | undefined): 
   noteChange(state, name);
   const fields = { name, value: value ?? '', former: former ?? '' };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'attribute-changed', fields } });
+  // `peerPending` is our copy of the peer's dampened changes.
   if (peerPending.has(name)) applyPeerPending(state, name);
 }
 

@@ -22,6 +22,7 @@ import type { OutdateQuestion } from './dopd-state.ts';
 /** The exit codes of a DRBD fence-peer handler. */
 export const fencePeerCode = { inconsistent: 3, outdated: 4, unreachable: 5, primary: 6, failed: 20 } as const;
 
+/** The limits of our requests that await a reply (`dopd.asked`), and of drbdadm calls for the peer (`dopd.running`). */
 const questionsMax = 64;
 const runningMax = 16;
 /** The name becomes an argument of drbdadm, so it must not look like an option. */
@@ -38,6 +39,7 @@ export function outdatePeer(state: NodeState, resource: string, timeoutMs: numbe
   if (dopd.asked.length >= questionsMax) return answer(state, requestId, resource, fencePeerCode.failed);
   const dueUs = nowUs + timeoutMs * usPerMs;
   dopd.asked.push({ resource, requestId, askedUs: nowUs, dueUs });
+  // The timer only wakes the daemon, so that `settleDopd` notices the timeout.
   arm(state.timers, `outdate ${requestId}`, dueUs);
   sendDopdMessage(state, 'start_outdate', { dop_res: resource });
 }
@@ -49,6 +51,7 @@ export function dopdMessage(state: NodeState, message: Message): void {
   if (type === 'start_outdate') receiveOutdateRequest(state, resource);
   if (type !== 'outdate_rc') return;
   const code = Number.parseInt(textOf(message, 'dop_value') ?? '', 10);
+  // Dopd's replies carry no request ID, so one reply answers every open request for the resource.
   for (const question of takeQuestions(state, (question) => question.resource === resource))
     answer(state, question.requestId, resource, Number.isInteger(code) ? code : fencePeerCode.failed);
 }
@@ -111,6 +114,7 @@ function codeOf(exitCode: number | undefined): number {
   return exitCode === 17 ? fencePeerCode.primary : fencePeerCode.failed;
 }
 
+/** Removes the matching requests from those that await a reply, and returns them. */
 function takeQuestions(state: NodeState, which: (question: OutdateQuestion) => boolean): OutdateQuestion[] {
   const { asked } = state.dopd;
   const taken = asked.filter(which);
@@ -133,6 +137,7 @@ function refuse(state: NodeState, requestId: number, problem: ReturnType<typeof 
   state.effects.push({ type: 'reply', requestId, ok: false, problem, final: true });
 }
 
+/** Returns whether ha.cf enables dopd. `clients` lists the Heartbeat programs that the daemon replaces itself. */
 const isOn = ({ options }: NodeState): boolean => options.clients?.includes('dopd') === true;
 
 function sendDopdMessage(state: NodeState, type: string, fields: Readonly<Record<string, string>>): void {

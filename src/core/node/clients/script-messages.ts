@@ -82,6 +82,7 @@ export function checkScriptMessage(message: Message): Problem | undefined {
   // The peer would read `pb` fields as this node's resource states, in a message of any type.
   const forged = message.fields.find(({ name }) => name.startsWith('pb'));
   if (forged !== undefined) return refused(type, 'field').problem;
+  // Only text is accepted. `opaqueType` marks a field of one of Heartbeat's other types, which holds raw content.
   if (message.fields.some(({ value, opaqueType }) => typeof value !== 'string' || opaqueType !== undefined))
     return refused(type, 'binary').problem;
   const bytes = message.fields.reduce((sum, { name, value }) => sum + name.length + value.length, 0);
@@ -94,6 +95,7 @@ const reservedTypes: ReadonlySet<string> = new Set(
    delnode stonith ifstat query-cstatus respond-cstatus num_ping_nodes abort_giveup you_are_dead start_outdate
    outdate_rc crmd attrd cib stonithd stonith-ng lrmd pengine te quorum`.split(/\s+/),
 );
+/** The prefixes of Heartbeat's unsequenced messages, its client API, Pairbeat's messages and the membership layer. */
 const reservedPrefixes = ['NS_', 'hbapi-', 'pb', 'ccm', 'CCM'] as const;
 
 const scopes: Readonly<Record<string, StandbyScope>> = { all: 'all', local: 'local', foreign: 'foreign' };
@@ -111,7 +113,8 @@ function handover(message: Message, verb: 'standby' | 'takeover'): Result<Script
 
 /**
  * Reads the message that attrd_updater and crm_attribute write when an agent calls them. `delay` is the dampening
- * delay, `keep` makes it the attribute's default, and `hidden` makes the attribute private.
+ * delay, `keep` makes it the attribute's default, and `hidden` makes the attribute private. Without `value`, the
+ * attribute is deleted. Dampening means that a change takes effect only after the delay.
  */
 function attributeIn(message: Message): AttributeChange & { readonly node?: string } {
   const node = textOf(message, 'node');
@@ -137,6 +140,7 @@ function nodesIn(message: Message): readonly string[] {
   return (textOf(message, 'nodelist') ?? '').split(' ').filter((name) => name !== '');
 }
 
+/** Builds the refusal. `reason` is a keyword for the check that failed. */
 function refused(messageType: string, reason: string): { readonly ok: false; readonly problem: Problem } {
   return failure('script-message-refused', { messageType, reason });
 }

@@ -43,6 +43,7 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
     if (state.nowUs < sinceUs + forUs) nextUs = Math.min(nextUs, sinceUs + forUs);
     return state.nowUs >= sinceUs + forUs;
   };
+  // `reachability` is this machine's latest view of its network, with the device and carrier for each address.
   for (const { key } of state.carrier.reachability?.groups ?? []) {
     const group = findGroup(state, key);
     const carrier = group && updateAddressCarrier(state, group, before[key], hasLasted);
@@ -51,6 +52,7 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
   const keys = new Set([...Object.keys(before), ...Object.keys(carriers)]);
   if (keys.size === 0) return;
   crm.carriers = carriers;
+  // The former keys are included, so that the alarm of an address that has recovered is ended.
   for (const key of keys) settleUnreachable(state, key, carriers[key], hasLasted);
   for (const node of [state.options.self, state.options.peer]) settleLost(state, carriers, node);
   if (nextUs === Number.POSITIVE_INFINITY) disarm(state.timers, timerName);
@@ -85,6 +87,7 @@ function updateAddressCarrier(
   const there = updateCarrier(before?.there, statement?.served, state.nowUs);
   const own: Side = { node: self, carrier: here, runs: group.ownership === 'running' };
   const other: Side = { node: peer, carrier: there, runs: statement?.ownership === 'running' };
+  // `carrierStableUs` is the time that a restored carrier must last before the address may return.
   const isStillAvoided = ({ node, carrier }: Side): boolean =>
     before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, carrierStableUs(state)));
   let avoided: Side | undefined;
@@ -96,6 +99,7 @@ function updateAddressCarrier(
   return { here, there, avoids: avoided?.node, lostOn: lost.map(({ node }) => node) };
 }
 
+/** Returns the carrier with the time of its last change. `undefined` means that its state on that node is unknown. */
 function updateCarrier(
   before: Carrier | undefined,
   isUp: boolean | undefined,
@@ -144,8 +148,10 @@ function settleLost(state: NodeState, carriers: Readonly<Record<string, AddressC
   const keys = Object.keys(carriers).filter((key) => carriers[key]?.lostOn.includes(node));
   if (keys.length === 0) return endAlarm(state, code, node);
   const groups = keys.join(' ');
+  // The alarm is raised and logged again only if the list of addresses has changed.
   if (state.alarms.get(`${code} ${node}`)?.problem.fields['groups'] === groups) return;
   const devices = [...new Set(keys.map((key) => reachabilityFor(state, key)?.device))].join(' ');
+  // The device names are those of this machine, so they are left out of an alarm about the peer.
   const fields = { node, groups, ...(node === state.options.self ? { devices } : {}) };
   raiseAlarm(state, { code, fields }, node);
   state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });

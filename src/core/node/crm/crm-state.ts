@@ -19,7 +19,7 @@ export interface OwnFailure extends Omit<CrmFailure, 'ageMs'> {
   readonly lastUs: Microseconds;
   /**
    * If set, the failure applies only to this definition of the resource, because its agent may answer differently with
-   * other parameters.
+   * other parameters. The value identifies the agent and its parameters.
    */
   readonly call?: string;
 }
@@ -30,7 +30,10 @@ export interface RunningPlan extends CrmPlan {
    * plan is aborted if the current question gives a different text.
    */
   readonly situation: string;
-  /** The resources that ran when the plan was made, as `RESOURCE NODE` (outdated-plan.ts). */
+  /**
+   * The resources that ran when the plan was made, as `RESOURCE NODE` (outdated-plan.ts). It also lists the failed
+   * stops. The plan is aborted if either changes other than by its own tasks.
+   */
   readonly ran: ReadonlySet<string>;
   /** The indexes of the tasks that have begun. */
   readonly begun: Set<number>;
@@ -61,12 +64,16 @@ export interface AddressCarrier {
   readonly lostOn: readonly NodeName[];
 }
 
+/** The inherited fields remember the unmanaged resources that the peer last held, which may run on after it is gone. */
 export interface CrmState extends UnmanagedAtPeerStore {
   coordinator: NodeName | undefined;
   nextQuestionId: number;
   /** The question that the planner has not answered yet. */
   pendingQuestion: { readonly id: number; readonly basis: string; readonly situation: string } | undefined;
-  /** The number of consecutive questions that got no answer. */
+  /**
+   * The number of consecutive questions that got no answer. After too many, this node reports that it cannot
+   * coordinate.
+   */
   unanswered: number;
   plan: RunningPlan | undefined;
   /** A plan that was aborted. Its completed actions still need their notifications (pending-notifications.ts). */
@@ -104,13 +111,17 @@ export interface CrmState extends UnmanagedAtPeerStore {
   deferredCleanups?: readonly string[] | undefined;
   /** `failures` as it was last written to disk. */
   failuresRecorded: string;
-  /** The time at which each failure of the peer was first reported, by its wire text. */
+  /**
+   * The time at which each failure of the peer was first reported, by its wire text. The nodes share no clock, so the
+   * age of such a failure is counted from that time.
+   */
   readonly peerFailureSeenUs: Map<string, Microseconds>;
   shutdownLocks?: readonly ShutdownLock[] | undefined;
   /** The addresses with carrier trouble, by resource. */
   carriers?: Readonly<Record<string, AddressCarrier>>;
 }
 
+/** The value of `failuresRecorded` for an empty list. */
 export const noFailures = '[]';
 
 export function createCrm(): CrmState {

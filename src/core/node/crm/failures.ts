@@ -52,6 +52,7 @@ export function countFailure(
     ...(task === 'monitor' ? { isPresent: true as const } : {}),
     lastUs: state.nowUs,
   } as const;
+  // Only the newest `failuresMax` entries are kept, because all of them travel in every keepalive.
   crm.failures = [...crm.failures.filter((other) => !isSame(other)), failure].slice(-failuresMax);
 }
 
@@ -111,7 +112,8 @@ export function recordFailures(state: NodeState): void {
 
 /**
  * Restores the failures that an earlier daemon of this boot saved, if its agent host still runs. Otherwise they are
- * dropped, and the file is rewritten.
+ * dropped, and the file is rewritten. `failuresRecorded` is the content of the file, so `recordFailures` notices the
+ * difference.
  */
 export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[], isHostThere: boolean): void {
   if (crm === undefined) return;
@@ -126,7 +128,8 @@ export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[
 export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: CrmState): void {
   const isObsolete = ({ resource, call }: OwnFailure): boolean => {
     const definition = crmResource(options.crm, resource);
-    // A resource that is later configured under the same name begins without failures.
+    // A resource that is later configured under the same name begins without failures. The failures of a removed
+    // resource stay only while it still runs or may run here (`isHeld`).
     if (definition === undefined && options.crm !== undefined)
       return !isHeld(findGroup({ groups }, resource)?.ownership ?? 'stopped');
     return call !== undefined && definition?.call !== call;
@@ -174,6 +177,7 @@ export function finishCleanups(state: NodeState): void {
  */
 export function degradedResults({ groups }: NodeState): OwnFailure[] {
   const found: OwnFailure[] = [];
+  // A watch is the monitoring state of one resource. Its `degraded` is set while the agent reports that.
   for (const { key, monitor } of groups)
     for (const { degraded } of monitor.watches) {
       if (degraded === undefined) continue;
@@ -184,6 +188,7 @@ export function degradedResults({ groups }: NodeState): OwnFailure[] {
   return found;
 }
 
+/** Returns this node's failures and degraded resources for the scheduler, with ages in place of times. */
 export function ownFailures(state: NodeState, crm: CrmState): CrmFailure[] {
   const { nowUs } = state;
   return [...crm.failures, ...degradedResults(state)].map(({ lastUs, call: _, ...failure }) => ({
@@ -201,6 +206,7 @@ export function trackPeerFailures(
   crm: CrmState,
   reported: readonly Omit<CrmFailure, 'ageMs'>[] = [],
 ): void {
+  // `peerFailures` is called only because it updates `peerFailureSeenUs`.
   if (reported.length > 0 || crm.peerFailureSeenUs.size > 0) peerFailures(state, crm, reported);
 }
 
@@ -213,6 +219,7 @@ export function peerFailures(
   crm: CrmState,
   reported: readonly Omit<CrmFailure, 'ageMs'>[],
 ): CrmFailure[] {
+  // `failureText` is the form in which a report carries a failure. It includes the count, so a repeated failure is new.
   const texts = new Set(reported.map(failureText));
   for (const text of crm.peerFailureSeenUs.keys()) if (!texts.has(text)) crm.peerFailureSeenUs.delete(text);
   return reported.map((failure) => {

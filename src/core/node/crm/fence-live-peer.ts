@@ -18,6 +18,7 @@ import { type NodeState, stageOf } from '../state.ts';
 import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 
+/** Recomputes `mustFencePeer`. The crm manager calls this on both nodes whenever it applies its rules. */
 export function settleLivePeerFencing(state: NodeState, crm: CrmState): void {
   if (crm.fenceListGeneration !== state.peer.generation) resetForNewIncarnation(state, crm);
   // A lost peer is fenced because it is lost. If it returns, only a new plan can demand its fencing.
@@ -37,16 +38,19 @@ function resetForNewIncarnation({ options, peer }: NodeState, crm: CrmState): vo
 }
 
 function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
+  // A node that is still joining, or is already leaving, does not fence a live peer.
   if (stageOf(state) !== 'member') return false;
   const { fencing, peer: peerState } = state;
   // This incarnation is confirmed to be off (`proof`, or `unrecorded` until that is on disk), but it counts as up for
   // another deadtime. The demand stays in force meanwhile.
   const isFenced = (fencing.proof ?? fencing.unrecorded)?.peerGeneration === peerState.generation;
   if (fencing.mustFencePeer && isFenced && peerState.presence === 'up') return true;
+  // This is `undefined` unless the peer is up and wrote its report for the current incarnation of this node.
   const peerReport = peerCrmReport(state);
   // `requiresFencing` is false with `stonith-enabled=false`.
   if (peerReport === undefined || state.options.crm?.requiresFencing !== true) return false;
   const { self, peer } = state.options;
+  // The demand comes from our own plan, or else from a coordinating peer that asks to be fenced.
   const isRequested =
     crm.coordinator === self
       ? crm.fence.includes(peer)

@@ -26,14 +26,18 @@ import { basisOf, questionFor } from './question.ts';
  */
 export function stopInOrderOnLeave(state: NodeState): void {
   const peerReport = peerCrmReport(state);
+  // A report carries only the first `digestDigits` digits of the digest.
   const isPlanned =
     peerReport?.canCoordinate === true && peerReport.configuration === state.options.crm?.digest.slice(0, digestDigits);
   // A peer of an older release also orders stops of unmanaged resources, which this node refuses, and would wait for
   // them forever. This node then stops the rest itself.
   if (isPlanned && !peerReport.stops.some((key) => isUnmanaged(state, { key }))) return;
+  // The list is reversed, so that resources without an order between them stop from the last configured to the first.
   const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
   const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.stopOrder);
   const group = held.find(({ key }) => key === next);
+  // If the next resource is still starting or stopping, a later call continues. The argument `stopped` is its state
+  // afterwards, which does not invite the peer to start it.
   if (group?.ownership === 'running') stopGroup(state, group, 'stopped');
 }
 
@@ -60,5 +64,6 @@ export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   );
 }
 
+/** A resource whose stop has failed is not waited for, because it stays in that state until a cleanup. */
 const isYetToStop = ({ ownership }: { readonly ownership: OwnershipState }): boolean =>
   isHeld(ownership) && ownership !== 'stopFailed';

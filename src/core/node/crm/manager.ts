@@ -115,11 +115,14 @@ export const crm: Manager = {
     // A role keeps the real exit code, because 0 there means that the instance runs but is no longer promoted.
     const exitCode = configuration.roleOf === undefined ? exitCodeOf(fields) : Number(fields['exitCode']);
     countFailure(state, state.crm, operation, { exitCode, reason: String(fields['reason'] ?? '') });
+    // The list is unchanged if this failure is known already, so it is logged only once.
     if (state.crm.failures !== before)
       state.effects.push({ type: 'log', level: 'error', message: { code: 'crm-resource-failed', fields } });
     return true;
   },
+  // A monitor has found the resource running, so its earlier failure needs no recovery any more.
   seenRunning: (state, { key }, intervalMs) => state.crm !== undefined && markRecovered(state.crm, key, intervalMs),
+  // A monitor that times out counts as failed, and not as an unknown result.
   isTimeoutFailure: true,
   leave: stopInOrderOnLeave,
   // `hb_standby` and `hb_takeover` switch the standby of this node on and off.
@@ -140,11 +143,15 @@ function exitCodeOf(fields: Readonly<Record<string, string | number>>): number {
 function settle(state: NodeState): void {
   const { crm } = state;
   if (crm === undefined || state.options.crm === undefined) return;
+  // These calls choose the coordinator, decide whether a live peer must be fenced, and raise an alarm if the two CIBs
+  // differ for too long.
   settleCoordinator(state, crm);
   settleLivePeerFencing(state, crm);
   settleConfigurationDifference(state, crm);
+  // Our expired failures are dropped, and the peer's new ones get the time from which their age counts.
   dropExpired(state, crm);
   trackPeerFailures(state, crm, peerCrmReport(state)?.failures);
+  // With `shutdown-lock`, this locks the resources of a leaving node to it, and drops the locks that have ended.
   settleShutdownLocks(state, crm);
   // These two handle lost network carriers: of the whole node, and of single addresses.
   settleCutOff(state);
@@ -175,8 +182,10 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   }
   // The same question is not asked again, even if the plan changes nothing.
   crm.settledBasis = basis;
+  // The promotable instances that the plan demotes or stops are not monitored meanwhile.
   crm.suspendedMonitors = instancesToSuspend(state, plan);
   setNotifyVariables(state, plan.notifications ?? {});
+  // The IDs of notification calls belong to one plan, so those of the previous plan are dropped.
   forgetCalls(crm);
   if (plan.tasks.length > 0)
     crm.plan = { ...plan, situation, ran: runningNow(state), begun: new Set(), done: new Set() };
@@ -194,6 +203,7 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
   if (crm === undefined || options.crm === undefined) return undefined;
   return {
     coordinator: crm.coordinator ?? options.self,
+    // This is false unless the node is a member whose planner answers.
     canCoordinate: canCoordinate(state),
     configuration: options.crm.digest.slice(0, digestDigits),
     ...(crm.coordinator === options.self ? coordinatorFields(state, crm) : followerFields(crm)),
@@ -230,6 +240,7 @@ function followerFields(crm: CrmState): OrderFields {
   return { stops: [], starts: [], moves: [], calls: [], notifications: {}, answered: finishedCalls(crm) };
 }
 
+/** Lists the resources that run here but need a restart, usually because their parameters have changed. */
 function outdatedHere(state: NodeState): Pick<CrmReport, 'outdated'> {
   const outdated = state.groups.filter((group) => needsRestart(state, group)).map(({ key }) => key);
   return outdated.length === 0 ? {} : { outdated };
@@ -240,6 +251,7 @@ function suspendedMonitorsAtPeer({ options }: NodeState, crm: CrmState): Pick<Cr
   return suspendedMonitors.length === 0 ? {} : { suspendedMonitors };
 }
 
+/** Lists the resources that were renamed while they ran here, with the names that their agents still receive. */
 function formerNamesHere(state: NodeState): Pick<CrmReport, 'formerNames'> {
   const formerNames = formerAgentNames(state);
   return formerNames === undefined ? {} : { formerNames };
@@ -263,10 +275,13 @@ function coordinate(state: NodeState, crm: CrmState): void {
     crm.plan = undefined;
     crm.settledBasis = '';
   }
+  // This checks off the notifications of aborted plans that the peer has delivered by now.
   settlePendingNotifications(state, crm);
   if (crm.plan !== undefined) executePlan(state, crm, crm.plan);
+  // An offer orders the peer to start a group. It is withdrawn once it is taken up, or no task needs it any more.
   withdrawOffers(state, crm.plan);
 
+  // `isQuiet` means that no action is in progress on either node, so that the answer will still fit when it arrives.
   const isReadyToPlan = crm.plan === undefined && hasSameConfiguration(state) && isQuiet(state);
   const mayResumeMonitors = crm.plan === undefined && (crm.suspendedMonitors?.length ?? 0) > 0;
   if (!isReadyToPlan && !mayResumeMonitors) return suspendMonitors(state, suspendedMonitorsOn(crm, state.options.self));
@@ -278,6 +293,11 @@ function coordinate(state: NodeState, crm: CrmState): void {
   if (isReadyToPlan) askPlanner(state, crm, question, basis);
 }
 
+/**
+ * Returns whether the plan no longer fits: the CIBs differ, a task has failed, a resource has started or stopped other
+ * than by the plan (`isPlanOutdated`), or the situation has changed. The argument `false` leaves the resource states
+ * out of the question, because the situation ignores them.
+ */
 function mustAbort(state: NodeState, crm: CrmState, plan: RunningPlan): boolean {
   if (!hasSameConfiguration(state) || hasFailed(state, plan) || isPlanOutdated(state, plan)) return true;
   return situationOf(questionFor(state, crm, false)) !== plan.situation;
@@ -288,6 +308,7 @@ function askPlanner(state: NodeState, crm: CrmState, question: Omit<CrmQuestion,
   const isRecheckDue = crm.recheckAtUs !== undefined && crm.recheckAtUs <= state.nowUs;
   if (isRecheckDue) crm.recheckAtUs = undefined;
   if (crm.pendingQuestion?.basis === basis || (crm.settledBasis === basis && !isRecheckDue)) return;
+  // Clones still get the `post` notifications for the actions that an aborted plan completed.
   notifyForAbortedPlan(state, crm);
   const id = crm.nextQuestionId++;
   crm.pendingQuestion = { id, basis, situation: situationOf(question) };
@@ -319,6 +340,8 @@ function followCoordinator(state: NodeState, crm: CrmState): void {
     // when it does.
     const isManaged = !isUnmanaged(state, group) && (group.unmanaged === undefined || stageOf(state) === 'leaving');
     const mayStop = ownership === 'running' && isManaged;
+    // A promoted instance is demoted first, and is stopped when the order is read again. `stopped` is the state
+    // afterwards.
     if (mayStop && stops.has(key)) stopRoleFirst(state, group, 'stopped');
     if (mayStop && moves.has(key)) sendToGroup(state, group, { type: 'migrate' });
     const offered = group.isShared ? starts.has(key) : peerStatementOf(state, group)?.ownership === 'offered';

@@ -88,6 +88,7 @@ export function hasPendingNotifications(
 export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmReport): void {
   if (crm.callsGeneration !== state.peer.generation) forgetCalls(crm);
   crm.callsGeneration = state.peer.generation;
+  // A finished call is remembered until the coordinator stops listing it. Otherwise it would run again.
   for (const id of [...crm.calls.keys()])
     if (isFinished(crm, id) && !calls.some((call) => call.id === id)) crm.calls.delete(id);
   for (const call of calls) carryOutCall(state, crm, call);
@@ -99,11 +100,13 @@ export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmRepor
  */
 function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, operation }: NotifyCall): void {
   if (crm.calls.has(id)) return;
+  // Only a running instance is notified, and not while it is under `pairbeat unmanage`.
   const group = findGroup(state, resource);
   if (group?.ownership !== 'running' || group.unmanaged !== undefined || !state.hostReady) {
     crm.calls.set(id, undefined);
     return;
   }
+  // Index 0 is the group's only resource. The number `notify.id` is what `crm.calls` stores as `operation`.
   const notify = operationFor(state, group, 0, 'notify');
   const variables = {
     ...notify.metaAttributes,
@@ -118,6 +121,7 @@ function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, ope
   const same = [...crm.calls.values()].find((call) => call?.signature === signature);
   crm.calls.set(id, same ?? { operation: notify.id, signature });
   if (same !== undefined) return;
+  // The agent handles one call at a time, so the instance's pending monitors are dropped and repeated a second later.
   postponeChecks(state, group.configuration.key);
   state.effects.push({ type: 'operation', operation: { ...notify, metaAttributes: variables } });
 }

@@ -74,6 +74,7 @@ export function hasFailed(state: NodeState, plan: RunningPlan): boolean {
     const { task, resource, node } = plan.tasks[at]!;
     if (plan.done.has(at) || task === 'notify') return false;
     const ownership = ownershipAt(state, resource, node);
+    // A migration has failed if the resource has left its source without appearing on the target.
     const isGone =
       task === 'migrate' && ownership !== 'running' && !isMigrating(ownership) && !hasArrived(state, resource, node);
     return (
@@ -106,10 +107,12 @@ function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean
   if (group === undefined) return false;
   const isHere = node === state.options.self;
   if (task === 'forget') {
+    // Nothing is sent to the peer, because each node drops its own expired failures.
     if (isHere) clearCrmFailures(state, resource);
     return true;
   }
   if (task === 'stop') {
+    // A promoted instance is demoted first, and is stopped by a later call. `stopped` is the state afterwards.
     if (isHere && group.ownership === 'running') stopRoleFirst(state, group, 'stopped');
     // On the peer, the order is repeated in every report until it is done.
     return !isHere || group.ownership !== 'running';
@@ -117,6 +120,7 @@ function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean
   // The arrival follows from the peer's state (groups/migration.ts).
   if (task === 'arrive') return true;
   if (task === 'migrate') {
+    // If the peer is the source, this node is the target, and can receive the resource only in the state `stopped`.
     if (!isHere) withdrawOffer(state, group);
     else if (group.ownership === 'running') sendToGroup(state, group, { type: 'migrate' });
     return true;
@@ -134,6 +138,8 @@ function startHere(state: NodeState, group: GroupState): boolean {
 
 /** Starts a stopped group here if the ownership gate and the other preconditions permit it. Returns whether it did. */
 export function startIfPermitted(state: NodeState, group: GroupState): boolean {
+  // `isReadyToStart` is false while a configuration change or the delay after a failure holds the group back.
+  // `hasItsInstance` is false for a Promoted role whose instance is not running or is under `pairbeat unmanage`.
   if (group.ownership !== 'stopped' || !isReadyToStart(state, group) || !hasItsInstance(state, group)) return false;
   const evidence = evidenceFor(factsFor(state, group));
   // A node that has lost its own network carrier must not conclude from the peer's silence that it may take over. A
@@ -148,6 +154,7 @@ function offer(state: NodeState, group: GroupState): boolean {
   if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   // The peer is already taking it. Another offer would be withdrawn at once, again in every step.
   if (isHeldByPeer(state, group)) return true;
+  // `mayOffer` holds a Promoted role back while a role that excludes it is held or offered.
   if (group.ownership === 'stopped' && mayOffer(state, group)) sendToGroup(state, group, { type: 'offer' });
   return group.ownership === 'offered';
 }
@@ -190,6 +197,9 @@ export function startsAtPeer(state: NodeState, plan: RunningPlan | undefined): s
     .filter((resource) => findGroup(state, resource)?.isShared === true);
 }
 
+/**
+ * Returns the state on that node, or `undefined` for a resource that is unknown here or that the peer does not report.
+ */
 function ownershipAt(state: NodeState, resource: string, node: string) {
   const group = findGroup(state, resource);
   if (group === undefined) return undefined;

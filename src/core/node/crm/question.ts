@@ -36,6 +36,7 @@ import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { ownFailures, peerFailures } from './failures.ts';
 
+/** The state that the scheduler is told for each ownership state. It is unrelated to the `presence` of the peer. */
 const presences: Readonly<Record<OwnershipState, CrmPresence>> = {
   stopped: 'stopped',
   offered: 'stopped',
@@ -68,10 +69,10 @@ export function questionFor(state: NodeState, crm: CrmState, withResources = tru
  */
 export function situationNow(state: NodeState): CrmQuestion | undefined {
   const { crm } = state;
-  // Building a question updates `peerFailureSeenUs`, so a copy is used below: reading the status must not change the
-  // state.
   if (crm === undefined) return undefined;
   const { coordinator } = crm;
+  // Building a question updates `peerFailureSeenUs`, so a copy is used below: reading the status must not change the
+  // state.
   const question = questionFor(state, { ...crm, peerFailureSeenUs: new Map(crm.peerFailureSeenUs) });
   const nodes = question.nodes.map((node) => ({ ...node, underWay: underWayOn(state, node.name) }));
   return {
@@ -101,12 +102,14 @@ function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underW
 
 /** Returns whether no action is in progress on either node, so that an answer will still fit when it arrives. */
 export function isQuiet(state: NodeState): boolean {
+  // Without the agent host, the process that runs resource agents, no plan could be carried out.
   if (!state.hostReady) return false;
   const isBusy = (ownership: OwnershipState | undefined): boolean =>
     ownership !== undefined && presences[ownership] === 'changing';
   return state.groups.every(
     (group) =>
       !isBusy(ownState(state, group)) &&
+      // An agent that is applying changed parameters leaves the ownership state at `running`.
       !isReloading(group) &&
       !isBusy(peerOwnership(state, group)) &&
       !isInDispute(state, group),
@@ -118,6 +121,8 @@ export function isQuiet(state: NodeState): boolean {
  * it on both.
  */
 function isInDispute(state: NodeState, group: GroupState): boolean {
+  // `disputedSinceUs` is set from the discovery of a split brain until its resolution. The competing statement may also
+  // be about a role that excludes this one, or about the same resource under another name.
   if (group.disputedSinceUs === undefined) return false;
   const peerState = competingPeerStatement(state, group)?.ownership;
   return peerState === 'running' || peerState === 'starting';
@@ -140,6 +145,7 @@ export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string
 }
 
 function withoutAges({ failures, awaited, ...node }: CrmNode): object {
+  // A degraded resource causes no action, so that result must not cause a new plan either.
   const counted = failures.filter((failure) => !isDegradedResult(failure));
   return {
     ...node,
@@ -260,6 +266,7 @@ function presenceOfPeer(state: NodeState): CrmNode['state'] {
  * its guardian has stopped.
  */
 function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): CrmPresence | undefined {
+  // A failed stop on the peer is remembered even when the peer is gone, because the resource may still run there.
   if (group.stopFailedAtPeer) return 'stop-failed';
   if (isLeftRunningAtPeer(state, group)) return 'running';
   const mayRun = state.peer.presence === 'silent' && guardianVerdict(state, group) !== 'stopped';

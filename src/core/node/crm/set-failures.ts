@@ -35,6 +35,7 @@ export function setFailures(
     return undefined;
   }
   if (node !== peer) return { code: 'node-unknown', fields: { node, nodes: `${self} ${peer}` } };
+  // Pacemaker's tools know a fail count as a node attribute, so the problem is worded as for one.
   if (state.peer.presence !== 'up')
     return { code: 'attribute-node-not-there', fields: { node, name: `fail-count-${resource}` } };
   state.effects.push({ type: 'send', message: messageOf(messageType, { resource, count: String(count) }), dest: peer });
@@ -64,6 +65,7 @@ function setFailCount(state: NodeState, resource: string, count: number): void {
   if (crm === undefined) return;
   const keys = keysOf(state, resource);
   const counted = keys.map((key): OwnFailure => {
+    // Failures are counted per operation, so the count is assigned to the resource's first monitor, if it has one.
     const intervalMs = crmResource(options.crm, key)?.monitors?.[0]?.intervalMs ?? 0;
     return {
       resource: key,
@@ -75,5 +77,6 @@ function setFailCount(state: NodeState, resource: string, count: number): void {
     };
   });
   const others = crm.failures.filter((failure) => !keys.includes(failure.resource));
+  // Only the newest `failuresMax` entries are kept, because all of them travel in every keepalive.
   crm.failures = count === 0 ? others : [...others, ...counted].slice(-failuresMax);
 }

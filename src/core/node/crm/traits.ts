@@ -42,6 +42,7 @@ export const crmTraits: ManagerTraits = {
   skipsReportOfAddressRelease: false,
   // The status refers to `crm explain` for a resource that runs nowhere.
   explainsIdleResources: true,
+  // The CIB's constraints determine in which order different resources stop.
   hasStopOrder: hasConfiguration,
   // A cleanup probes a resource whose stop failed instead of stopping it again, and is also sent to the peer.
   probesOnCleanup: hasConfiguration,
@@ -64,6 +65,7 @@ export const crmTraits: ManagerTraits = {
  */
 function isUnmanaged({ options, formerOrder }: NodeState, key: string): boolean {
   if (options.crm !== undefined) return isUnmanagedIn(options.crm, key);
+  // `awaitsCib` is set until the first CIB arrives. `formerOrder` is the stop order that the agent host has kept.
   return options.awaitsCib === true && formerOrder?.[key]?.isUnmanaged === true;
 }
 
@@ -123,6 +125,7 @@ function groupRenamed({ crm }: NodeState, from: string, to: string): void {
 /** Forgets what was last written to disk, so that it is written again after a failed write. */
 function invalidatePersisted({ crm }: NodeState): void {
   if (crm === undefined) return;
+  // These fields hold the last written content. An empty text differs from any real content.
   crm.failuresRecorded = '';
   if (crm.unmanagedAtPeerRecorded !== undefined) crm.unmanagedAtPeerRecorded = '';
 }

@@ -21,7 +21,7 @@ const timer = 'fence devices';
 
 type Probed = Extract<NodeEvent, { type: 'fenceDeviceProbed' }>;
 
-/** Probes all devices. Called at boot and by the timer. */
+/** Probes all devices. Called at boot and by the timer. A node that has `left` the cluster probes nothing. */
 export function probeFenceDevices(state: NodeState): void {
   const settings = state.options.fencing;
   forgetOthers(state, new Set(settings?.devices.map(({ name }) => name)));
@@ -60,6 +60,7 @@ function requestProbes(state: NodeState, settings: FencingSettings, devices: Fen
 /** Handles a probe's result. `power` is the peer's power state, and is present only if the probe asked for it. */
 export function fenceDeviceProbed(state: NodeState, { device, ok, detail, power }: Probed): void {
   noteHealth(state, device, ok, detail);
+  // This stores the power state for the rules that wait for the peer, and for a `confirm-off` in progress.
   if (power !== undefined) powerAnswered(state, device, power);
 }
 
@@ -69,6 +70,7 @@ export function fenceDeviceProbed(state: NodeState, { device, ok, detail, power 
  */
 export function noteHealth(state: NodeState, device: string, ok: boolean, detail: string): void {
   const settings = state.options.fencing;
+  // A reload may have removed the device while it was being asked.
   if (settings?.devices.some(({ name }) => name === device) !== true) return;
   if (healthOf(state.fencing, device).state === 'lied') return;
   state.fencing.devices.set(device, { state: ok ? 'ok' : 'failing', repliedUs: state.nowUs, detail });
@@ -81,6 +83,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
   }
   if (!known) log(state, 'error', problem.code, problem.fields);
   raiseAlarm(state, problem, device);
+  // An interval of 0 turns periodic probes off. All devices share one timer, so all are probed again early.
   if (settings.probeIntervalMs === 0) return;
   const intervalMs = Math.min(failingProbeIntervalMs, settings.probeIntervalMs);
   arm(state.timers, timer, state.nowUs + intervalMs * usPerMs);

@@ -30,7 +30,10 @@ export interface FenceOrder {
   readonly action: FenceAction;
   /** The control request that awaits the outcome. It is `undefined` if there is none or it has been answered. */
   requestId: number | undefined;
-  /** The number of attempts that the current request had made before the order. */
+  /**
+   * The number of attempts that the current request had made before the order. Only later attempts count toward the
+   * order, which fails once each device has had one.
+   */
   readonly before: number;
 }
 
@@ -47,6 +50,7 @@ export interface PastAttempt {
 export interface FencingState {
   /** The state of the current request (request-machine.ts). */
   phase: StoredSnapshot<undefined>;
+  /** The number of the current request, by which a late result of an earlier one is recognized. */
   requestId: number;
   requestedUs: Microseconds;
   /** The time of this request's first attempt, from which the journal measures the duration of fencing. */
@@ -98,7 +102,10 @@ export interface FencingState {
    * heard, even if the reload turned `wait_for_all` off: S7 (a booting node waits for its peer).
    */
   waitsOn: boolean;
-  /** The last content written to fencing-rule.json. */
+  /**
+   * The last content written to fencing-rule.json. It says whether the pair requires fencing, and lists as `liars` the
+   * devices that have confirmed falsely.
+   */
   ruleRecorded: string;
   /** The peer's last statement on its own fencing (the keepalive field `pbprot`), as text and decoded. */
   peerReportText: string | undefined;
@@ -107,18 +114,28 @@ export interface FencingState {
   publishedReportKey: string;
   /** An administrator's confirmation that the peer is off, while it is checked against the devices. */
   confirmation: ManualConfirmation | undefined;
-  /** When a device last reported ON against a manual confirmation. */
+  /**
+   * When a device last reported ON against a manual confirmation. Another confirmation soon afterwards counts as
+   * insisting.
+   */
   contradictedUs: Microseconds | undefined;
   /** The peer's power state as a device last reported it, since the peer was last heard. */
   power: SeenPower | undefined;
   /** When the power state is next polled while this node waits for the peer. */
   nextPowerPollUs: Microseconds;
+  /** The number of polls so far. The pause between them doubles with each, up to a limit. */
   powerPolls: number;
-  /** An attempt that was cancelled because the peer was heard, and until when it may still take effect. */
+  /**
+   * An attempt that was cancelled because the peer was heard, and until when it may still take effect. `isReported` is
+   * set once an alarm has warned of that.
+   */
   cancelled: { readonly device: string; readonly untilUs: Microseconds; readonly isReported: boolean } | undefined;
   /** The last incarnation that a device confirmed as off. If it turns out to have survived, the device is faulty. */
   lastFenced: { readonly device: string; readonly generation: number } | undefined;
-  /** The generation of this node that the peer's device falsely confirmed as off, or 0. */
+  /**
+   * The generation of this node that the peer's device falsely confirmed as off, or 0. Keepalives carry it, so that the
+   * peer stops using that device.
+   */
   survivedGeneration: number;
 }
 
@@ -193,6 +210,7 @@ export interface ManualConfirmation {
    * delays the query.
    */
   answers: Map<string, FencePower> | undefined;
+  /** The time after which the decision is made without the devices that have not replied. */
   limitUs: Microseconds;
   /** Set once the administrator has insisted, to the number of attempts that the current request had made by then. */
   attemptsBeforeInsisting: number | undefined;

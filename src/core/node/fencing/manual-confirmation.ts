@@ -32,7 +32,10 @@ export interface ConfirmOff {
 
 /** The functions of workflow.ts that this file needs. They are passed in to avoid an import cycle. */
 export interface ConfirmationActions {
-  /** Accepts the confirmation as proof that the peer is off. */
+  /**
+   * Accepts the confirmation as proof that the peer is off. `device` is the one that reported OFF, if any, and `reason`
+   * is the text given with `--force`.
+   */
   readonly accept: (state: NodeState, who: string, device: string | undefined, reason: string | undefined) => void;
   /** Returns whether the peer is silent, with no other sign of life such as guardian reports or rejected packets. */
   readonly isGone: (state: NodeState) => boolean;
@@ -56,6 +59,7 @@ export function confirmOff(
   if (refused !== undefined) return reply(state, requestId, refused);
   if (fencing.confirmation !== undefined)
     return reply(state, requestId, { code: 'confirm-off-being-checked', fields: { node } });
+  // The trusted devices are those that are not disabled after a false confirmation.
   if (force !== undefined || trustedDevices(state).length === 0) {
     acceptConfirmation(state, who, undefined, force);
     return reply(state, requestId, undefined);
@@ -74,6 +78,8 @@ function checkConfirmation(state: NodeState, node: string, isGone: ConfirmationA
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'joining') return { code: 'not-a-member', fields: { stage } };
   const isProven = fencing.proof !== undefined || fencing.unrecorded !== undefined;
+  // A peer that has shut down cleanly needs no confirmation, unless it left unmanaged resources running. In that case
+  // `isGone` is true.
   if ((peer.presence === 'left' && !isGone(state)) || isProven) return { code: 'confirm-off-not-needed', fields };
   return isGone(state) ? undefined : { code: 'confirm-off-peer-is-there', fields };
 }
@@ -82,12 +88,12 @@ function checkConfirmation(state: NodeState, node: string, isGone: ConfirmationA
  * Advances a pending confirmation. It runs before the rules of the fence request, so that no attempt begins while the
  * devices are queried.
  */
-export function settleConfirmation(state: NodeState, effects: ConfirmationActions): void {
+export function settleConfirmation(state: NodeState, actions: ConfirmationActions): void {
   const { fencing, options, nowUs } = state;
   const { confirmation } = fencing;
   if (confirmation === undefined) return;
   if (fencing.proof !== undefined || fencing.unrecorded !== undefined) return answer(state, undefined);
-  const refused = checkConfirmation(state, options.peer, effects.isGone);
+  const refused = checkConfirmation(state, options.peer, actions.isGone);
   if (refused !== undefined) return answer(state, refused);
   if (confirmation.attemptsBeforeInsisting !== undefined)
     return settleInsistedFencing(state, confirmation.attemptsBeforeInsisting);
@@ -96,6 +102,8 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   if (confirmation.answers === undefined) {
     confirmation.answers = new Map();
     confirmation.limitUs = nowUs + (options.fencing?.timeoutMs ?? 0) * usPerMs + answerGraceUs;
+    // The timer only wakes the daemon at the limit. `askPower` queries every trusted device, and the replies are
+    // entered in `answers` as they arrive.
     arm(state.timers, 'fencing word', confirmation.limitUs);
     return askPower(state);
   }
@@ -105,7 +113,7 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   if (off === undefined && nowUs < confirmation.limitUs && !devices.every((name) => answers.has(name))) return;
   const on = devices.find((name) => answers.get(name) === 'on');
   if (off !== undefined || on === undefined) {
-    effects.accept(state, confirmation.who, off, undefined);
+    actions.accept(state, confirmation.who, off, undefined);
     return answer(state, undefined);
   }
   // A device reports ON. `contradictedUs` is when that last refused a confirmation, which shows whether this one is a
@@ -120,7 +128,7 @@ export function settleConfirmation(state: NodeState, effects: ConfirmationAction
   confirmation.attemptsBeforeInsisting = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
   const fields = { node: options.peer, device: on, who: confirmation.who };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'confirm-off-insisted', fields } });
-  effects.fenceNow(state);
+  actions.fenceNow(state);
 }
 
 /**
@@ -136,6 +144,7 @@ function settleInsistedFencing(state: NodeState, before: number): void {
   answer(state, { code: 'confirm-off-not-switched-off', fields });
 }
 
+/** Ends the pending confirmation, and replies to its command. Without a problem, the reply is a success. */
 function answer(state: NodeState, problem: Problem | undefined): void {
   const { confirmation } = state.fencing;
   state.fencing.confirmation = undefined;

@@ -41,6 +41,7 @@ export function orderFencing(
   // The running request may have made attempts already. Only later ones count toward the order, which fails once each
   // device has had one.
   const before = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
+  // Setting `ordered` is enough: workflow.ts sees it when the rules next run, and makes the attempts.
   fencing.ordered = { who, action, requestId, before };
   log(state, 'fence-ordered', { node, action, who });
 }
@@ -56,12 +57,14 @@ export function settleOrder(state: NodeState): void {
   const phase = fencePhaseOf(fencing);
   if (phase === 'confirmed') {
     reportOutcome(state, ordered.requestId, undefined);
+    // The order may stay for a while, and its command must not be answered twice.
     ordered.requestId = undefined;
     // The fenced peer counts as up for another deadtime. Until then, the order keeps the confirmation valid.
     if (peer.presence !== 'up') fencing.ordered = undefined;
     return;
   }
   if (stageOf(state) !== 'member') return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
+  // The last trusted device may have been removed since the order, so the number of devices counts as at least 1.
   const isRoundOver =
     phase === 'waiting' && fencing.attempts - ordered.before >= Math.max(1, trustedDevices(state).length);
   if (!isRoundOver) return;
@@ -120,6 +123,7 @@ function reportOutcome(state: NodeState, requestId: number | undefined, problem:
   if (requestId !== undefined) return replyToCommand(state, requestId, problem);
   if (problem === undefined) return;
   log(state, problem.code, problem.fields);
+  // The reason may quote a fence agent's output, so it is reduced to one line of printable ASCII.
   const why = String(problem.fields['detail'] || problem.code).replace(/[^ -~]+/g, ' ');
   const message = messageOf(messageType, { why: why.slice(0, whyLength) });
   if (state.peer.presence === 'up') state.effects.push({ type: 'send', message, dest: state.options.peer });

@@ -25,7 +25,9 @@ import { healthOf } from './fencing-state.ts';
  */
 export function ownFencingReport(state: NodeState): FencingReport {
   const settings = state.options.fencing;
+  // `needsProof` is true if this node has fencing configured, or the pair's rule (`pairNeedsProof`) demands it.
   const report = { needsProof: needsProof(state), device: '', repliedUs: 0 };
+  // `unconfigured` means that this node has no fencing configuration of its own.
   if (settings === undefined) return { ...report, ability: 'unconfigured' };
   const health = settings.devices.map(({ name }) => ({ name, ...healthOf(state.fencing, name) }));
   for (const [deviceState, ability] of [
@@ -103,11 +105,13 @@ const isFenceLine = (line: string): boolean => /^stonith(_host)? /.test(line);
 const isConfigured = (report: PeerFencingReport): boolean =>
   report.ability !== 'unconfigured' && report.ability !== 'untold';
 
+/** Parses `pbprot`. A missing or unreadable field gives the ability `untold`. */
 function decode(text: string | undefined, nowUs: Microseconds): PeerFencingReport {
   if (text === 'silence') return { needsProof: false, ability: 'unconfigured', device: '', repliedUs: 0 };
   const match = /^proof ([a-z]+) (-|\d{1,9})(?: ([!-~]{1,200}))?$/.exec(text ?? '');
   const ability = abilities.find((name) => name === match?.[1]);
   if (match === null || ability === undefined) return { ability: 'untold' };
+  // The age is converted to a time on our clock. That is at least 1, because 0 means that the device has never replied.
   const repliedUs = match[2] === '-' ? 0 : Math.max(1, nowUs - Number(match[2]) * usPerSecond);
   return { needsProof: true, ability, device: match[3] ?? '', repliedUs };
 }
@@ -117,6 +121,7 @@ function decode(text: string | undefined, nowUs: Microseconds): PeerFencingRepor
  * effect.
  */
 export function keepRule({ peer, fencing, options }: NodeState): void {
+  // A peer that has shut down cleanly is not waited for, so the new configuration alone sets the rule.
   if (peer.presence === 'left') fencing.pairNeedsProof = false;
   else if (options.fencing !== undefined) fencing.pairNeedsProof = true;
   // The node goes on waiting for the unheard peer, even if the reload turns `wait_for_all` off.

@@ -40,7 +40,9 @@ export function inheritPeer(state: NodeState, event: Extract<NodeEvent, { type: 
   if (contact.writerUs < predecessor.beganUs) return undefined;
   if (!followsClosely(state, contact, predecessor, hello)) return undefined;
   state.fencing.inherited = contact;
+  // The nodes may have different deadtimes, and the peer counts as silent only after the longer one.
   const waitMs = Math.max(contact.deadtimeMs, state.options.deadtimeMs);
+  // The wait is logged, unless a restored proof says that the peer is off already.
   if (state.fencing.proof === undefined) {
     const code = contact.kind === 'lost' ? 'fencing-resumed' : 'peer-remembered';
     const message = { code, fields: { peer: state.options.peer, waitMs } };
@@ -63,6 +65,7 @@ function followsClosely(
   const deadtimeUs = Math.max(options.deadtimeMs, promisedDeadtimeMs) * usPerMs;
   // `lost`: the previous daemon was trying to fence the peer, last at `atUs`.
   const isPending = contact.kind === 'lost' && isWithin(contact.atUs, pendingForUs);
+  // `stop` is a graceful shutdown, also as part of `systemctl restart`, and `restart` is `heartbeat -R`.
   switch (end.kind) {
     case 'stop':
       // A peer that was in contact has received the shutdown message and owns everything.
@@ -100,6 +103,7 @@ function contactOf(state: NodeState): PeerContact | undefined {
   // Such a peer must not be fenced: its guardian is stopping its resources, or it is alive but rejected for an outdated
   // generation.
   if (isGuardianStoppingAll(state) || isStalePeerAlive(state)) return undefined;
+  // `peerSeen` means that a daemon of this boot has heard the peer. A peer that was never heard is not recorded.
   const wasHeard = peer.presence === 'silent' || fencing.peerSeen || inherited !== undefined;
   if (!wasHeard) return undefined;
   // `unrecorded` is a proof that is not on disk yet.
@@ -107,6 +111,7 @@ function contactOf(state: NodeState): PeerContact | undefined {
   // While this daemon still listens for the peer, it passes on the record that it has `inherited`.
   if (peer.presence === 'never' && state.nowUs < waitsUntilUs(state))
     return inherited === undefined ? undefined : { ...inherited, ...incarnation };
+  // The record is dated by the latest of the silence, the decision to fence, and the end of the last attempt.
   const atUs = Math.max(peer.silentSinceUs, fencing.requestedUs, fencing.history.at(-1)?.atUs ?? 0);
   return { kind: 'lost', ...incarnation, atUs };
 }

@@ -57,14 +57,17 @@ export function useProof(state: NodeState, proof: FenceProof): void {
 export function adoptProof(state: NodeState, proof: FenceProof | undefined, withoutGap: boolean): void {
   const { fencing } = state;
   if (proof === undefined) return;
+  // This is set even if the proof is rejected, so that `recordProof` sees a difference and clears the file.
   fencing.recorded = recordOf(proof);
   if (!withoutGap) return;
+  // The peer counts as heard in this boot, so this daemon does not have to wait for it before it may fence.
   fencing.peerSeen = true;
   // Moves the fence request to its phase `confirmed`. The event `operatorConfirmed` skips the attempts, whoever gave
   // the proof.
   for (const event of [{ type: 'operatorConfirmed' }, { type: 'recorded' }] as const)
     fencing.phase = advance<undefined, typeof fenceRequestMachine>(fenceRequestMachine, fencing.phase, event).snapshot;
   fencing.proof = proof;
+  // A peer that is off runs nothing, so the list of unmanaged resources that it left running is emptied.
   noteUnmanaged(state, []);
 }
 
@@ -78,6 +81,7 @@ export function fencedGeneration({ fencing }: NodeState): number {
 
 /**
  * Returns whether a packet is from a fenced incarnation. A Heartbeat 3 peer is exempt, because it cannot read `pbfen`.
+ * `uuid` identifies the sending machine, and `peer.uuid` is empty until a peer has been heard.
  */
 export function isOfFencedIncarnation(state: NodeState, generation: number, uuid = state.peer.uuid): boolean {
   // Generations are counted per machine, so a replacement machine may start with a lower one.
@@ -113,6 +117,7 @@ export function recordProof(state: NodeState): void {
   const content = recordOf(fencing.proof ?? fencing.unrecorded);
   if (content === fencing.recorded) return;
   fencing.recorded = content;
+  // The fence request waits for the write with this ID, for a limited time, before it uses a new proof.
   fencing.recordId = state.nextRecordId++;
   state.effects.push({ type: 'persist', recordId: fencing.recordId, name: 'fenced-peer.json', content });
 }

@@ -52,12 +52,15 @@ type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }
 
 /** Advances the fence request according to its phase. */
 export function settleFencing(state: NodeState): void {
+  // An attempt that was cancelled may still switch the peer off. This maintains the alarm that warns of it.
   settleCancelledAttempt(state);
+  // These two advance an administrator's `confirm-off` and an explicit order to fence, and reply when they are decided.
   settleConfirmation(state, confirmationActions);
   settleOrder(state);
   const phase = fencePhaseOf(state.fencing);
   // The peer is spared if it would be fenced, but maintenance mode or unmanaged resources forbid that.
   const isSpared = phase !== 'recording' && phase !== 'confirmed' && isTarget(state) && isFencingSuspended(state);
+  // This raises or ends the alarm `fencing-suspended`.
   noteSparedPeer(state, isSpared && needsProof(state));
   if (!isTarget(state)) return resetFencing(state);
   if (isSpared) return giveUpRequest(state, phase);
@@ -87,6 +90,7 @@ export function resetFencing(state: NodeState): void {
   endAlarm(state, 'fenced-peer-heard');
 }
 
+/** Handles the result of an attempt. It is only logged if the attempt has timed out or its request has ended. */
 export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): void {
   const { attempt } = state.fencing;
   if (attempt?.id !== event.attempt) return logLate(state, event.outcome, event.detail);
@@ -131,6 +135,7 @@ function attemptNow(state: NodeState): void {
 /** Returns whether the resource manager or an administrator demands fencing, even if the peer is up. */
 const isFencingDemanded = ({ fencing }: NodeState): boolean => fencing.mustFencePeer || fencing.ordered !== undefined;
 
+/** Returns whether there is a reason to fence the peer. Other rules may still forbid or delay that. */
 const isTarget = (state: NodeState): boolean => isFencingDemanded(state) || isPeerGone(state);
 
 const confirmationActions = { accept: acceptConfirmation, isGone: isPeerGone, fenceNow: attemptNow };
@@ -152,6 +157,7 @@ function isPeerGone(state: NodeState): boolean {
   // other's generation.
   if (hasLeftResourcesRunning(state) && !isStalePeerAlive(state)) return true;
   if (isGuardianStoppingAll(state) || isStalePeerAlive(state)) return false;
+  // A `paused` daemon did not run for longer than the deadtime, so the peer's silence tells it nothing.
   return stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never');
 }
 
@@ -170,7 +176,11 @@ function settleIdle(state: NodeState): void {
   if (isIdle && fencing.ordered === undefined) return;
   if (stageOf(state) === 'joining') return settleJoining(state);
   if (stageOf(state) !== 'member') return;
+  // When both nodes try to fence each other, one delays its first attempt, so that the other survives. By default that
+  // is the node with fewer resources.
   if (mayFence(state)) return begin(state, isFencingDemanded(state) ? 0 : delayBeforeFirstAttemptMs(state));
+  // This node may not fence the peer, so it waits for it. Meanwhile `pollPower` asks the devices now and then for the
+  // peer's power state, and `power` holds the last reply.
   const off = state.fencing.power;
   if (off?.is === 'off') return foundOff(state, off);
   pollPower(state);
@@ -186,11 +196,14 @@ function mayFence(state: NodeState): boolean {
   // Keepalives that are still addressed to the previous daemon prolong the wait: their sender is alive. `inherited`
   // means that only the previous daemon of this boot has heard the peer.
   if (state.fencing.inherited !== undefined && state.nowUs < waitsUntilUs(state)) return false;
+  // This is true if the peer was heard earlier in this boot, or if `wait_for_all` is off.
   return fencesUnheardPeer(state);
 }
 
 /** While this node is joining, it fences nothing. It only polls whether the peer is powered off already. */
 function settleJoining(state: NodeState): void {
+  // A report of OFF counts only after this node has listened for a few keepalives, since the device may watch the wrong
+  // outlet.
   const off = offWhileJoining(state);
   if (off === undefined) pollPower(state);
   else foundOff(state, off);
@@ -211,6 +224,7 @@ function foundOff(state: NodeState, { device, repliedUs }: SeenPower): void {
   step(state, { type: 'operatorConfirmed' });
 }
 
+/** Begins a new request, whose first attempt is due after `delayMs`. */
 function begin(state: NodeState, delayMs: number): void {
   const { fencing, options } = state;
   fencing.requestId++;
@@ -234,6 +248,7 @@ function settleWaiting(state: NodeState): void {
   // A request that may not fence ends here, unless an administrator is insisting: repeating a `confirm-off` although a
   // device reports the peer as ON.
   if (!mayFence(state) && fencing.confirmation?.attemptsBeforeInsisting === undefined) return resetFencing(state);
+  // The trusted devices are those that are not disabled after a false confirmation.
   if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
   // The power query for a manual confirmation goes first.
@@ -300,6 +315,7 @@ function attemptEnded(
   const { fencing, options, nowUs } = state;
   const { device, action } = attempt;
   const isConfirmed = outcome === 'confirmed';
+  // The outcome also marks the device as working or failing, as a probe would.
   noteHealth(state, device, isConfirmed, detail);
   state.effects.push({
     type: 'record',
@@ -361,6 +377,7 @@ function tryAgain(state: NodeState, { device }: FenceAttempt, outcome: FenceOutc
  */
 function record(state: NodeState, proof: NonNullable<NodeState['fencing']['proof']>): void {
   state.fencing.unrecorded = proof;
+  // For a device's proof, this logs the fencing and remembers the device, in case the peer turns out to be alive.
   takeProof(state, proof);
   wakeAt(state, state.nowUs + recordWaitUs);
 }
@@ -389,12 +406,14 @@ function holdUp(state: NodeState, untilUs: Microseconds): void {
   state.fencing.heldUpUs = heldUpUs;
 }
 
+/** Sets the time at which the current phase is checked again, and a timer that runs the rules then. */
 function wakeAt(state: NodeState, atUs: Microseconds): void {
   state.fencing.dueUs = atUs;
   state.fencing.heldUpUs = undefined;
   arm(state.timers, 'fencing', atUs);
 }
 
+/** Moves the request to its next phase (request-machine.ts). The event must be valid in the current phase. */
 function step(state: NodeState, event: FenceRequestEvent): void {
   const { fencing } = state;
   const { snapshot, changed } = advance<undefined, typeof fenceRequestMachine>(

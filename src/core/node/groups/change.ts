@@ -29,6 +29,7 @@ export function finishChange(state: NodeState, group: GroupState): boolean {
   group.beingRemoved = [];
   if (!isNonEmpty(running)) return false;
   setResources(group, running);
+  // `lastFailure` stays while something is left out, because it tells the administrator why.
   if (group.leftOut.length === 0) group.lastFailure = undefined;
   const fields = { group: group.configuration.key, resources: group.configuration.resources.length };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-changed', fields } });
@@ -53,6 +54,7 @@ export function leaveOut(state: NodeState, group: GroupState, at: number, laterS
       group: configuration.key,
       resource: written,
       reason: group.lastFailure ?? '',
+      // `behind` names the resources that are left out with it, and `down` those of them that were running before.
       behind: laterStarts.map(nameOf).join(' '),
       down: group.stoppedDependents?.join(' ') ?? '',
     },
@@ -74,6 +76,7 @@ export function clearLeftOut(state: NodeState, group: GroupState): void {
  */
 export function setResources(group: GroupState, resources: ResourceList): void {
   group.configuration = { ...group.configuration, resources };
+  // Each resource that stays keeps its monitoring state (its watch), and each new one gets a fresh one.
   syncWatches(group.monitor, resources);
   const { value, context } = group.snapshot;
   group.snapshot = { value, context: { ...context, size: resources.length } };

@@ -45,6 +45,7 @@ import type { GroupState } from './group-state.ts';
 import { syncWatches } from './monitor-state.ts';
 import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 
+/** A group that ran here this recently is started without the check for another user of its address (`isColdStart`). */
 const recentRunUs = 10 * usPerSecond;
 
 /**
@@ -60,12 +61,16 @@ export function startGroup(
 ): void {
   // A resource that has migrated here is active, whatever this node was still waiting for.
   if (event === 'arrive') group.isPending = false;
+  // In crm mode the agent receives one resource name from start to stop, even if the resource is renamed meanwhile. It
+  // is chosen here, and reset in `resetAfterStop`.
   if (group.ownership === 'stopped') chooseAgentName(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
   group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);
   // The next keepalive publishes the start. The peer's acknowledgement of that version shows that it knows.
   group.heldAtVersion = unpublished;
+  // An administrator's confirmation that the group has stopped on the peer is valid for one start only. The result of
+  // the probe that led to the last stop is obsolete too.
   group.confirmedStoppedBy = undefined;
   group.releasedProbeResult = undefined;
   if (evidence.kind === 'operator') group.stopFailedAtPeer = false;
@@ -151,7 +156,8 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   else if (operation.action === 'start' && hasActiveDependents(state, group))
     sendToGroup(state, group, { type: 'suspect' });
   else sendToGroup(state, group, { type: 'failed' });
-  // The configured retries of a stop have their own delay, and count as one attempt.
+  // The configured retries of a stop have their own delay, and count as one attempt. `countAttempt` counts a failure,
+  // and delays the next start or stop of the group if failures repeat.
   if (!state.timers.armed.has(`retry ${group.key}`)) countAttempt(state, group, operation, result.outcome);
   return operation;
 }
@@ -183,6 +189,7 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
   else if (complete && entries.length === resources.length) {
     sendToGroup(state, group, { type: 'adopt' });
     for (const { resource, statusSeenRunning } of entries) {
+      // A watch is the monitoring state of one resource, and `written` is the resource as it is configured.
       const watch = group.monitor.watches.find(({ written }) => written === resource.written);
       // Its status has reported "running" before, so a later "stopped" can be trusted.
       if (watch !== undefined && statusSeenRunning === true) watch.proven = true;
@@ -215,8 +222,10 @@ export function operationFor(state: NodeState, group: GroupState, index: number,
 function performAction(state: NodeState, group: GroupState, type: string, params: unknown): void {
   const key = group.configuration.key;
   switch (type) {
+    // The parameter `at` is the index of the resource in its group.
     case 'runStart': {
-      // `filling`: part of a running group is being started, after a reload or a failed monitor.
+      // `filling`: part of a running group is being started, after a reload or a failed monitor. That is refused if the
+      // peer may run the group too, as after a split brain.
       if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group)) {
         group.lastFailure = `the group may run on ${state.options.peer}`;
         return sendToGroup(state, group, { type: 'failed' });
@@ -246,6 +255,7 @@ function performAction(state: NodeState, group: GroupState, type: string, params
       arm(state.timers, `retry ${key}`, state.nowUs + state.options.stopRetryDelayMs * usPerMs);
       return;
     case 'started':
+      // A success clears the delay that earlier failures have built up.
       endBackOff(state, group, 'start');
       group.startedUs = state.nowUs;
       group.lastFailure = undefined;
@@ -272,6 +282,8 @@ function performAction(state: NodeState, group: GroupState, type: string, params
       clearLeftOut(state, group);
       performAction(state, group, 'startFailed', undefined);
       return stopGroup(state, group, 'failed');
+    // An added resource failed to start. The group runs on without it, and without those `behind` it in the start
+    // order.
     case 'leftOut': {
       const { at, behind } = params as { at: number; behind: readonly number[] };
       leaveOut(state, group, at, behind);
@@ -329,6 +341,7 @@ function startGrounds(
   at: number,
 ): { evidence: StartEvidence | undefined; careful: boolean } {
   if (group.snapshot.value !== 'filling') return { evidence: group.evidence, careful: isColdStart(state, group) };
+  // The group has run here since `startedUs`, so the peer cannot have started it, and the first evidence still holds.
   const held = { sinceUs: group.startedUs, first: group.evidence };
   // No client waits for a newly added resource, so there is time to check carefully.
   return { evidence: evidenceForPart(group.ownership, held), careful: group.snapshot.context.optional.includes(at) };
@@ -351,6 +364,7 @@ export function persistFailedStops(state: NodeState): void {
  * the address. That check also keeps a node that boots cut off from its peer from taking a live address.
  */
 function isColdStart(state: NodeState, { evidence, ranUntilUs }: GroupState): boolean {
+  // Without `peerSeen`, this node has never heard the peer, so the start is not a failover.
   if (evidence?.kind !== 'peerConfirmedStopped') return evidence?.kind === 'unprotected' && !evidence.peerSeen;
   // If it has just run in this cluster, clients are waiting, and no other machine can have taken the address meanwhile.
   const ranRecently = ranUntilUs !== undefined && state.nowUs - ranUntilUs < recentRunUs;
@@ -361,6 +375,7 @@ function isColdStart(state: NodeState, { evidence, ranUntilUs }: GroupState): bo
 function resetAfterStop(state: NodeState, group: GroupState): void {
   group.takenUnfenced = false;
   group.evidence = undefined;
+  // A split brain over the group is resolved once it has stopped here.
   group.disputedSinceUs = undefined;
   resetAgentName(group);
   // The failure is over once a stop has succeeded or an administrator has cleaned it up.

@@ -29,6 +29,7 @@ export interface GroupContext {
   readonly after: AfterStop;
   /** The number of failed attempts to stop the current resource. */
   readonly attempts: number;
+  /** The number of attempts to stop one resource, including the first, after which the stop has failed for good. */
   readonly stopRetryMax: number;
   /**
    * Whether the current start keeps a group that a probe found running, so that any of its resources may run already.
@@ -58,6 +59,7 @@ export type GroupEvent =
   | ({ readonly type: 'change' } & GroupChange)
   /** The outcome of the operation in flight. `lost` means that the outcome is unknown. */
   | { readonly type: 'done' | 'failed' | 'lost' }
+  /** The pause after a failed stop is over, so the stop is tried again. */
   | { readonly type: 'retry' }
   /** The whole group already runs, for example under an agent host that outlived the previous daemon. */
   | { readonly type: 'adopt' }
@@ -120,6 +122,7 @@ const machineSetup = setup({
     stopped: () => {},
     startFailed: () => {},
     stopFailedForGood: () => {},
+    /** A change has ended, so the removed and left-out resources are dropped from the group's list. */
     changed: () => {},
     /**
      * The start of an optional resource failed. The group continues without it, and without those that were to start
@@ -147,6 +150,7 @@ const runStart = {
   params: ({ context }: { context: GroupContext }) => ({ at: context.at }),
 } as const;
 const runStop = { type: 'runStop', params: ({ context }: { context: GroupContext }) => ({ at: context.at }) } as const;
+/** Prepares a start from the first resource. `rewindFound` also notes that any resource may be running already. */
 const rewind = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({ at: 0, attempts: 0, wasFound: false });
 const rewindFound = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: 0,
@@ -157,6 +161,7 @@ const rewindFound = assign<GroupContext, GroupEvent, undefined, GroupEvent, neve
 const fromLastPossiblyRunning = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: ({ context }) => (context.wasFound === true ? context.size - 1 : context.at),
 });
+/** Prepares a stop of the whole group, from its last resource. */
 const fromEnd = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: ({ context }) => context.size - 1,
   attempts: 0,
@@ -283,9 +288,11 @@ export const groupMachine = machineSetup.createMachine({
      * `migrate_from`.
      */
     leaving: { on: { done: 'migrated', failed: 'unknown', lost: 'unknown', suspect: 'unknown' } },
+    /** `migrate_to` has succeeded. After the event `moved`, a stop removes what is left of the resource here. */
     migrated: {
       on: { moved: { target: 'stopping', actions: [thenStop, fromEnd, runStop] }, suspect: 'unknown' },
     },
+    /** `migrate_from` is running on this node, which is the target of the migration. */
     arriving: {
       on: {
         done: { target: 'running', actions: 'started' },
@@ -312,6 +319,10 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
+    /**
+     * The pause before a failed stop of `trimming` is repeated. `dropRetrying` and `retrying` are the same pause for
+     * `dropping` and `stopping`.
+     */
     trimRetrying: {
       on: {
         retry: { target: 'trimming', actions: runStop },
@@ -380,6 +391,7 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
+    /** All resources have stopped. The machine passes on at once to the state that `after` names. */
     finishing: {
       always: [
         { guard: 'thenOffered', target: 'offered', actions: 'stopped' },
@@ -394,6 +406,7 @@ export const groupMachine = machineSetup.createMachine({
       on: {
         cleanup: { target: 'stopping', actions: [fromEnd, thenStop, runStop] },
         probe: 'found',
+        // The group already counts as possibly running, and the failure must not be forgotten.
         suspect: 'stopFailed',
       },
     },

@@ -112,6 +112,7 @@ export interface GroupState extends OwnershipRecord {
   isArriving?: boolean | undefined;
   /** The notification variables that describe the other instances of its clone to the agent. */
   notifyVariables?: Readonly<Record<string, string>> | undefined;
+  /** The schedule and the results of the recurring status checks of the group's resources. */
   readonly monitor: Monitor;
   /** In crm mode, the changed parameters that the agent was asked to reload. `operation` is set until it answers. */
   newParameters?: { readonly resources: ResourceList; readonly operation?: number } | undefined;
@@ -138,11 +139,18 @@ export interface Handover {
    * ping nodes. On the taking node it is `peer`.
    */
   readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'peer';
+  /**
+   * The scope is `local` (this node's groups in haresources), `foreign` or `all`. `keys` names the groups that move.
+   */
   readonly scope: StandbyScope;
   readonly keys: readonly string[];
+  /** The command that awaits the outcome, if a local command caused the handover. */
   readonly requestId: number | undefined;
   readonly startedUs: Microseconds;
-  /** On the giving node, the groups that did not fit into one step and still have to be stopped. */
+  /**
+   * On the giving node, the groups that did not fit into one step and still have to be stopped. A step is the handling
+   * of one event, and its work is limited so that keepalives are not delayed.
+   */
   yetToStop?: readonly string[] | undefined;
   /** On the taking node, whether the giver has begun to stop the groups. */
   moving: boolean;
@@ -157,10 +165,11 @@ export interface Handover {
 export interface PendingTakeover {
   readonly requestId: number;
   readonly keys: readonly string[];
+  /** The time at which the command fails with a timeout. */
   readonly limitUs: Microseconds;
   /**
    * The takeover request (`question`), which is repeated at `atUs` unless the peer has begun. It is absent in the state
-   * of an earlier release, which asked only once.
+   * of an earlier release, which asked only once. The command fails if a repetition is still needed at `untilUs`.
    */
   again?: { readonly question: Message; readonly atUs: Microseconds; readonly untilUs: Microseconds };
 }
@@ -224,7 +233,8 @@ export function changeSharing(group: GroupState, isShared: boolean): void {
 
 /**
  * Sets the owner, which is the node that may start the group without an offer. Earlier reports may have permitted the
- * peer to start the group, so it must acknowledge the change like a withdrawn offer.
+ * peer to start the group, so it must acknowledge the change like a withdrawn offer. `withdrawnAtVersion` is the
+ * version of our report that the peer must acknowledge before the group may start here.
  */
 export function changeOwner(group: GroupState, owner: NodeName): void {
   if (owner === group.owner) return;

@@ -31,6 +31,7 @@ import { resourceId } from './resource-lists.ts';
  */
 export function addLeftoverResources(state: NodeState, inventory: readonly InventoryEntry[]): void {
   for (const entry of inventory.toSorted((left, right) => left.index - right.index)) {
+    // A group that is no longer configured is created here without `wanted`, so that the reload rules can remove it.
     let group = findGroup(state, entry.group);
     if (group === undefined) {
       // A key such as `db#promoted` is the Promoted role of the instance `db`. `instanceOf` returns any other key
@@ -48,7 +49,8 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
     }
     const { resources } = group.configuration;
     const at = resources.findIndex((resource) => sameResource(resource, entry.resource));
-    // The resource keeps the spelling by which the agent host knows it.
+    // The resource keeps the spelling by which the agent host knows it. A resource that the list lacks is appended to
+    // it. `setResources` also adapts the monitors to the new list.
     if (at < 0) setResources(group, [...resources, entry.resource]);
     else if (resources[at]?.written !== entry.resource.written) {
       const respelled = mapNonEmpty(resources, (resource, index) => (index === at ? entry.resource : resource));
@@ -69,6 +71,7 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
  */
 function waitForFormerGroup(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   if (group.wanted === undefined || inventory.some((entry) => entry.group === group.key)) return;
+  // `resourceId` identifies a resource in any group. An address has the same ID whatever its mask or device.
   const own = new Set(group.wanted.resources.map(resourceId));
   const isMovingHere = ({ group: key, resource }: InventoryEntry): boolean => {
     const staying = findGroup(state, key)?.wanted?.resources ?? [];

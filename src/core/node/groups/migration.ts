@@ -45,10 +45,13 @@ export const isInMigration = ({ ownership, isSentToPeer, isArriving }: GroupStat
 export const isPeerMigrating = ({ peer: { report } }: NodeState): boolean =>
   report !== undefined && anyMigrates(report.groups);
 
+/** `derived` caches the result for each list, so that a report is searched only once. */
 const anyMigrates = derived((groups: Report['groups']) => groups.some(({ ownership }) => isMigrating(ownership)));
 
+/** Advances this node's part in the group's migration, as the source or as the target. */
 export function settleMigration(state: NodeState, group: GroupState): void {
   const { peer } = state;
+  // `undefined` means that there is no current statement of the peer to act on.
   const peerOwnership = peer.presence === 'up' && peer.fresh ? peerStatementOf(state, group)?.ownership : undefined;
   if (isMigrating(group.ownership)) return settleSource(state, group, peerOwnership);
   // The peer has acknowledged the end of the migration, so it now holds or stops whatever arrived there.
@@ -63,6 +66,7 @@ export function settleMigration(state: NodeState, group: GroupState): void {
  */
 function settleSource(state: NodeState, group: GroupState, peerOwnership: OwnershipState | undefined): void {
   const { report, presence } = state.peer;
+  // `starting` counts too, because the target reports it while `migrate_from` runs.
   const peerCanReceive = (peerOwnership === 'stopped' || peerOwnership === 'starting') && report?.stage === 'member';
   // The current incarnation of the peer must have acknowledged it, because another one would not expect the resource.
   const peerHasAcknowledged = peerOwnership !== undefined && (report?.ack ?? 0) >= group.offeredAtVersion;
@@ -80,6 +84,7 @@ function settleTarget(state: NodeState, group: GroupState, peerOwnership: Owners
   const wasArriving = group.isArriving === true;
   const isArriving = isMigrating(peerOwnership);
   if (group.ownership === 'stopped' && peerOwnership === 'migrated') {
+    // The gate accepts the source's state `migrated` as evidence for `migrate_from`, which the event `arrive` runs.
     const evidence = evidenceForArrival(factsFor(state, group));
     if (evidence.ok) startGroup(state, group, evidence.value, 'arrive');
   }
