@@ -46,14 +46,17 @@ export function sendCibRequest(
     // A commit may have been stored before the connection ended, so its outcome is unknown.
     const lost = (): void => end(failure(request.ask === 'read' ? 'planner-gone' : 'configuration-outcome-unknown'));
     input.on('error', lost).on('close', lost).on('end', lost);
+    // A failed write must not end the process. The lost connection is reported through `input`, or by the timeout.
     output.on('error', () => {});
     input.on('data', (chunk: Buffer) => {
       bytes += chunk.length;
       pieces.push(chunk);
       if (bytes > cibFrameBytesMax) return end(failure('frame-oversized', { limit: cibFrameBytesMax }));
+      // The answer is complete when its line feed has arrived.
       if (chunk.at(-1) !== 0x0a) return;
       end(readCibAnswer(Buffer.concat(pieces).toString('utf8')) ?? failure('frame-malformed', { bytes }));
     });
+    // The name of the running program tells the planner which command is asking.
     const client = clientName();
     output.write(`${JSON.stringify({ ...request, ...(client === undefined ? {} : { client }) })}\n`);
   });

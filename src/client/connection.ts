@@ -43,6 +43,7 @@ export async function connect(
   const trusted = checkRunDirectory(runDir, path, rights);
   if (!trusted.ok) return trusted;
   const socket = createConnection({ path });
+  // The channel encodes requests, and passes each answer to the listener for its request ID.
   const channel = createChannel(socket, path);
   const connected = await new Promise<Result<void>>((resolve) => {
     socket.once('connect', () => resolve(success(undefined)));
@@ -75,6 +76,7 @@ export async function ask<V extends Verb>(
   args: VerbArguments[V],
   options: RequestOptions = {},
 ): Promise<Result<VerbResults[V]>> {
+  // A timeout of 0 lifts the limit only for the answer. The greeting must still arrive within the default time.
   const connection = await connect(runDir, verbs[verb].rights, options.timeoutMs || defaultTimeoutMs);
   if (!connection.ok) return connection;
   try {
@@ -128,6 +130,7 @@ export function connectProblem(
 }
 
 function connectionOver(channel: Channel, hello: Hello, version: number): Connection {
+  // `noRequest` is 0, the ID reserved for errors that belong to no request, so the first request gets 1.
   let lastId = noRequest;
 
   async function* stream<V extends Verb>(
@@ -138,6 +141,7 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
     lastId += 1;
     const id = lastId;
     const queuedAnswers: Result<Answer>[] = [];
+    // Resumes the loop below when it is waiting for the next answer.
     let wake: () => void = () => {};
     channel.listen(id, (answer) => {
       queuedAnswers.push(answer);
@@ -149,6 +153,7 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
       wake();
     };
     try {
+      // The name of the running program tells the daemon which command is asking.
       const name = clientName();
       const sent = channel.send({ v: version, id, verb, args, ...(name === undefined ? {} : { client: name }) });
       if (!sent.ok) return yield sent;
@@ -160,6 +165,7 @@ function connectionOver(channel: Channel, hello: Hello, version: number): Connec
           });
           continue;
         }
+        // The outer result fails if no answer arrived, and the inner one if the daemon refused the request.
         if (!next.ok) return yield next;
         if (!next.value.ok) return yield failure(next.value.problem.code, next.value.problem.fields);
         // The answer that ends a stream carries no result.

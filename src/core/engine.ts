@@ -72,6 +72,8 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
   }
   const { node, transport, witness } = engine;
   const queue: EngineEvent[] = [first];
+  // The node machine's latest step. `witness.after` is put off until the next one, or the end, so that writing the
+  // journal does not delay the step's messages.
   let seen: { readonly event: NodeEvent; readonly produced: readonly NodeEffect[] } | undefined;
   const endStep = (): void => {
     if (seen !== undefined) witness?.after(node, seen.event, seen.produced);
@@ -111,9 +113,11 @@ export function engineDeadline(engine: Engine): Microseconds | undefined {
  * does, because any delay adds to the outage.
  */
 export function isUrgent(engine: Engine, deadlineUs: Microseconds): boolean {
+  // `reach.nodes` is the state of the ping nodes, and `pingDeadline` is their next timer.
   return deadlineUs < engine.transport.nextKeepaliveUs && deadlineUs !== pingDeadline(engine.node.reach.nodes);
 }
 
+/** Returns whether a keepalive should be sent now. The transport is `paused` from a stall until the node rejoins. */
 export const isKeepaliveDue = ({ transport }: Engine, nowUs: Microseconds): boolean =>
   nowUs >= transport.nextKeepaliveUs && transport.started && !transport.paused;
 
@@ -133,6 +137,10 @@ export function runTimers(engine: Engine, nowUs: Microseconds, effects: EffectSi
     runEngine(engine, { to: 'node', event: { type: 'timer', nowUs } }, nowUs, effects);
 }
 
+/**
+ * Routes the transport's effects. A message for the configuration store is passed on only if the peer is up and the
+ * message is from its current run (`isOfPeer`). Otherwise it is dropped.
+ */
 function fromTransport(
   { node }: Engine,
   produced: readonly TransportEffect[],

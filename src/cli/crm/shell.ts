@@ -4,6 +4,8 @@
  * Commands are grouped in levels, such as `resource` and `configure`. A line can name a command of the current level,
  * or begin with another level's name. `Shell` keeps the current level, handles navigation and `help`, and prints
  * problems as text or JSON. crm.ts and interactive.ts supply the lines.
+ *
+ * In `configure`, edits collect in a draft, which reaches the cluster only with `commit`.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -45,6 +47,7 @@ export class Shell {
 
   get prompt(): string {
     const { options, shadow } = this.context;
+    // `shadow` names the shadow CIB in use, a private copy that is edited instead of the cluster's CIB.
     const where = shadow ?? options.file?.replace(/^.*\//, '') ?? 'live';
     return `crm(${where})${this.level.name}# `;
   }
@@ -56,6 +59,7 @@ export class Shell {
     const unexpected = findUnexpectedCharacter(line);
     if (unexpected !== undefined) return reportLineError(this.context, unexpected, sourceOfLine(line));
     const words = splitWords(line);
+    // `words` is undefined if a quotation is not closed. In "configure", that is left to the statement parser.
     if (words === undefined && this.level !== configure)
       return this.#refuse('', { code: 'crm-quotation-open', fields: {} });
     const texts = words?.map(({ text }) => text) ?? [line.trim()];
@@ -78,10 +82,12 @@ export class Shell {
     if (navigated !== undefined) return navigated;
     const command = commandIn(level, first);
     if (command !== undefined) return this.#call(level, command, rest, line);
+    // Known commands that Pairbeat does not offer get an explanation instead of "no such command".
     const missing = unsupportedCommandProblem(level.name, first);
     if (missing !== undefined) return this.#refuse(level.name, missing);
     const other = levelNamed(first.replace(/^\.\.\//, ''));
-    // In "configure", "node" is the statement and not the level.
+    // In "configure", a line goes to the draft's editing session unless it begins with another level's name. A word that
+    // is both a level and a command of that session (`isSessionCommand`), such as "node", means the command.
     if (level === configure && (other === undefined || isSessionCommand(first)))
       return runConfigureLine(this.context, line);
     if (other === undefined) return this.#refuse(level.name, unknown(level, first));
@@ -162,8 +168,11 @@ export class Shell {
       misuse: (reason) =>
         this.#refuse(request, { code: 'crm-misuse', fields: { reason, usage: `${command.keyword} ${command.usage}` } }),
     };
+    // `checkCall` parses the arguments. It returns an exit code if they are wrong, or if `--dry-run` forbids the run.
     const checked = checkCall(command, call);
     if (typeof checked === 'number') return checked;
+    // A cluster that uses haresources has no CIB, so a command about it is translated to its equivalent there, or
+    // refused. For any other command or cluster, `runInHaresourcesMode` returns undefined.
     return (await runInHaresourcesMode(level, command.keyword, checked)) ?? command.run(checked);
   }
 

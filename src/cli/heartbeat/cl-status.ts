@@ -37,6 +37,7 @@ export async function runClStatus(argv: readonly string[], terminal: Terminal): 
   );
   if (!parsed.ok) return badOption(`${name}: ${parsed.problem.fields['reason']}`, terminal);
   const options = parsed.value;
+  // `words` are the arguments that are not options.
   const surplus = options.words[parameterCounts[name] ?? 0];
   if (surplus !== undefined) return badOption(`${name}: unexpected parameter "${plainText(surplus)}"`, terminal);
   return subcommand({ terminal, options, human: options.has('human') });
@@ -118,6 +119,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
   hblinkstatus: linkStatus,
   clientstatus: clientStatus,
   rscstatus: (call) =>
+    // The status is `local`, `foreign`, `all`, `none` or `transition`, as in Heartbeat.
     withStatus(call, ({ resourceStatus }) =>
       print(call, resourceStatus, `This node is holding ${resourceStatus} resources.`),
     ),
@@ -160,6 +162,7 @@ function listNodes({ terminal, options, human }: Call, status: StatusReport): nu
   if (human) terminal.out('The nodes are as follow:\n');
   for (const node of listedNodes(status)) {
     if (options.has('ping-nodes') && node.type !== 'ping') continue;
+    // `normal` is Heartbeat's type for a cluster member, as opposed to a ping node.
     if (options.has('cluster-nodes') && node.type !== 'normal') continue;
     terminal.out(options.has('verbose') ? nodeBlock(status, node, human) : `${node.name}\n`);
   }
@@ -173,6 +176,7 @@ function linkStatus(call: Call): Promise<number> {
     (node, status) => {
       if (wanted === undefined) return missingParameter(call, 'a node name and a link name');
       const known = links(status, node);
+      // As in Heartbeat, a link is named after its device. The IDs of Pairbeat's links on that device are accepted too.
       const link = known.find(({ name, ids }) => name === wanted || ids.includes(wanted));
       if (link === undefined) {
         const fields = { node: node.name, link: wanted, links: known.map(({ name }) => name).join(' ') };
@@ -191,6 +195,7 @@ function clientStatus(call: Call): Promise<number> {
   const requestedMs = Number(words[2] ?? answerTimeoutMs);
   if (!Number.isInteger(requestedMs) || requestedMs < 0)
     return badOption(`clientstatus: the timeout must be a number of milliseconds, not "${words[2]}"`, call.terminal);
+  // A timeout of 0 selects the default.
   const timeoutMs = requestedMs > 0 ? Math.min(requestedMs, 60_000) : answerTimeoutMs;
   return withStatus(
     call,
@@ -238,6 +243,7 @@ function askStatus({ options }: Call, timeoutMs = answerTimeoutMs): Promise<Resu
   return ask(options.directories.runDir, 'status', {}, { timeoutMs });
 }
 
+/** Asks the daemon for its status and returns the exit code of `answer`, or reports why there is no status. */
 async function withStatus(
   call: Call,
   answer: (status: StatusReport) => number | Promise<number>,

@@ -5,6 +5,9 @@
  *
  * A group is one line of haresources. Its `key` is its name, its `owner` is the node that the line names, and
  * `holdings` is its current state on each node. `written` is a resource as the line spells it.
+ *
+ * `withGroups` reads the groups from the configuration files and calls its function with them, or reports the error.
+ * `failWithProblem` only prints a problem and returns an exit code, so a caller can ignore that code and continue.
  */
 import { ask } from '../../client/connection.ts';
 import { failure } from '../../core/base/result.ts';
@@ -133,8 +136,8 @@ function printKeys({ terminal }: Call, groups: readonly GroupConfiguration[]): n
 }
 
 /**
- * Prints the resources of each haresources line of this node or of the peer. As in Heartbeat, each is followed by a
- * space.
+ * Prints the resources of each haresources line of this node (`ours`) or of the peer. As in Heartbeat, each is followed
+ * by a space.
  */
 function printResourceLines({ terminal }: Call, { self, groups }: ConfiguredGroups, ours: boolean): number {
   for (const { owner, resources } of groups) {
@@ -146,6 +149,7 @@ function printResourceLines({ terminal }: Call, { self, groups }: ConfiguredGrou
 /** Returns the LSB status: 0 if the resource is running, and otherwise 3. */
 function resourceStatus(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
+    // The argument is a resource as haresources would spell it.
     const resource = call.services.resourceNamed(call.argument, groups);
     if (resource === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.argument, groups));
     const { outcome, reason } = await call.services.status(call.directories, resource);

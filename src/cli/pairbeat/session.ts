@@ -27,6 +27,11 @@ export interface PairbeatServices {
   readonly version: string;
   /** Used by `observe` to verify and decrypt packets. */
   readonly hashes: Hashes;
+  /**
+   * For `check`: checks the configuration files, passes the report to `write`, and returns the exit code. `asHeartbeat`
+   * judges them as Heartbeat 3 would, and `node` as that node would. `refusal` is the running daemon's reason to refuse
+   * a reload, namely that a resource could not start.
+   */
   check(
     options: {
       directory?: string;
@@ -46,21 +51,24 @@ export interface PairbeatServices {
   readonly agents: AgentKit;
   /** For `observe` and `check --peer`: loads the links, nodes and port, and the keys if they are readable. */
   loadLinks(haDir: string): Promise<Result<LinkPlan>>;
-  /** For `link-test` when no daemon is running. */
+  /** For `link-test` when no daemon is running. `peerWaitMs` limits the wait for the test to begin on the peer. */
   testLinksAlone(
     haDir: string,
     options: { durationMs: number; port: number; peerWaitMs: number; signal: AbortSignal },
   ): Promise<Result<LinkTestReport>>;
   /** For `fence-status` when no daemon is running. */
   probeFenceDevices(directories: Pick<Directories, 'haDir' | 'stateDir'>): Promise<Result<FenceProbeReport>>;
-  /** For `replay` and `timeline`: opens a journal's directory, or one segment file. */
+  /** For `replay` and `timeline`: opens a journal's directory, or one of the files (segments) in it. */
   openJournal(path: string): Promise<Result<AsyncIterable<JournalEntry>>>;
   /**
    * Writes the records since `sinceSeconds` (seconds since 1970) to a new file as one segment, and returns their
    * number.
    */
   exportJournal(path: string, file: string, sinceSeconds: number): Promise<Result<number>>;
-  /** For `report`. Problem codes: report-failed. */
+  /**
+   * For `report`: builds an archive for troubleshooting that covers the last `hours`. It includes the output of
+   * `status` and `check`, and the peer's archive if `peer` is given. Problem codes: report-failed.
+   */
   collectReport(options: {
     readonly directories: Directories;
     readonly hours: number;
@@ -108,6 +116,7 @@ export interface AgentKit {
 
 export interface HaresourcesSource {
   readonly cluster: HaresourcesCluster;
+  /** Tells which resource scripts, init scripts and agents are installed on this machine. */
   readonly places: InstalledScripts;
 }
 
@@ -141,6 +150,7 @@ export function withCommonOptions(command: Command): Command {
     .option('--run-dir <dir>', 'run directory of the daemon (PAIRBEAT_RUN_DIR, /run/heartbeat)');
 }
 
+/** Returns what is needed to print a result or a problem: the command's name, the format and the terminal. */
 export function invocationOf(session: Session, name: string, options: CommonOptions): Invocation {
   return { request: `pairbeat ${name}`, json: options.json === true, terminal: session.terminal };
 }

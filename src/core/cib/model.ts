@@ -191,6 +191,7 @@ export interface Primitive extends ResourceParts {
   readonly operations: readonly Operation[];
   /** The `id-ref` of `<operations>`, which refers to the operations of another resource. */
   readonly operationsIdRef?: string;
+  /** The `id` of `<operations>`, by which other resources can refer to it. */
   readonly operationsId?: string;
 }
 
@@ -261,16 +262,19 @@ export interface ColocationConstraint extends CommonFields {
   readonly id: string;
   readonly score?: string;
   readonly scoreAttribute?: string;
+  /** The attribute `score-attribute-mangle`. It has no effect, and is only written back. */
   readonly scoreAttributeMangle?: string;
   /** The resource that is placed relative to the primary (`rsc`). */
   readonly dependent?: string;
   readonly dependentRole?: string;
+  /** `rsc-instance`, the number of one clone instance. The other `...Instance` fields have the same meaning. */
   readonly dependentInstance?: string;
   /** The resource that is placed first (`with-rsc`). */
   readonly primary?: string;
   readonly primaryRole?: string;
   readonly primaryInstance?: string;
   readonly nodeAttribute?: string;
+  /** Whether the dependent's own preferences may move a primary that is already running. */
   readonly influence?: string;
   readonly sets: readonly ResourceSet[];
   readonly lifetime?: readonly Rule[];
@@ -279,6 +283,7 @@ export interface ColocationConstraint extends CommonFields {
 export interface OrderConstraint extends CommonFields {
   readonly kind: 'order';
   readonly id: string;
+  /** The XML attribute `kind`: Mandatory, Optional or Serialize. The field `kind` is taken by the constraint's type. */
   readonly orderKind?: string;
   readonly score?: string;
   readonly symmetrical?: string;

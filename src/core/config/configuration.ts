@@ -21,7 +21,9 @@ export interface Configuration {
   readonly timing: Timing;
   readonly links: readonly LinkConfiguration[];
   readonly udpport: number;
+  /** Added to the number of nodes to give the hop limit of a packet. */
   readonly hopfudge: number;
+  /** `max_rexmit_delay`: the longest wait before a lost packet is requested again. */
   readonly maxRexmitDelayMs: number;
   readonly messageFormat: 'classic' | 'netstring';
   /**
@@ -31,6 +33,7 @@ export interface Configuration {
   readonly generationFromClock: boolean;
   /** Absent without a `compression` line. */
   readonly compression?: CompressionConfiguration;
+  /** Whether groups return to their preferred node. `legacy` works like `on`, but turns ipfail off. */
   readonly autoFailback: 'on' | 'off' | 'legacy';
   readonly realtime: { readonly enabled: boolean; readonly priority: number };
   readonly authentication: Authentication;
@@ -54,6 +57,7 @@ export interface Configuration {
   readonly watchdog?: string;
   /** Absent if ha.cf has no `stonith` or `stonith_host` line. */
   readonly fencing?: FencingConfiguration;
+  /** The settings of pairbeat.conf, which Heartbeat does not have. */
   readonly tuning: Tuning;
   /**
    * Crm mode: the values from this node's files, before the fencing settings of the CIB were merged into `fencing` and
@@ -151,11 +155,13 @@ export type BuiltInProgramConfiguration =
 export interface PingdConfiguration {
   readonly kind: 'pingd';
   readonly multiplier: number;
+  /** The delay before a changed value takes effect, so that a brief outage moves no resources. */
   readonly dampenMs: number;
   readonly attribute: string;
   /** The hosts to ping. If empty, all ping nodes of ha.cf are used. */
   readonly hosts: readonly string[];
   readonly intervalMs: number;
+  /** The number of unanswered pings after which one of `hosts` counts as dead. */
   readonly attempts: number;
 }
 
@@ -245,6 +251,7 @@ export interface Authentication {
 export type ResourceList = NonEmpty<ResourceConfiguration>;
 
 export interface GroupConfiguration {
+  /** The name by which commands and the peer identify the group. In haresources it is the first resource. */
   readonly key: GroupKey;
   /** The position of the group in haresources. The digest ensures that both nodes agree on it. */
   readonly index: number;

@@ -6,6 +6,10 @@
  * It normalizes the texts (`syntax/`), parses them line by line (`parse/`), checks the lines against each other
  * (`check/`), and builds the result. It is pure: the same texts and host facts always give the same findings in the
  * same order.
+ *
+ * `HostFacts` is what the caller has found out about this machine, such as its node name and the modes of the files.
+ * `tuning` is the parsed pairbeat.conf. `heartbeatVerdictOf` tells from the findings whether Heartbeat 3.0.6 would load
+ * the files, and if not, which findings would stop it (`refusals`).
  */
 
 import type { NodeName } from '../base/types.ts';
@@ -119,9 +123,13 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
 
   checkMonitorIntervals(tuning, groups, reporter);
   const scripts = groups.flatMap((group) => group.words.filter((_word, index) => isScript(group, index)));
+  // The guardian is the process that stops the resources if the daemon hangs or dies. It must finish before the peer
+  // takes over, which may leave too little time for scripts.
   if (haCfText !== undefined) checkGuardianStopTime(haCf, tuning, scripts, reporter);
   const groupConfigurations = groups.map(({ group }) => group);
+  // A link or ping node must not use an address that moves between the nodes as a resource.
   checkServiceAddresses(haCf, groupConfigurations, reporter);
+  // A serial link must be fast enough for the keepalives, whose size depends on the groups and the signing method.
   if (authentication !== undefined) checkSerial(haCf, groupConfigurations, authentication, reporter);
 
   const findings = sortFindings(reporter.findings);

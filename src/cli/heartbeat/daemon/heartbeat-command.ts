@@ -61,6 +61,7 @@ export async function runHeartbeatCommand(argv: readonly string[], services: Hea
   );
   if (!options.ok) {
     services.error(`heartbeat: ${String(options.problem.fields['reason'])}\n`);
+    // The other problem is an option of Heartbeat that Pairbeat does not support, such as `-M`.
     if (options.problem.code !== 'usage') return lsb.unimplemented;
     services.error(`\n${heartbeatUsage}`);
     return lsb.invalidArgument;
@@ -104,6 +105,7 @@ async function start(options: HeartbeatOptions, services: HeartbeatServices): Pr
   }
   if (!options.foreground) return services.startInBackground(options);
   const { realtime, logging } = loaded.configuration;
+  // The command line overrides ha.cf: `-l` turns real-time priority off, and each `-d` raises the debug level.
   const configuration = {
     ...loaded.configuration,
     realtime: { ...realtime, enabled: realtime.enabled && options.realtime },
@@ -143,6 +145,7 @@ async function stop({ directories }: HeartbeatOptions, services: HeartbeatServic
     services.kill(daemon.pid, 'SIGTERM');
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code ?? String(error);
+    // The daemon has exited by itself since its PID file was read.
     if (code === 'ESRCH') return lsb.ok;
     services.error(`heartbeat: ${describeLine({ code: 'stop-refused', fields: { pid: daemon.pid, error: code } })}\n`);
     return code === 'EPERM' ? lsb.insufficientPrivilege : lsb.error;
@@ -193,7 +196,10 @@ async function reload(options: HeartbeatOptions, services: HeartbeatServices): P
   return lsb.ok;
 }
 
-/** Returns when the restarted daemon answers, which is recognized by its new generation number. */
+/**
+ * Has the daemon restart itself, or starts it if it is stopped. Every run of the daemon has a new generation number, so
+ * the restart is complete when the status shows another one.
+ */
 async function restart(options: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
   const { directories } = options;
   if (findDaemon(directories.runDir).state !== 'running') return start(options, services);
@@ -223,6 +229,7 @@ const restartPollMs = 50;
 
 function refuseRequest(services: HeartbeatServices, problem: Problem): number {
   const { what, meaning, advice } = describe(problem);
+  // An empty meaning or advice gets no line.
   for (const text of [`heartbeat: ${what}`, `  ${meaning}`, `  -> ${advice}`])
     if (!/^\s*(-> )?$/.test(text)) services.error(`${text}\n`);
   if (problem.code === 'root-rights-needed') return lsb.insufficientPrivilege;
@@ -238,11 +245,13 @@ async function printEffectiveValues({ directories }: HeartbeatOptions, services:
 
 function printDefaults({ wiki }: HeartbeatOptions, services: HeartbeatServices): number {
   const known = services.directives.filter((directive) => directive.default !== undefined);
+  // `-W` asks for the table in wiki markup.
   if (wiki) {
     for (const { name, default: value = '', summary } of known)
       services.out(`|| ${name} || ${value} || ${summary} ||\n`);
     return lsb.ok;
   }
+  // These are column widths. 9 and 7 are the lengths of the headings.
   const names = Math.max(...known.map(({ name }) => name.length), 9);
   const values = Math.max(...known.map(({ default: value = '' }) => value.length), 7);
   services.out(`${'Directive'.padEnd(names)}  ${'Default'.padEnd(values)}  Description\n${'-'.repeat(80)}\n`);

@@ -146,6 +146,7 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   const { action, scope, name, pattern, pairId } = request;
   if (!name && pattern === undefined && pairId === undefined)
     return usageError(call, `must specify attribute name or pattern to ${action.kind}`);
+  // From here on, an undefined value means a deletion.
   const value = action.kind === 'update' ? action.value : undefined;
   const existingNames = [...new Set(pairs.map((pair) => pair['name'] ?? ''))];
   const names = name && value !== undefined ? [name] : existingNames;
@@ -154,6 +155,7 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   const changes = names.map((attribute) => ({ location, name: attribute, value, pairId }));
   const invalid = changes.map(checkAttributeValue).find((checked) => !checked.ok);
   if (invalid !== undefined) return call.failWithProblem(invalid.problem);
+  // A name that is not a known option may be a typing mistake. It is stored anyway.
   const warning = name && value !== undefined ? unknownOptionWarning(location, name) : undefined;
   if (warning !== undefined) call.warn(warning);
 
@@ -167,9 +169,11 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
     return exitCodes.ok;
   }
 
+  // `applyAttributeChange` edits the tree in place, and returns whether that changed anything.
   const applied = changes.filter((attributeChange) => applyAttributeChange(tree.root, attributeChange));
   // Agents set the same value in every monitor. That must not create a new version of the configuration each time.
   if (applied.length === 0 && tree.source.isLive) return exitCodes.ok;
+  // The last argument selects the version number to raise: `num_updates` for the status, and otherwise `epoch`.
   const code = await commitEditedTree(call, tree, scope === 'status' ? 'status' : 'configuration');
   if (code === exitCodes.ok && value === undefined && !call.options.has('quiet')) {
     const noun = isNodeScope(scope) ? 'attribute' : 'option';

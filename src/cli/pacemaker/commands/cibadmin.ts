@@ -2,6 +2,9 @@
  * `cibadmin`: prints and changes the CIB as XML, on the running cluster or in the file that `CIB_file` names. A change
  * is applied to the XML tree (cib-changes.ts), validated, and then committed as a whole. The messages and exit codes
  * are Pacemaker's.
+ *
+ * In the option table, options with the same `exclusive` label cannot be combined. An option with `onlyWith` gives a
+ * warning unless one of the listed options is present, and one with `withoutEffect` is accepted only for compatibility.
  */
 
 import { readFileSync } from 'node:fs';
@@ -162,7 +165,9 @@ async function printDigest(call: Call): Promise<number> {
     return exitCodes.usage;
   }
   const isVersioned = call.options.has('md5-sum-versioned');
+  // `featureSet` is the CRM feature set that Pairbeat claims, which is that of Pacemaker 2.1.5.
   const { crm_feature_set: inputFeatureSet = featureSet } = input.value.attributes;
+  // The label goes to standard error, so that a script captures only the digest.
   call.terminal.error(isVersioned ? `Versioned (${inputFeatureSet}) digest: ` : 'Digest: ');
   call.terminal.out(`${isVersioned ? wireDigest(input.value) : diskDigest(input.value)}\n`);
   return exitCodes.ok;
@@ -202,6 +207,7 @@ const sections =
 function query(call: Call, { root }: OpenTree): number {
   const { options } = call;
   const scope = options.get('scope');
+  // `ensureSection` adds a missing section to the tree, so it is printed as empty. A query commits nothing.
   const place = scope !== undefined && sections.test(scope) ? ensureSection(root, scope) : root;
   const shown = (element: MutableElement): MutableElement =>
     options.has('no-children') ? { ...element, children: [] } : element;
@@ -286,6 +292,7 @@ function changeMatches(
   const isRemoved = options.has('delete', 'delete-all');
   if (matches.value.length === 0)
     return isRemoved ? exitCodes.ok : failed(call, exitCodes['no-such-object'], 'No such device or address');
+  // `at` is the matching element, and the last of its `ancestors` is its parent.
   for (const { at, ancestors } of options.has('delete-all') ? matches.value : matches.value.slice(0, 1)) {
     const siblings = ancestors.at(-1)!.children;
     if (isRemoved) siblings.splice(siblings.indexOf(at), 1);
@@ -293,12 +300,17 @@ function changeMatches(
     else if (options.has('replace')) siblings[siblings.indexOf(at)] = input;
     else if (options.has('create')) at.children.push(input);
     else if (input.name === at.name) merge(at, input);
+    // The input is not the match itself, so its target is searched below the match, with no section given.
     else if (modify(at, undefined, input, options.has('allow-create')) !== undefined)
       return refuse(call, 'missing', input);
   }
   return undefined;
 }
 
+/**
+ * Reports a refused edit: the input has an `old` version number, its target is `missing`, or it `exists` already. In
+ * the last case, Pacemaker also prints the element inside `<failed>`.
+ */
 function refuse(call: Call, refusal: Refusal, element: MutableElement): number {
   if (refusal === 'old') return failed(call, exitCodes.old);
   if (refusal === 'missing') return failed(call, exitCodes['no-such-object'], 'No such device or address');

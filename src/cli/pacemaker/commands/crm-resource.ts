@@ -2,6 +2,9 @@
  * `crm_resource`, Pacemaker's command for querying and changing resources. One option selects the task, such as
  * `--move`, and the others modify it, such as `--node`. This file declares both kinds, checks that they fit together,
  * and calls the task. Most tasks are in the `resource-*.ts` files of this folder.
+ *
+ * A `ClusterView` has the CIB in three forms: `tree` is the editable XML, `clusterState` is the scheduler's model, and
+ * `view` is the status as `crm_mon` shows it. An option with `withoutEffect` is accepted only for compatibility.
  */
 import { ensureSection, walk } from '../../../admin/cib-session.ts';
 import { type ClusterView, findResource, readCluster } from '../../../admin/cluster-view.ts';
@@ -160,6 +163,8 @@ const tasks: Readonly<Record<string, Task>> = {
   clear: { forResource: runClear, modifiers: ['node', 'promoted'], changesCluster: true },
   delete: { forResource: deleteResource, changesCluster: true },
   restart: { forResource: runRestart, modifiers: ['node', 'timeout'], changesCluster: true },
+  // `callAgent` takes the agent's action and the option's name. `forceOnThisNode` first checks that the peer cannot be
+  // running the resource, because a start or promotion could otherwise make it active on both nodes.
   'force-check': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'monitor', 'force-check')),
   'force-start': agentTask((call, cluster, id) => forceOnThisNode(call, cluster, id, 'start')),
   'force-promote': agentTask((call, cluster, id) => forceOnThisNode(call, cluster, id, 'promote')),
@@ -189,6 +194,7 @@ export const crmResource: CrmCommand = {
     const mistake = mistakeIn(call, selected.long, task);
     if (mistake !== undefined) return usageError(call, mistake);
     for (const option of unusedModifiers(call, task)) call.warn(`--${option} has no effect with --${selected.long}`);
+    // `printAgentInformation` returns undefined unless one of `agentQueries` was given.
     return (await printAgentInformation(call)) ?? runTask(call, task, selected.value);
   },
 };
@@ -218,6 +224,7 @@ function mistakeIn(call: Call, taskName: string, task: Task): string | undefined
 async function runTask(call: Call, task: Task, value: string): Promise<number> {
   const id = call.options.get('resource');
   if (id === undefined && task.forAll === undefined) return usageError(call, 'Must supply a resource id with -r');
+  // The tasks need the status section, so the stored CIB of a stopped node is not used.
   const source = await call.openRunning();
   const cluster = source.ok ? await readCluster(source.value) : source;
   if (!cluster.ok) return call.failWithProblem(cluster.problem);
@@ -275,6 +282,7 @@ function commitIfValid(call: Call, { tree }: ClusterView): ExitCode {
 }
 
 async function runCleanup(call: Call, cluster: ClusterView, id: string | undefined, reprobe: boolean): Promise<number> {
+  // This is the node of `--node`, spelled as in the CIB. Without that option, all nodes are cleaned up.
   const node = requestedNode(call, cluster);
   const selection = { resource: id, node: node === undefined ? undefined : findNode(cluster.tree.cib, node) };
   const code = await cleanUpFailures(call, cluster.tree, selection, { reprobe });

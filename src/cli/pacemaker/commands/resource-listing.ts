@@ -4,6 +4,10 @@
  *
  * `findResource` returns the resource with an ID (`found`) and the outermost group or clone that contains it (`top`).
  * The caller has already checked that the ID exists. A `removed` primitive has a history, but is no longer configured.
+ *
+ * A `ClusterView` has the CIB in three forms: `tree` is the XML, `clusterState` is the scheduler's model, and `view` is
+ * the status as `crm_mon` shows it. `call.print` takes both a text and XML elements, and uses the form that
+ * `--output-as` selects. `requestedNode` returns the node of `--node`, if that is given.
  */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
@@ -62,6 +66,7 @@ export function locate(call: Call, { view }: ClusterView, id: string): number {
 
 export function printConfiguration(call: Call, cluster: ClusterView, id: string): number {
   const { found } = findResource(cluster.view.resources, id)!;
+  // `resourceElement` finds the resource's definition in the CIB, while `resourceXml` below describes its status.
   const configured = resourceElement(cluster, id);
   const xml = configured === undefined ? '' : writeXml(configured);
   const outline = new Outline();
@@ -88,6 +93,7 @@ export function listOperations(call: Call, { tree, view }: ClusterView, id: stri
             ? []
             : operationsInCallOrder(history).map((operation) => {
                 const fields = operationOf(operation, history, state.uname ?? state.id);
+                // Like the history, `name` omits the instance number of an anonymous clone.
                 const primitive = primitives.find(({ name }) => name === history.id);
                 lines.push(operationText(fields, primitive));
                 return fields;
@@ -124,6 +130,7 @@ function operationOf({ id, attributes }: RecordedOperation, history: ResourceHis
 }
 
 function operationText(fields: ReturnType<typeof operationOf>, primitive: PrimitiveView | undefined): string {
+  // Pacemaker calls a resource an orphan if it has a history but no definition.
   const head =
     primitive === undefined
       ? `${fields.rsc}\t(${fields.agent}):\t Orphan`
@@ -157,6 +164,10 @@ export function printWhy(call: Call, cluster: ClusterView, id: string | undefine
   return exitCodes.ok;
 }
 
+/**
+ * Prints whether the resource runs, and whether the configuration stops it or leaves it unmanaged. With XML output it
+ * prints nothing, and the caller uses the returned `<check>` element, which holds those reasons.
+ */
 function explainResource(call: Call, cluster: ClusterView, resource: ResourceView) {
   const isRunning = primitivesIn(resource).some(({ active }) => active);
   const top = findResource(cluster.view.resources, resource.id)!.top;

@@ -59,6 +59,7 @@ export function runGetParameter(call: Call, cluster: ClusterView, id: string, na
  * A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template.
  */
 function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name: string): string | undefined {
+  // The scheduler's model has the inherited values already. Of a cloned resource, the first instance is used.
   if (kind === 'meta') return instancesOf(cluster.clusterState, id)[0]?.options.meta.get(name);
   const { cib } = cluster.tree;
   const ownValue = readOption(cib, { owner: withoutInstanceNumber(id), kind, name });
@@ -75,6 +76,7 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
   if (describePastedValue('parameter-value', value) !== undefined && !call.options.has('force'))
     return usageError(call, 'Nothing was changed. To store the value as it is, add --force.');
   const address = addressOf(call, cluster, id, name);
+  // A value that is not valid for this option is refused, unless the user insists with `--force`.
   const checked = checkOptionValue(address, value);
   if (!checked.ok && !call.options.has('force')) return call.failWithProblem(checked.problem);
   if (address.kind === 'params') await warnOfUnknownParameter(call, cluster, address);
@@ -126,6 +128,7 @@ async function lacksRequiredParameter(
   changed: Cib,
   address: OptionAddress,
 ): Promise<boolean> {
+  // `inheritsParameter` is true if the value may still come from a template, a parent or a set with a rule.
   if (address.kind !== 'params' || inheritsParameter(changed, address)) return false;
   const declared = await declaredParameters(call, cluster, address.owner);
   return declared.some(({ name, isRequired }) => name === address.name && isRequired);
@@ -134,8 +137,10 @@ async function lacksRequiredParameter(
 export async function runDeleteParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
   const address = addressOf(call, cluster, id, name);
   const { cib } = cluster.tree;
+  // `deleteOption` returns the same object if there was nothing to delete.
   const changed = deleteOption(cib, address, pacemakerConventions);
-  // In a running cluster the resource would stop and fail to start. A file may be incomplete, as in Pacemaker.
+  // Without a required parameter, a resource of a running cluster (`isLive`) would stop and fail to start. A CIB in a
+  // file may be incomplete, as in Pacemaker.
   const isChecked = cluster.tree.source.isLive && changed !== cib && !call.options.has('force');
   if (isChecked && (await lacksRequiredParameter(call, cluster, changed, address)))
     return usageError(

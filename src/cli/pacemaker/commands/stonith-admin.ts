@@ -2,6 +2,9 @@
  * `stonith_admin`: fences a node on demand, confirms that one is off, and lists fence devices and the fencing history,
  * with Pacemaker's options and output. It sends requests to the local daemon, which knows only the devices and the
  * history for fencing its peer.
+ *
+ * In the option table, options with the same `exclusive` label cannot be combined. An option with `onlyWith` gives a
+ * warning unless one of the listed options is present, and one with `withoutEffect` is accepted only for compatibility.
  */
 
 import { readdirSync } from 'node:fs';
@@ -139,10 +142,12 @@ export const stonithAdmin: CrmCommand = {
       case 'metadata':
         return printMetadata(call);
       case 'confirm': {
+        // The daemon takes the operator's word that the node is off, and switches no power.
         const done = await ask(call.runDir, 'confirmOff', { node: value }, { timeoutMs: timeoutOf(call) });
         return done.ok ? exitCodes.ok : refuse(call, done.problem);
       }
       case 'reboot':
+        // The daemon uses Heartbeat's word `reset` for a reboot.
         return requestFencing(call, value, 'reset');
       case 'fence':
         return requestFencing(call, value, 'off');
@@ -209,6 +214,7 @@ async function requestFencing(call: Call, node: string, action: 'reset' | 'off' 
     const last = status.ok ? historyOf(status.value, node).find(isConfirmed) : undefined;
     if (last !== undefined && last.ageMs <= toleranceMs) return exitCodes.ok;
   }
+  // `-1` does not parse as a time, and so gives no delay.
   const delayMs = parseMilliseconds(options.get('delay') ?? '') ?? 0;
   if (delayMs > 0) await new Promise((resolve) => setTimeout(resolve, delayMs));
   const done = await ask(runDir, 'fence', { node, action }, { timeoutMs: timeoutOf(call) });
@@ -250,6 +256,7 @@ async function printMetadata(call: Call): Promise<number> {
 }
 
 function listInstalled(call: Call): number {
+  // The first folder has the fence agents among other programs, and the second has Heartbeat's STONITH plugins.
   const folders = ['/usr/sbin', '/usr/lib/stonith/plugins/external'];
   const names = folders.flatMap((folder, at) => {
     try {
@@ -276,6 +283,7 @@ function printList(
   return exitCodes.ok;
 }
 
+/** Returns whether the attempt succeeded. The outcome `confirmed` means that the node is known to have been fenced. */
 const isConfirmed = ({ outcome }: FenceAttemptReport): boolean => outcome === 'confirmed';
 
 /** Returns the attempts to fence a node, newest first. There are none for this node, which only fences its peer. */

@@ -31,6 +31,7 @@ import { resultXml, type SimulationResult, textOf, xmlOf } from './output.ts';
 export async function runCrmSimulate(argv: readonly string[], terminal: Terminal, version: string): Promise<number> {
   const options = readOptions(argv, (warning) => terminal.error(`crm_simulate: warning: ${warning}\n`));
   if (!options.ok) return refuse(terminal, options.problem, undefined, argv);
+  // `ask` is set if the user only wants the help or the version.
   const { ask } = options.value;
   if (ask !== undefined) {
     terminal.out(ask === 'help' ? usage() : `Pairbeat ${version} (crm_simulate, as in Pacemaker 2.1)\n`);
@@ -72,6 +73,7 @@ function requestOf(options: CrmSimulateOptions, file: string): Result<Simulation
     ...(haveQuorum === undefined ? {} : { quorum: haveQuorum }),
     operations: options.operations,
     failures: options.failures,
+    // These are the tickets that the options grant, revoke, activate or put on standby.
     tickets: ticketChanges(options),
     ...(watchdog === undefined ? {} : { change: (cib: Cib) => withOption(cib, 'have-watchdog', watchdog) }),
   });
@@ -84,6 +86,7 @@ async function printResult(
   terminal: Terminal,
 ): Promise<number> {
   // Actions that wait for each other in a cycle can never run, so such a transition cannot be carried out.
+  // `decision` is the scheduler's result: the cluster state that it read, and the transition that it planned.
   const cycles = orderCyclesIn(prepared.simulation.decision);
   const isInvalid = options.task === 'simulate' && cycles.length > 0;
   const code = isInvalid ? exitCodes.error : exitCodes.ok;
@@ -104,6 +107,8 @@ function resultOf(
   prepared: PreparedSimulation,
   errors: readonly string[],
 ): SimulationResult {
+  // `original` is the CIB before the requested events, and `environment` gives the scheduler the time and a hash
+  // function. `failures` are the `--op-fail` arguments.
   const { original, environment, simulation, failures } = prepared;
   // `played` is the result of carrying out the transition in the simulation, and `after` the state that follows.
   const { report: found, applied: played, after, decision } = simulation;
@@ -131,6 +136,7 @@ function underRecordedNames({ cib }: ClusterState, transition: readonly Transiti
     cib.status.nodes.flatMap(({ id, uname, history }) => history.map((candidate) => `${candidate.id} ${uname ?? id}`)),
   );
   return transition.map((entry) => {
+    // A pseudo action only orders other actions, and runs no agent.
     if ('pseudo' in entry || entry.instance === undefined || !recorded.has(`${entry.resource} ${entry.node}`))
       return entry;
     const { instance: _, ...rest } = entry;

@@ -4,6 +4,10 @@
  * Keys are never sent over the network: the operator copies the file.
  *
  * The steps are `add` (accept the new key), `sign` (sign with it) and `remove` (drop the old key).
+ *
+ * A `Plan` says what comes next: a `step` on this node, a `wait` for the peer's step (`awaited`), or nothing (`done`).
+ * Its `exchange` has the numbers of the new and the old key. It follows from the `RotationFacts`: the keys that each
+ * node accepts and signs with, and the rotation in progress.
  */
 import { randomBytes } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -62,6 +66,7 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
   let announced: string | undefined;
   /** The text of authkeys in the previous round. The daemon is asked to reload only when it differs. */
   let readText: string | undefined;
+  /** The time at which waiting for the peer ends. Each step on this node starts the wait anew. */
   let limitMs = performance.now() + options.waitMs;
   for (;;) {
     const seen = await readState(options, steps.length > 0, readText);
@@ -87,8 +92,8 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
       return success({ state: 'step-done', exchange: rotation, steps, next: next.report });
     if (plan.kind === 'step') {
       const method = options.method ?? defaultMethod(facts);
-      const readable = plan.step === 'add' ? checkMethod(method, facts, rotation.next) : success(undefined);
-      if (!readable.ok) return readable;
+      const supported = plan.step === 'add' ? checkMethod(method, facts, rotation.next) : success(undefined);
+      if (!supported.ok) return supported;
       const taken = await performStep(options.directories, plan.step, rotation, method, file);
       if (!taken.ok) return taken;
       steps.push(plan.step);
@@ -139,6 +144,8 @@ async function readState(
   }
   const status = await ask(runDir, 'status', {});
   if (!status.ok) return status;
+  // authkeys records the two key numbers of a rotation, so that a later call can resume it. A new rotation ignores that
+  // record until its own first step has replaced it.
   const written = options.isNew && !hasBegun ? {} : rotationIn(file.value.text);
   const facts = factsFrom(status.value, options.to === undefined ? written : namedBy(options.to, written));
   if (!facts.ok) return facts;
@@ -159,6 +166,7 @@ async function performStep(
   method: string,
   file: AuthkeysOnDisk,
 ): Promise<Result<void>> {
+  // This also saves the previous text as authkeys.backup.
   const replaced = replaceAuthkeys(file, changedText(step, rotation, method, file.text));
   if (!replaced.ok) return replaced;
   const read = await ask(runDir, 'reloadKeys', {});

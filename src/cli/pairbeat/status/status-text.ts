@@ -2,6 +2,9 @@
  * Formats the text of `pairbeat status`. Failures and whether the pair could fail over come first, then alarms, nodes,
  * links, resources and fencing. The text fits 80 columns, and an outdated report from the peer is shown with its age.
  * `status.groups` holds haresources groups, or in crm mode single resources.
+ *
+ * `wrap(text, columns, indent, firstIndent)` breaks a paragraph into lines, and returns '' for an empty text. `paint`
+ * colours a text by its tone. `age` and `span` format durations.
  */
 import type { GroupReport, NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -65,6 +68,7 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
   const add = (tone: Tone, label: string, text: string) => {
     lines.push(paint(terminal, tone, wrap(`${label}: ${text}`, terminal.columns, '  ', '')));
   };
+  // A resource has run on both nodes. This is shown until an operator acknowledges it, as data may be damaged.
   if (status.split !== undefined) {
     add('bad', 'SPLIT', `${status.split.text} (${age(status.split.sinceMs)} ago)`);
     lines.push(wrap('-> after checking the data: pairbeat acknowledge-split', terminal.columns, '     ', '  '));
@@ -84,6 +88,7 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
 
 function differentConfiguration({ nodes }: StatusReport): string | undefined {
   const [self, other] = [nodes.find((node) => node.self), nodes.find((node) => !node.self)];
+  // The digest is a hash of the settings that must be equal on both nodes.
   const [ours, theirs] = [self?.configurationDigest, other?.configurationDigest];
   if (ours === undefined || theirs === undefined || ours === theirs) return undefined;
   return `the files of ${self?.name} and ${other?.name} differ; make ha.cf and haresources the same on both nodes`;
@@ -112,6 +117,7 @@ function pingNodesText(terminal: Terminal, { nodes, pingNodes = [] }: StatusRepo
   const head: Cell[] = ['Ping node', 'State', 'Answered'].map((text) => ({ text, tone: 'quiet' as const }));
   const rows = pingNodes.map(({ name, status, lastHeardMs }): Cell[] => [
     { text: name },
+    // As in Heartbeat, the status of a reachable ping node is `ping`.
     { text: status === 'ping' ? 'answers' : status, tone: status === 'ping' ? 'good' : 'bad' },
     { text: lastHeardMs === undefined ? 'never' : `${age(lastHeardMs)} ago` },
   ]);
@@ -166,6 +172,7 @@ function groupsText(terminal: Terminal, status: StatusReport): string {
 
 /** Returns the state of a running clone instance as its role, such as "promoted", if it has one. */
 function withRole(status: StatusReport, { key }: GroupReport, node: NodeReport, state: string): string {
+  // The Promoted role is an entry of its own, whose `roleOf` names the instance. If it runs, the instance is promoted.
   const role = status.groups.find(({ roleOf }) => roleOf === key)?.holdings[node.name];
   if (state !== 'running' || role === undefined || role === 'stopped') return state;
   return roleTexts[role] ?? state;
@@ -250,6 +257,7 @@ function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): strin
   const what = groups.join(', ');
   // On the node that handed over, `groups` is empty, because only the peer knows when they started.
   const gave = `${from} handed over its resources`;
+  // `kind` is the cause: the node `from` died, went into standby, was stopped, or had a resource that failed.
   const kindTexts = {
     crash: `${what} taken over from ${from}`,
     standby: what === '' ? gave : `${what} handed over by ${from}`,

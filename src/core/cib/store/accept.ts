@@ -6,6 +6,9 @@
  * that awaits `crm confirm` needs the version before it. If only the peer has that version, a copy is fetched first, so
  * that either node can go back to it. A divergence means that both nodes committed during a partition, and settling it
  * keeps one side's version.
+ *
+ * The current version is the newest on this node's disk. The active version is the same, unless a newer one from the
+ * peer is used from memory because writing it failed.
  */
 import { pauseAfter } from '../../base/back-off.ts';
 import { fileOfVersion } from './history.ts';
@@ -34,6 +37,7 @@ export function acceptIfComplete(step: StoreStep): void {
   const { state } = step;
   const incoming = state.incoming.version;
   if (incoming?.completeFile === undefined) return;
+  // A file is dropped if its checksums or size are wrong, or if its entry and its document name different versions.
   const file = verifiedVersion(incoming.completeFile, state.options.sha256);
   if (file === undefined) delete state.incoming.version;
   else if (!follows(step, incoming, file)) {
@@ -71,6 +75,7 @@ function neededVersion(
   if (needed === undefined) return [];
   // This node's own version lost, so no copy has to be fetched.
   if (current?.entry.digest === settled?.lost && current !== undefined) return [current];
+  // The needed version is already in a file on this node.
   if (fileOfVersion(state, needed) !== undefined) return [];
   const copy = state.incoming.copy?.completeFile;
   const file = copy === undefined ? undefined : verifiedVersion(copy, options.sha256);
@@ -87,6 +92,7 @@ function neededVersion(
     incoming.copyRequests = state.peer.head === incoming.headWhenAsked ? (incoming.copyRequests ?? 0) + 1 : 1;
     incoming.headWhenAsked = state.peer.head;
     incoming.askAtUs = nowUs + pauseAfter(incoming.copyRequests, requestBackOff);
+    // The store receives an offered copy only if it is the `wanted` one.
     state.wanted = needed;
     send(step, { kind: 'want', digest: needed });
   }

@@ -26,6 +26,7 @@ export function headOf(state: StoreState): Head {
   return {
     current: current === undefined ? undefined : { version: current.entry.version, digest: current.entry.digest },
     chain: current === undefined ? [] : chainOf(state.files, current.entry),
+    // Unlike the relation `apart`, this field does not mean a divergence. It carries the facts in case there is one.
     apart: state.precedenceSinceSync,
   };
 }
@@ -44,9 +45,11 @@ function hasInChain(head: Head, digest: Digest): boolean {
   return head.chain.some((link) => link.digest === digest);
 }
 
+/** Lists the known versions, beginning with the current one and going back in time. */
 function chainOf(files: StoredFiles, current: VersionEntry): readonly ChainLink[] {
   const links = new Map<Digest, ChainLink>();
   const add = (digest: Digest, alone?: PrecedenceFacts): void => {
+    // A version may first be added as a parent, without facts, and then again with its own. It keeps its position.
     if (digest !== '' && links.get(digest)?.alone === undefined)
       links.set(digest, alone === undefined ? { digest } : { digest, alone });
   };
@@ -55,8 +58,8 @@ function chainOf(files: StoredFiles, current: VersionEntry): readonly ChainLink[
     add(digest, alone);
     add(parent);
   }
-  // Losers come last, because they must not count as the common ancestor in `precedenceSince`. This side's facts from
-  // the partition count until the peer has the settlement.
+  // `precedenceSince` stops at the first version that both sides know, and the peer knows its own version that lost.
+  // So losers come last. Otherwise they would hide this side's facts while the peer does not yet have the settlement.
   for (const { settled } of entries) if (settled !== undefined) add(settled.lost);
   return [...links.values()].slice(0, chainMax);
 }

@@ -7,6 +7,9 @@
  *
  * While both nodes are members, the coordinator (Pacemaker's DC) creates the versions, and the other node proposes its
  * commits to it. `state.unwritten` is a version from the peer that is active here but could not be written to disk.
+ *
+ * The root version is the number in the attributes of `<cib>`: admin_epoch, epoch and num_updates. The ring is the set
+ * of files that hold the last 64 versions.
  */
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { mergePrecedence, relationTo } from './ancestry.ts';
@@ -103,6 +106,7 @@ export function answer(step: StoreStep, requester: Requester | undefined, result
   send(step, { kind: 'outcome', request, outcome });
 }
 
+/** Keeps the result, so that a proposal that the peer repeats gets the same answer and is not committed again. */
 function rememberOutcome({ outcomes }: StoreState, request: Digest, outcome: Outcome): void {
   outcomes.set(request, outcome);
   const [oldest] = outcomes.keys();
@@ -140,6 +144,8 @@ export function buildVersionFile(document: string, entry: Omit<VersionEntry, 'di
 function versionFrom(state: StoreState, candidate: Candidate, requester: Requester): Result<LoadedVersion> {
   const { current, options, peer } = state;
   const requestedVersion = readRootVersion(candidate.document)!;
+  // The new number must be higher than this one. `numberingOf` makes one node use even epochs and the other odd ones,
+  // so that commits on both sides of a partition never get the same number.
   const below = [current === undefined ? requestedVersion : current.entry.version];
   // An imported first version keeps its own number (`keepsVersion`), so both nodes create the same version from the
   // same file. `skipped` counts the versions that may have existed in damaged files, whose numbers must not be reused.
@@ -192,6 +198,7 @@ function changesNothing({ document, resolvesUnconfirmed }: Candidate, current: L
   return withoutRootVersion(document) === withoutRootVersion(documentText(current));
 }
 
+/** Returns the result of a commit that changes nothing: the current version, and which nodes are known to have it. */
 function unchanged(state: StoreState, { entry: { version, digest } }: LoadedVersion): Committed {
   const { isMember, head } = state.peer;
   const isOnBoth = isMember && head !== undefined && relationTo(state, head) === 'same';

@@ -24,6 +24,8 @@ import { beginWriteJob } from './write-job.ts';
 /** Settles the divergence once the peer's version has arrived. The caller ensures that no write job is running. */
 export function settleIfComplete(step: StoreStep): void {
   const { state } = step;
+  // `incoming.copy` is the peer's version that this node has requested (`wanted`). `coordinates` is true on the
+  // coordinator, or on its peer while the coordinator cannot write to its disk.
   const bytes = state.incoming.copy?.completeFile;
   const { head } = state.peer;
   if (bytes === undefined || !coordinates(state) || head === undefined || relationTo(state, head) !== 'apart') return;
@@ -64,6 +66,8 @@ function buildSettlementVersion(
   lost: LoadedVersion,
   reason: Settlement['reason'],
 ): LoadedVersion | undefined {
+  // `noVersion` means that no particular number is requested. `numberingOf` selects this node's even or odd epochs. The
+  // result is undefined only if the version numbers are exhausted.
   const version = nextVersion([won.entry.version, lost.entry.version], noVersion, numberingOf(state));
   if (version === undefined) return undefined;
   const document = withRootVersion(documentText(won), version);
@@ -85,6 +89,7 @@ function buildSettlementVersion(
       node: state.options.node,
       difference: lineDifference(documentText(lost), document),
       settled: settlement,
+      // If the winner still awaits `crm confirm`, so does the settlement. Otherwise it would never be rolled back.
       ...(won.entry.unconfirmed === undefined ? {} : { unconfirmed: won.entry.unconfirmed }),
     },
     state.options.sha256,

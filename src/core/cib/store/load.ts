@@ -28,9 +28,10 @@ export interface LoadedVersion extends VersionFile {
 
 export interface Loaded {
   readonly condition: Condition;
+  /** The valid version files by name: the ring, and the versions that are kept apart from it (lost-NN.xml). */
   readonly files: StoredFiles;
   readonly current: LoadedVersion | undefined;
-  /** The contents of cib.xml, if it is not a valid version file. */
+  /** The contents of cib.xml, if it is not a valid version file. They are saved before cib.xml is replaced. */
   readonly rejected: Uint8Array | undefined;
   /** Whether cib.xml differs from the current version. */
   readonly isCurrentFileStale: boolean;
@@ -63,6 +64,8 @@ export function createLoader(sha256: Sha256): Loader {
         if (file !== undefined) keepIfNewest(file, content as Uint8Array);
       } else if (file !== undefined) {
         files.set(name, { entry: file.entry, bytes: (content as Uint8Array).length });
+        // The other files are kept only so that a user can go back to them, and must never become current by
+        // themselves.
         if (isRingFile(name)) keepIfNewest(file, content as Uint8Array);
       } else if (content !== 'missing') damaged.push(name);
     },
@@ -72,6 +75,7 @@ export function createLoader(sha256: Sha256): Loader {
       const isForeignOnly = cibXml instanceof Uint8Array && files.size === 0 && damaged.length === 0;
       const condition =
         newest !== undefined ? 'loaded' : conditionWithoutVersion(isForeignOnly, isDamaged || damaged.length > 0);
+      // The messages name the version that is used in place of the damaged file.
       const used = newest === undefined ? '' : versionText(newest.entry.version);
       const problems = damaged.map((file) => damagedVersion(file, used));
       if (isDamaged && condition === 'loaded') problems.push(rejectedCurrent(used));

@@ -34,6 +34,7 @@ const offerAgainUs = 1_000_000;
 
 export function propose(step: StoreStep, { candidate, requester, answerByUs }: QueuedCommit): void {
   const { state, nowUs } = step;
+  // A commit that the peer has proposed is never proposed back to it.
   if (requester.from !== 'here') return;
   const problem = rejectionReason(state, candidate);
   if (problem !== undefined) return answer(step, requester, { ok: false, problem });
@@ -51,6 +52,7 @@ export function propose(step: StoreStep, { candidate, requester, answerByUs }: Q
     ...requestedConfirmation(state, candidate),
   };
   const file = buildVersionFile(candidate.document, entry, sha256);
+  // `offer` starts sending the file and returns its digest, which identifies the request from now on.
   const request = offer(step, 'proposal', file, currentDigest(state));
   state.proposal = { id: requester.id, candidate, request, answerByUs, offerAtUs: nowUs + offerAgainUs };
 }
@@ -76,11 +78,13 @@ export function handleProposalIfComplete(step: StoreStep): void {
 
 function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
   const { state } = step;
+  // The peer repeats a proposal until it gets an answer. A request that has already ended gets its result again.
   const outcome = state.outcomes.get(request) ?? writtenOutcome(state, request);
   if (outcome !== undefined) return send(step, { kind: 'outcome', request, outcome });
   if (isUnderWay(state, request)) return;
   const file = decodeVersionFile(bytes, state.options.sha256);
   const document = file === undefined ? undefined : decodeDocument(file.document);
+  // An invalid proposal gets no answer, and the requester gives up at its deadline.
   if (file === undefined || document === undefined) return;
   const { parent, who, when, tool, node, unconfirmed, resolvesUnconfirmed } = file.entry;
   const confirmation = {
@@ -150,7 +154,10 @@ export function onOutcome(step: StoreStep, request: Digest, outcome: Outcome): v
   // Otherwise the commit succeeded, but its version has not arrived yet.
 }
 
-/** Ends the proposal with the answer that its outcome is unknown. */
+/**
+ * Ends the proposal when its deadline has passed or the peer has left. The coordinator may have committed it, so the
+ * answer is that the outcome is unknown.
+ */
 export function giveUpProposal(step: StoreStep): void {
   const { state } = step;
   const { proposal } = state;

@@ -87,7 +87,10 @@ export type StoreEffect =
 
 export interface StoreOptions {
   readonly node: string;
-  /** The parity of the epochs that this node creates. It is always 0 on one node and 1 on the other. */
+  /**
+   * The parity of the epochs that this node creates. It is 0 on one node and 1 on the other, so that commits on both
+   * sides of a partition never get the same number.
+   */
   readonly parity: 0 | 1;
   readonly sha256: Sha256;
 }
@@ -213,10 +216,12 @@ export interface Peer {
 
 export interface StoreState {
   readonly options: StoreOptions;
+  /** Whether there is a valid version (`loaded`), and if not, why: `empty`, a `foreign` cib.xml, or `unreadable`. */
   condition: Condition;
   /** The newest version on this node's disk. */
   current: LoadedVersion | undefined;
   unwritten?: Unwritten | undefined;
+  /** The valid version files on disk by name, except cib.xml. */
   readonly files: StoredFiles;
   /** The number of versions above the current one that may have existed, in damaged files or failed writes. */
   skipped: number;
@@ -236,15 +241,18 @@ export interface StoreState {
    * The results of the peer's recent proposals. A repeated proposal gets the same answer, and is not committed again.
    */
   readonly outcomes: Map<Digest, Outcome>;
+  /** The transfers in progress, by purpose: a new `version`, a `proposal` to commit, or a requested `copy`. */
   outgoing: { [purpose in Purpose]?: Outgoing };
   incoming: { [purpose in Purpose]?: Incoming };
   /**
    * The version of which a copy was requested from the peer, to settle a divergence or to keep it with a new version.
    */
   wanted: Digest | undefined;
+  /** The ID for the next `replace` or `remove` effect. */
   nextId: number;
   /** The time of the next attempt to synchronize, while the nodes differ. */
   retryAtUs: Microseconds;
+  /** The number of those attempts so far, which selects the pause before the next. */
   tries: number;
   /** The number of parts sent in the second that began at `sinceUs`, for the rate limit. */
   sent: { sinceUs: Microseconds; parts: number };
@@ -263,11 +271,13 @@ export const commitTimeUs = 30 * usPerSecond;
 export const acknowledgeTimeUs = 5 * usPerSecond;
 /** The maximum number of queued commits. */
 export const waitingMax = 8;
+/** The number of results that `StoreState.outcomes` keeps. */
 export const outcomesMax = 32;
 /** The pause between the first `quickTries` attempts to synchronize. Later attempts use `slowRetryUs`. */
 export const quickRetryUs = 500 * usPerMs;
 export const slowRetryUs = 10 * usPerSecond;
 export const quickTries = 20;
+/** The due time of a timer that is not set. */
 export const never = Number.POSITIVE_INFINITY;
 
 export function createState(options: StoreOptions, loaded: Loaded): StoreState {

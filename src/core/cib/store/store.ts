@@ -143,6 +143,7 @@ function onMessage(step: StoreStep, message: StoreMessage): void {
       return onAsk(step, message.file, message.from, message.to);
     case 'want':
       // Send the head too, so that the peer does not settle a divergence against a version that is no longer current.
+      // `false` means that the peer need not answer with its own head.
       if (message.digest !== currentDigest(step.state)) sendHead(step, false);
       return onWant(step, message.digest);
     case 'accepted':
@@ -178,6 +179,8 @@ function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind:
 function onTick(step: StoreStep): void {
   const { state, nowUs } = step;
   const { unacknowledged, proposal, job } = state;
+  // The write continues and may still succeed, so its outcome is unknown. Clearing the requester prevents a second
+  // answer.
   if (job?.purpose.kind === 'commit' && nowUs >= job.purpose.answerByUs) {
     answer(step, job.purpose.requester, failure('configuration-outcome-unknown'));
     job.purpose.requester = undefined;
@@ -206,7 +209,9 @@ function startNextJob(step: StoreStep): void {
   handleProposalIfComplete(step);
   if (state.job === undefined) acceptIfComplete(step);
   if (state.job === undefined) settleIfComplete(step);
+  // This retries the write of `state.unwritten`. If a queued commit is blocked, it does not wait for the retry timer.
   if (state.job === undefined) catchUpIfDue(step, state.waiting.length > 0 && !mayCommit(state));
+  // `mayCommit` holds commits back until it is known that the peer has no version that this node lacks.
   while (isIdle(state) && mayCommit(state)) {
     const waiting = state.waiting.shift();
     if (waiting === undefined) return;
@@ -227,6 +232,7 @@ function onJobEnded(step: StoreStep, job: WriteJob, result: JobResult): void {
 function onJobDone(step: StoreStep, { purpose, next }: WriteJob): void {
   const { state } = step;
   const { entry } = next;
+  // `rejected` is an invalid cib.xml that was found at startup. The job has saved it as cib.xml.rejected.
   state.rejected = undefined;
   if (purpose.kind === 'repair') return;
   if (state.unwritten !== undefined) {
@@ -287,6 +293,7 @@ function onAcceptDone(step: StoreStep, entry: VersionEntry): void {
   const { state } = step;
   send(step, { kind: 'accepted', digest: entry.digest });
   onOwnRequestAccepted(step, entry);
+  // The version came from the peer, so this node's head stands in for the peer's until that sends a new one.
   if (state.peer.isMember) state.peer.head = headOf(state);
   synchronize(step, false);
 }
@@ -307,6 +314,7 @@ function onJobFailed(
 ): void {
   const { state } = step;
   if (purpose.kind === 'accept' || purpose.kind === 'catch-up') {
+    // The peer has this version on disk, so it becomes active here from memory, and the write is retried later.
     keepUnwritten(step, next, versionsToKeep, problem);
     onOwnRequestAccepted(step, next.entry);
     if (!mayCommit(state))
@@ -314,6 +322,7 @@ function onJobFailed(
     return;
   }
   report(step, problem);
+  // `isUncertain` means that the file could not be removed again, so the version may reappear after a restart.
   if (purpose.kind === 'commit')
     answer(step, purpose.requester, isUncertain ? failure('configuration-outcome-unknown') : { ok: false, problem });
   // Tell the peer that this node cannot write, so that the peer settles the divergence.

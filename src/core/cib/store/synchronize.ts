@@ -25,6 +25,7 @@ import {
 import { forgetTransfers, offer, resendOffer } from './transfer.ts';
 import { type Digest, noPrecedence } from './version-file.ts';
 
+/** Handles a change of the membership. The peer may have restarted, so its head and all transfers are forgotten. */
 export function onPeer(
   step: StoreStep,
   { isMember, isLocalCoordinator }: StoreEvent & { readonly type: 'peer' },
@@ -45,6 +46,7 @@ export function onHead(step: StoreStep, head: Head, wantsAnswer: boolean): void 
   // A peer that reports a different version has written it, so its disk works again.
   if (head.current?.digest !== state.peer.head?.current?.digest) state.peer.refusal = undefined;
   state.peer.head = head;
+  // The file of this version is protected from removal, so that a peer that is far behind is recognized as such.
   state.lastAtPeer = head.current?.digest ?? '';
   if (wantsAnswer) sendHead(step, false);
   if (head.current?.digest === currentDigest(state)) onAccepted(step, currentDigest(state));
@@ -63,6 +65,7 @@ export function synchronize(step: StoreStep, isRetry: boolean): void {
   if (relation === 'same') return markInSync(state);
   if (isRetry || state.retryAtUs === never) retryLater(step);
   if (relation === 'ahead') offerCurrent(step, head!.current?.digest ?? '', isRetry);
+  // `coordinates` is true on the coordinator, or on its peer while the coordinator cannot write to its disk.
   else if (relation === 'apart' && coordinates(state)) requestPeerVersion(step, head!.current!.digest, isRetry);
   else if (isRetry) sendHead(step, true);
 }
@@ -82,6 +85,7 @@ export function onAccepted(step: StoreStep, digest: Digest): void {
     answer(step, requester, { ok: true, value: { version, digest, where: 'both' } });
   }
   if (digest !== currentDigest(state)) return;
+  // Both nodes now have the same version, so this node's head stands in for the peer's, which saves a message.
   peer.head = headOf(state);
   peer.refusal = undefined;
   synchronize(step, false);
@@ -95,6 +99,7 @@ export function onRefused(step: StoreStep, digest: Digest, code: string, reason:
   const { state } = step;
   const { unacknowledged, peer } = state;
   if (!peer.isMember || digest !== currentDigest(state)) return;
+  // Only the first refusal is reported. It can make this node the one that settles a divergence, hence `synchronize`.
   if (peer.refusal === undefined) {
     peer.refusal = { code: 'configuration-peer-refuses', fields: { reason: `${code} ${reason}`.trim() } };
     step.effects.push({ type: 'report', problem: peer.refusal });
@@ -124,6 +129,7 @@ function onPeerGone(step: StoreStep): void {
   const { unacknowledged } = state;
   state.precedenceSinceSync = mergePrecedence(state.precedenceSinceSync, state.currentPrecedence);
   state.retryAtUs = never;
+  // The peer's queued proposals are dropped, because it can no longer be told the result.
   state.waiting = state.waiting.filter(({ requester }) => requester.from === 'here');
   if (unacknowledged !== undefined) {
     state.unacknowledged = undefined;

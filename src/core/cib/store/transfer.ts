@@ -46,6 +46,7 @@ const partsPerSecond = 1024;
 export function onWant(step: StoreStep, digest: Digest): void {
   const { state, effects } = step;
   const name = fileOfVersion(state, digest);
+  // A copy does not replace the receiver's version, so its `base` is empty.
   if (state.current?.entry.digest === digest) offer(step, 'copy', state.current, '');
   else if (state.outgoing.copy?.digest === digest) resendOffer(step, 'copy');
   else if (name !== undefined) effects.push({ type: 'read', name, digest });
@@ -69,6 +70,7 @@ export function resendOffer(step: StoreStep, purpose: Purpose): void {
   if (outgoing === undefined) return;
   const { file, bytes, digest, base } = outgoing;
   const first = cutPart(bytes, 1, step.state.options.sha256);
+  // The offer carries the first part with its checksum (`sum`), so a small file needs only one message.
   send(step, { kind: 'offer', purpose, file, bytes: bytes.length, digest, base, sum: first.sum, data: first.bytes });
   sendParts(step, outgoing, 2, windowParts);
 }
@@ -92,6 +94,7 @@ function prepareIncoming({ state, nowUs }: StoreStep, { purpose, file, bytes, di
   }
   const reassembly = beginReassembly(file, bytes);
   if (reassembly === undefined) return;
+  // `windowEnd` is the last part that is on its way. The first window comes without a request.
   const windowEnd = Math.min(windowParts, reassembly.parts.length);
   const askAtUs = nowUs + askAgainUs;
   state.incoming[purpose] = { reassembly, digest, base, asked: 0, windowEnd, askAtUs, completeFile: undefined };
@@ -102,11 +105,13 @@ export function onPart(step: StoreStep, file: Digest, part: Part): void {
   const { sha256 } = state.options;
   const purpose = purposes.find((item) => state.incoming[item]?.reassembly.file === file);
   const incoming = purpose === undefined ? undefined : state.incoming[purpose];
+  // `addPart` returns false for a part that is damaged or has already arrived.
   if (purpose === undefined || incoming === undefined || !addPart(incoming.reassembly, part, sha256)) return;
   incoming.askAtUs = nowUs + askAgainUs;
   incoming.asked = 0;
   const window = missingWindow(incoming.reassembly);
   if (window === undefined) {
+    // `assemble` returns undefined if the whole file does not match its digest. A later offer then starts anew.
     incoming.completeFile = assemble(incoming.reassembly, sha256);
     if (incoming.completeFile === undefined) delete state.incoming[purpose];
   } else if (window.from > incoming.windowEnd) requestNextWindow(step, incoming);
@@ -142,6 +147,7 @@ function sendParts(step: StoreStep, { file, bytes }: Outgoing, from: number, to:
   const { sent } = state;
   if (nowUs - sent.sinceUs >= usPerSecond) state.sent = { sinceUs: nowUs, parts: 0 };
   const last = Math.min(to, partsOf(bytes.length));
+  // Parts above the rate limit are not sent. The receiver requests them again, as if they had been lost.
   for (let number = from; number <= last && state.sent.parts < partsPerSecond; number++) {
     state.sent.parts += 1;
     const part = cutPart(bytes, number, state.options.sha256);

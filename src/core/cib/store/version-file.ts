@@ -132,18 +132,22 @@ export function sanitizeName(text: string): string {
   return sanitizeText(text, nameLength);
 }
 
-/** Returns the text as one line of at most `length` characters, without the characters that XML cannot hold. */
+/** Returns the text as one line of at most `length` characters, with spaces for controls and surrogates. */
 export function sanitizeText(text: string, length: number): string {
   return text.replace(/[\u0000-\u001f\u007f\ufffe\uffff]+|[\ud800-\udfff]/g, ' ').slice(0, length);
 }
 
+/** Finds the comment with the entry. The search goes backwards, because the document may contain a similar comment. */
 function startOfTrailer(bytes: Uint8Array): number | undefined {
   for (let at = bytes.length - opening.length; at >= 0 && at > bytes.length - entryBytesMax; at--)
     if (hasTextAt(bytes, at, opening)) return at;
   return undefined;
 }
 
-/** The names that these properties have in the file. Other releases read it, so they must never change. */
+/**
+ * Renames these properties to their names in the file (`as`) and back. Other releases read the file, so those names
+ * must never change.
+ */
 const entryNames = createTranslation({
   fields: { unconfirmed: { as: 'trial' }, resolvesUnconfirmed: { as: 'endsTrial' } },
 });
@@ -176,6 +180,7 @@ function entryJson(entry: VersionEntry): string {
           },
         }),
   };
+  // `\u002d` is JSON for a hyphen, so parsing restores the text. The first pass already leaves no pair.
   return JSON.stringify(entryNames.encode(written)).replaceAll('--', '-\\u002d').replaceAll('--', '-\\u002d');
 }
 

@@ -4,6 +4,11 @@
  *
  * Each kind has its own message type, such as `pbcibhead`; docs/internals/wire-protocol.md lists the fields. The
  * transport has authenticated the sender, but the decoder still checks the form and size of every field.
+ *
+ * A `head` summarizes the sender's version history, and its field `ask` requests the receiver's head in return. An
+ * `offer` announces a version file, as a new `version`, a `proposal` to commit, or a requested `copy`. A `part` carries
+ * a piece of that file, `ask` requests a range of pieces, and `want` requests a copy of a version. `accepted` and
+ * `refused` say whether a version could be stored, and `outcome` is the result of a proposal.
  */
 import { parseDecimalNumber } from '../../transport/codec/bytes.ts';
 import { bytesOf, type Field, type Message, textOf } from '../../transport/codec/message.ts';

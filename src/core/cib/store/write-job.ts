@@ -47,6 +47,7 @@ export function beginWriteJob(
   versionsToKeep: readonly LoadedVersion[] = [],
 ): void {
   const { state } = step;
+  // `nextFile` picks an unused name, or else the file of the oldest version that is not protected.
   const ring = nextFile(state.files, ringFiles, protectedDigests(state, next));
   start(step, { purpose, next, versionsToKeep }, [
     ...rejectedWrite(state),
@@ -73,6 +74,7 @@ export function onWritten(step: StoreStep, id: number, failed: Problem | undefin
   const { job, options } = step.state;
   if (job === undefined || job.id !== id) return undefined;
   const problem = failed && { code: failed.code, fields: { ...failed.fields, node: options.node } };
+  // `job.failed` is set if this result is that of removing a ring file whose write had failed.
   const result = job.failed === undefined ? afterWrite(step, job, problem) : afterRollback(job.failed, problem);
   if (result === undefined) return undefined;
   step.state.job = undefined;
@@ -115,6 +117,7 @@ function afterRequiredWriteFailed(
   const { state } = step;
   // `unchanged` means that the write failed before it replaced the old file, so there is nothing to undo.
   if (problem.fields['unchanged'] === true) return { ok: false, problem, isUncertain: false };
+  // `files` lists the valid version files on disk, and the contents of this one are now unknown.
   state.files.delete(write.name);
   if (!isRingFile(write.name)) return { ok: false, problem, isUncertain: false };
   // The version may have reached the disk, so its number must not be used again.
@@ -148,8 +151,8 @@ function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly
 }
 
 /**
- * Returns a write that removes the oldest file if the ring is too large. It is skipped if the last write has just
- * failed.
+ * Returns a write that removes the oldest unprotected file if the ring takes more than 256 MiB. It is skipped if the
+ * last write has just failed.
  */
 function surplusRemoval(state: StoreState, next: LoadedVersion, problem: Problem | undefined): readonly Write[] {
   const name = problem === undefined ? surplusFile(state.files, protectedDigests(state, next)) : undefined;
@@ -161,6 +164,7 @@ function rejectedWrite({ rejected }: StoreState): readonly Write[] {
   return rejected === undefined ? [] : [{ name: rejectedFile, bytes: rejected, entry: undefined, isRequired: true }];
 }
 
+/** Returns a write that saves a version as `lost-NN.xml`, where new commits do not displace it, unless it is there. */
 function lostWrite({ files }: StoreState, { entry, bytes }: LoadedVersion): readonly Write[] {
   if (fileOf(files, entry.digest, isLostFile) !== undefined) return [];
   return [{ name: nextFile(files, lostFiles, []), bytes, entry, isRequired: true }];

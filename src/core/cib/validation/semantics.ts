@@ -4,6 +4,9 @@
  * It reports unknown and obsolete options, option values that cannot be parsed, duplicate operations, constraints
  * between a resource and itself, invalid roles in rules, and bundles. Most findings are warnings. The known options are
  * in ../options.ts.
+ *
+ * The last argument of `findings.warning` and `findings.error`, if given, says whether Pacemaker's schema forbids the
+ * setting too, so that Pacemaker's tools would reject the whole configuration.
  */
 import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
@@ -72,6 +75,7 @@ function checkPair(element: RawElement, ancestors: readonly RawElement[], findin
     const fields = { option: name, ...ownerIn(subject), ...(nearest === undefined ? {} : { nearest }) };
     findings.warning('cib-option-unknown', { ...subject, attribute: 'name' }, fields, isAgainstSchema);
   } else if (option.status === 'gone' || isAgainstSchema) {
+    // `gone` marks an option that Pacemaker once had and has removed.
     const fields = { option: name, ...ownerIn(subject), meaning: option.description };
     findings.warning('cib-option-gone', { ...subject, attribute: 'name' }, fields, isAgainstSchema);
   } else if (value !== undefined && value !== '#default') {
@@ -91,6 +95,7 @@ function isRejectedBySchema(scope: OptionScope, name: string, value: string | un
   if (scope === 'operation') return name === 'requires';
   if (scope === 'resource') return /^isolation(-host|-instance|-wrapper)?$/.test(name);
   if (scope !== 'cluster') return false;
+  // The fallback makes `cluster-infrastructure` without a value count as rejected too.
   return rejectedProperties.has(name) || (name === 'cluster-infrastructure' && oldInfrastructures.has(value ?? 'cman'));
 }
 
@@ -212,6 +217,7 @@ function checkSelfReference(element: RawElement, left: string, right: string, fi
   findings.warning('cib-constraint-with-itself', { element, attribute: right }, { resource });
 }
 
+/** The names for "did you mean" suggestions. `namesOf` includes the older and newer names of a renamed option. */
 const knownNames: Readonly<Record<OptionScope, readonly string[]>> = {
   cluster: optionsByScope.cluster.flatMap(namesOf),
   resource: optionsByScope.resource.flatMap(namesOf),

@@ -93,6 +93,7 @@ export function layoutOf(shape: Shape): Layout {
   };
 }
 
+/** Adds the element's attributes and children to `fields`, and stores what has no field in `fields.rest`. */
 export function decodeInto(fields: Fields, element: RawElement, layout: Layout): void {
   const attributes = decodeAttributes(fields, element.attributes, layout);
   const found =
@@ -146,6 +147,8 @@ function decodeChildren(
   let unknownChildren: { readonly index: number; readonly element: RawElement }[] | undefined;
   let isDefaultOrder = true;
   let last = -1;
+  // Counts the `always` wrappers that are present. If one is missing, the order is recorded, so that encoding does not
+  // add it.
   let always = 0;
   // A bit for each wrapper slot that has been filled. A second wrapper of that name is kept as an unknown child.
   let wrappers = 0;
@@ -254,6 +257,7 @@ function inDefaultOrder(fields: Fields, rest: Rest | undefined, slots: readonly 
 
 /** Returns the children in their recorded order. New children are appended, and removed ones are skipped. */
 function inRecordedOrder(fields: Fields, rest: Rest, order: readonly string[], layout: Layout): RawElement[] {
+  // For each slot, `given` has its children, and `taken` counts those that have been placed.
   const given = layout.slots.map((slot) => slot.encodeChildren(fields, rest));
   const taken = given.map(() => 0);
   const children: RawElement[] = [];

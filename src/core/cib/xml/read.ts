@@ -71,6 +71,7 @@ class Reader {
   }
 
   document(): XmlDocument | undefined {
+    // Skip a byte-order mark.
     if (this.text.charCodeAt(0) === 0xfeff) this.position = 1;
     if (!this.declaration()) return undefined;
     const prolog = this.comments();
@@ -117,8 +118,8 @@ class Reader {
       this.skipSpace();
       const at = this.position;
       if (at >= text.length) {
-        const open = stack.at(-1);
-        return this.fail(open === undefined ? 'there is no element' : `<${open.name}> is not closed`, open?.offset);
+        const last = stack.at(-1);
+        return this.fail(last === undefined ? 'there is no element' : `<${last.name}> is not closed`, last?.offset);
       }
       if (text.charCodeAt(at) !== lessThan) return this.fail('text is not allowed between elements');
       const next = text.charCodeAt(at + 1);
@@ -196,6 +197,7 @@ class Reader {
       if (count > xmlLimits.attributesOfElement) {
         return this.fail(`<${element}> has more than ${xmlLimits.attributesOfElement} attributes`, at);
       }
+      // Assigning to this name would not create a property, so the attribute would be lost silently.
       if (name === '__proto__') return this.fail('no attribute may be called __proto__', at);
       found[name] = value;
       expected[count - 1] = name;
@@ -324,6 +326,7 @@ class Reader {
     return undefined;
   }
 
+  /** Like `fail`, for the methods that return a boolean. */
   private failed(fault: string, offset: number = this.position): false {
     this.fail(fault, offset);
     return false;
@@ -370,10 +373,12 @@ function resolveReference(reference: string): string | undefined {
   return illegal.test(character) ? undefined : character;
 }
 
+/** Accepts ASCII letters, `_`, `:` and, more leniently than XML, every non-ASCII character. */
 function isNameStart(code: number): boolean {
   return (code >= 97 && code <= 122) || (code >= 65 && code <= 90) || code === 95 || code === 58 || code >= 128;
 }
 
+/** Accepts what `isNameStart` does, and also digits, `-` and `.`. */
 function isNameCode(code: number): boolean {
   return (
     (code >= 97 && code <= 122) ||

@@ -4,6 +4,9 @@
  * devices, readable passwords, and timeouts that do not suit a device.
  *
  * `noProofReason` tells why the success of a device type does not prove that the peer is off, as with `ssh`.
+ *
+ * `tuning` is the parsed pairbeat.conf, and its `scalars` are the single-valued settings that the file contains.
+ * `servesPeer(parameters, from, target)` is false only if the parameters name the fencing node but not its target.
  */
 
 import { compareText, type NodeName, nodeName } from '../../base/types.ts';
@@ -55,6 +58,7 @@ const peerOf = ({ nodes }: ParsedDirectives, host: HostFacts): NodeName | undefi
   return other === undefined ? undefined : nodeName(other.name);
 };
 
+/** Returns the line without its parameters, for the configuration digest by which the nodes compare their files. */
 const digestLineOf = ({ directive, host, type }: FenceLine): string =>
   directive === 'stonith' ? `stonith ${type}` : `stonith_host ${host} ${type}`;
 
@@ -75,6 +79,7 @@ export function checkFencing(
   if (first === undefined) {
     const fencingOptions = ['fence_action', 'fence_timeout', 'fence_delay', 'wait_for_all', 'fence_probe_interval'];
     const written = fencingOptions.map((name) => tuning.scalars.get(name)).find((scalar) => scalar !== undefined);
+    // Without a device, these settings have no effect.
     if (written !== undefined) reporter.report('fence-options-idle', written.place);
     return;
   }
@@ -102,6 +107,7 @@ function checkDevices(haCf: ParsedDirectives, tuning: ParsedDirectives, host: Ho
   const localLines = haCf.fenceLines.filter((line) => line.parameters !== undefined);
   const reliableLines = localLines.filter(({ type }) => noProofReason(type) === undefined);
   for (const { type, place } of localLines) {
+    // Heartbeat 3.0.6 cannot use fence agents, which matters to a user who shares ha.cf with it.
     const agent = /^(rhcs\/)?fence_/.test(type);
     if (agent) reporter.report('fence-agent-unknown-to-heartbeat', place, { type });
     const reason = noProofReason(type);
@@ -116,8 +122,10 @@ function checkDevices(haCf: ParsedDirectives, tuning: ParsedDirectives, host: Ho
   const usable = reliableLines.filter((line) => isUsable(line, self, peer));
   if (reliableLines.length > 0 && usable.length === 0 && peer !== undefined)
     reporter.report('fence-not-for-peer', reliableLines[0]!.place, { type: reliableLines[0]!.type, peer, node: self });
+  // Pairbeat tries all devices in order, but Heartbeat would use only the last.
   if (usable.length > 1) reporter.report('fence-several', usable[1]!.place, { type: usable.at(-1)!.type });
   for (const line of usable) {
+    // Heartbeat would read `name=value` parameters by their position.
     if (!/^(rhcs\/)?fence_/.test(line.type) && line.directive === 'stonith_host' && line.parameters?.form === 'named')
       reporter.report('fence-parameters-named', line.place, { type: line.type });
     checkDeviceTimes(line, tuning, reporter);
@@ -125,6 +133,7 @@ function checkDevices(haCf: ParsedDirectives, tuning: ParsedDirectives, host: Ho
 }
 
 function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: ParsedDirectives, reporter: Reporter): void {
+  // The times are known only for fence agents: when one gives up (`longestSeconds`), and how long it usually needs.
   const times = deviceTimes(type, parameters);
   if (times === undefined) return;
   const written = (name: string): Place => tuning.scalars.get(name)?.place ?? place;
@@ -134,6 +143,7 @@ function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: Parsed
     reporter.report('fence-timeout-short', written('fence_timeout'), fields);
   }
   const delayMs = numberValue(tuning, 'fence_delay');
+  // One node waits for `fence_delay` so that the other fences first. That fails if the device takes longer.
   if (delayMs > 0 && times.usualSeconds * 1000 >= delayMs) {
     const fields = { delay: printTime(delayMs), type, needed: times.usualSeconds, by: times.usualBy };
     reporter.report('fence-delay-short', written('fence_delay'), fields);
@@ -164,9 +174,14 @@ const typesWithoutPassword = [
 function hasSecret({ type, parameters }: FenceLine): boolean {
   if (parameters === undefined || typesWithoutPassword.includes(type)) return false;
   if (parameters.form === 'named') return Object.keys(parameters.values).some(isSecretName);
+  // Positional parameters have no names, so anything more than a single word might include a password.
   return parameters.text.split(/\s+/).length > 1;
 }
 
+/**
+ * Without `fence_delay`, both nodes fence each other at once when the links fail. Without `wait_for_all`, a fenced node
+ * that boots and does not see its peer fences it, and the two can keep doing so in turn.
+ */
 function checkRiskyOptions(tuning: ParsedDirectives, reporter: Reporter): void {
   const delay = tuning.scalars.get('fence_delay');
   if (numberValue(tuning, 'fence_delay') === 0)

@@ -5,7 +5,7 @@
  *  1 sha256 SECRET
  *
  * The syntax is that of Heartbeat 3.0.6, with the additional methods sha256, sha512, aes256gcm and chacha20poly1305.
- * Weak keys get a warning. Lines are masked before they appear in a finding, so no finding contains a key.
+ * Weak keys get a warning. Lines are masked before they appear in a finding, so that keys are not shown.
  */
 import { assert } from '../../base/assert.ts';
 import type { Authentication, AuthenticationKey, AuthenticationMethod } from '../configuration.ts';
@@ -36,6 +36,7 @@ interface ParseState {
   auth: { index: number; place: Place } | undefined;
   /** True if a key was defined below an `auth` line that selects it. Heartbeat requires this order. */
   hasSendKey: boolean;
+  /** True once a line has had an error. A missing `auth` line or key may follow from that, and is then not reported. */
   failed: boolean;
 }
 
@@ -43,6 +44,7 @@ export function parseAuthkeys(text: string, reporter: Reporter): Authentication 
   const parsed: ParseState = { keys: new Map(), auth: undefined, hasSendKey: false, failed: false };
   for (const line of splitLines('authkeys', text)) {
     const shown = masked(line);
+    // `isReadable` reports a line that is too long or has a control character. The latter kind is still parsed.
     if (!isReadable({ ...line, source: shown.text }, reporter)) {
       parsed.failed = true;
       if (line.text.length > maxLineLength) continue;
@@ -55,11 +57,13 @@ export function parseAuthkeys(text: string, reporter: Reporter): Authentication 
     return undefined;
   }
   if (!parsed.hasSendKey || !parsed.keys.has(auth.index)) {
+    // `above` means that the key exists, but is defined above the `auth` line.
     const fields = { index: auth.index, above: parsed.keys.has(auth.index) };
     if (!parsed.failed) reporter.report('authkeys-key-missing', auth.place, fields);
     return undefined;
   }
   const keys = [...parsed.keys.values()].sort((left, right) => left.key.index - right.key.index);
+  // Heartbeat verifies packets only with its own sending key, so several keys do not allow a rotation there.
   if (keys.length > 1) reporter.report('authkeys-rotation', wholeFile('authkeys'));
   const weaknesses = keys.flatMap(({ key, place }) => reportWeaknesses(key, place, reporter));
   return { sendIndex: auth.index, keys: keys.map(({ key }) => key), weaknesses };
@@ -140,6 +144,7 @@ function parseAuthLine(line: Line, place: Word, parsed: ParseState, reporter: Re
   const key = parsed.keys.get(index);
   if (parsed.auth !== undefined) {
     reporter.report('authkeys-auth-again', place, { line: parsed.auth.place.line });
+    // This line selects a key that is defined above it, which Heartbeat would interpret differently.
     if (key !== undefined && parsed.hasSendKey)
       reporter.report('authkeys-auth-late', place, { index, line: key.place.line });
   }
@@ -182,6 +187,7 @@ function keepKey(key: AuthenticationKey, number: Place, method: Place, parsed: P
   if (!heartbeatMethods.includes(key.method)) {
     reporter.report('authkeys-unknown-to-heartbeat', method, { method: key.method });
   }
+  // Number 0 works, but Heartbeat documents only 1 to 15.
   if (index === 0) reporter.report('authkeys-index-zero', number);
   const before = parsed.keys.get(index);
   if (before !== undefined) reporter.report('authkeys-index-again', number, { index, line: before.place.line });
@@ -194,6 +200,7 @@ function reportWeaknesses(key: AuthenticationKey, place: Place, reporter: Report
   if (key.method === 'crc') weaknesses.push(weaknessTexts.crc(key.index));
   else {
     if (key.method === 'md5' || key.method === 'sha1') weaknesses.push(weaknessTexts.oldHash(key.index, key.method));
+    // These keys come from examples and manuals, so anyone can know them.
     if (placeholderKeys.includes(key.secret.toLowerCase())) weaknesses.push(weaknessTexts.placeholder(key.index));
     else if (key.secret.length < minSecretLength) weaknesses.push(weaknessTexts.short(key.index));
   }

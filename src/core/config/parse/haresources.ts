@@ -25,6 +25,7 @@ import { checkSourceAddresses } from './source-address.ts';
 
 export interface ParsedGroup {
   readonly group: GroupConfiguration;
+  /** The group's resources as written, with their positions for findings. The node name is not included. */
   readonly words: readonly Word[];
 }
 
@@ -50,6 +51,7 @@ export function parseHaresources(
 function* logicalLines(text: string, reporter: Reporter): Generator<Line[]> {
   let parts: Line[] = [];
   for (const line of splitLines('haresources', text)) {
+    // `isReadable` reports a line that is too long or has a control character.
     if (!isReadable(line, reporter)) continue;
     if (parts.length === 0 && /^[ \t\f\v]*#/.test(line.text)) continue;
     parts.push(line);
@@ -77,6 +79,7 @@ function groupWords(parts: readonly Line[], reporter: Reporter): Word[] {
     if (nodeNameWithHash !== null) return splitWords({ ...part, text: nodeNameWithHash[0] }, 'blank');
     for (const word of splitWords(withoutComment(line), 'blank')) words.push({ ...word, source: part.text });
     if (!line.text.includes('#')) continue;
+    // The comment also swallows the continuation lines, which the user probably did not intend.
     if (position < parts.length - 1) {
       const hash = {
         ...words[0]!,
@@ -111,6 +114,7 @@ function parseGroup(
     reporter.report('resource-node-unknown', first, fields);
   }
   const last = words.at(-1);
+  // A backslash remains as a word if a space follows it, so that the line was not continued.
   if (last?.text === '\\') {
     reporter.report('continuation-broken', last);
     words.pop();
@@ -124,6 +128,7 @@ function parseGroup(
   const resources = words
     .map((word) => parseResource(word, host, reporter))
     .filter((resource) => resource !== undefined);
+  // The address of an `IPsrcaddr` resource must be valid, and an earlier resource of the group should configure it.
   checkSourceAddresses(words, resources, reporter);
   if (!duplicate) checkShared(words, owner, groups, reporter);
   // Every resource of the line has been reported as an error.
@@ -206,6 +211,8 @@ function checkShared(
       if (address !== undefined && other.group.owner !== owner) {
         reporter.report('address-in-two-groups', word, { address, line: place.line });
       } else if (word !== words[0] || place !== other.words[0]) {
+        // The condition leaves out two groups that both begin with this resource. Their keys are compared by
+        // `checkKey`.
         reporter.report('resource-twice', word, { resource: word.text, line: place.line });
       }
     }

@@ -50,6 +50,7 @@ export interface ReplayedStep {
 
 export interface ReplayReport {
   readonly segments: number;
+  /** The number of runs of the daemon that the journal covers. */
   readonly daemons: number;
   readonly events: number;
   /** The number of effects that change something: starts, stops, releases, fencing, writes, rejoins and exits. */
@@ -134,6 +135,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
 
   const wallSecondsAt = (us: Microseconds): number => (segment === undefined ? 0 : wallSecondsOf(segment, us));
 
+  /** Records a gap, or extends the previous one of the same kind, and drops the state until the next checkpoint. */
   function gap(what: Gap['what'], us: Microseconds, records: number): void {
     const before = gaps.at(-1);
     if (state === undefined && before?.what === what)
@@ -171,6 +173,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     }
   }
 
+  /** Counts a step that matched the journal, and passes it to `onStep` if it had effects. */
   function noteAgreement(event: NodeEvent, effects: readonly NodeEffect[]): void {
     counts.stepsCompared += 1;
     counts.decisions += effects.filter(isDecision).length;
@@ -178,6 +181,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
       options.onStep?.({ step: stepNumber, wallSeconds: wallSecondsAt(event.nowUs), event, effects, state: state! });
   }
 
+  /** Compares the replayed state with a checkpoint that continues it, and then resumes from that checkpoint. */
   function begin(record: CheckpointRecord): void {
     // The checkpoint continues the replayed daemon if it has the current step number. Step 0 is a new daemon.
     const continues = state !== undefined && record.step !== undefined && record.step > 0 && record.step === stepNumber;
@@ -190,6 +194,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     const restored = tryRestore(content.node, record.digest);
     if (restored === undefined) return;
     namesVersion = namesVersionOf(content.node);
+    // Releases rename fields of the state, so the digest is computed with the names that the writer used.
     isOwnShape = digestInFormerNames(restored, namesVersion) === record.digest;
     otherRelease ||= !isOwnShape;
     // An old journal lacks the effects that were added since, so those are left out of the comparison.
@@ -214,8 +219,10 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     if (record.step === stepNumber && agreedAtStep === stepNumber) return;
     if (record.step !== stepNumber + 1) return gap('lost', record.us, Math.max(1, record.step - stepNumber - 1));
     const event = unpackEvent(state, record.event as NodeEvent, namesVersion);
+    // A step that threw left no summary. The state after it is unknown, so the replay waits for a checkpoint.
     const unfinished = record.said === undefined && record.digest === undefined;
     const effects = replayStep(event, record.effects, unfinished);
+    // If the event is a keepalive, it becomes the one from which later packed keepalives are restored.
     noteStatus(last, event);
     if (unfinished) state = undefined;
     if (effects === undefined) return;
@@ -300,12 +307,17 @@ function matchesRecord(record: StepRecord, effects: readonly NodeEffect[], summa
   return digestOf([effects.map((effect) => recordedEffects.encode(effect)), summary]) === record.digest;
 }
 
+/**
+ * Restores a `reconfigure` event. The journal has it with the writer's field names, and with references in place of the
+ * parts of its groups that the state already holds.
+ */
 function unpackEvent(state: NodeState, event: NodeEvent, namesVersion: number): NodeEvent {
   if (event.type !== 'reconfigure') return event;
   return unpackReconfigure(state, { ...event, settings: settingsInPresentNames(event.settings, namesVersion) });
 }
 
 export function isDecision(effect: NodeEffect): boolean {
+  // A status check or the announcement of an address does not change where a resource runs.
   if (effect.type === 'operation')
     return effect.operation.action !== 'status' && effect.operation.action !== 'announce';
   return (
