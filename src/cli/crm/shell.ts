@@ -86,8 +86,8 @@ export class Shell {
     const missing = unsupportedCommandProblem(level.name, first);
     if (missing !== undefined) return this.#refuse(level.name, missing);
     const other = levelNamed(first.replace(/^\.\.\//, ''));
-    // In "configure", a line goes to the draft's editing session unless it begins with another level's name. A word that
-    // is both a level and a command of that session (`isSessionCommand`), such as "node", means the command.
+    // In "configure", a line goes to the draft's editing session unless it begins with another level's name. A word
+    // that is both a level and a command of that session (`isSessionCommand`), such as "node", means the command.
     if (level === configure && (other === undefined || isSessionCommand(first)))
       return runConfigureLine(this.context, line);
     if (other === undefined) return this.#refuse(level.name, unknown(level, first));
