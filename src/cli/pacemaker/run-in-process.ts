@@ -26,7 +26,7 @@ export async function runInProcess(
   read: () => Promise<Result<CibReading>>,
   file: string | undefined,
 ): Promise<string | undefined> {
-  const allowed = allowedOptions[name];
+  const allowed = Object.hasOwn(allowedOptions, name) ? allowedOptions[name] : undefined;
   if (allowed === undefined || argv.length === 0 || !argv.every((word) => allowed.test(word))) return undefined;
   if (name === 'crm_mon' && !argv.includes('-1') && !argv.includes('--one-shot')) return undefined;
   let text = '';

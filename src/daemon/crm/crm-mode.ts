@@ -3,6 +3,9 @@
  * starts it, and turns each configuration that it sends into the groups and settings that haresources would otherwise
  * provide. It also passes the core's requests for a plan to the planner, and the plans back to the core.
  *
+ * The planners of both nodes replicate the CIB through their configuration stores. `StoreLink` carries their messages
+ * over the daemon's links, and its `reportPairState` tells the local store whether the peer is there.
+ *
  * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. It manages each resource,
  * and each promoted role, as a group of one. The agent host is the separate process that runs resource agents. It
  * outlives the daemon, and its guardian stops the resources if the daemon dies or hangs. A call is the agent and the
@@ -142,7 +145,10 @@ export class CrmMode {
     });
   }
 
-  /** Stores the configuration. Earlier calls are kept, because a removed or changed resource must still be stopped. */
+  /**
+   * Stores the configuration. Earlier calls are kept, because a removed or changed resource must still be stopped with
+   * its old parameters. The name of a call contains a digest of its parameters, so a changed call does not replace it.
+   */
   #remember(configured: Configured): void {
     this.#configured = configured;
     this.#calls = { ...this.#calls, ...configured.calls };
@@ -263,7 +269,7 @@ export function withResources(configuration: Configuration, crm: CrmConfiguratio
   // A resource is monitored only if the CIB gives it a monitor operation. An interval of 0 turns monitoring off.
   const intervalsMs = Object.fromEntries(crm.resources.map(({ id, monitors }) => [id, monitors?.[0]?.intervalMs ?? 0]));
   const monitoring = { ...configuration.tuning.monitoring, intervalMs: 0, intervalsMs };
-  // A failed stop is not retried. The CIB decides what follows it, and both nodes wait for that decision.
+  // A stop gets one attempt in total. The CIB decides what follows a failure, and both nodes wait for that decision.
   const tuning = { ...configuration.tuning, monitoring, stopRetryMax: 1 };
   return { ...configuration, groups, crm, tuning };
 }

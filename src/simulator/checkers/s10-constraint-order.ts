@@ -1,7 +1,7 @@
 /**
  * The simulator's checker for S10 (order) between resources in crm mode. A resource that is ordered after another may
- * start only where that one runs, and must stop before it. An urgent release of addresses is exempt, because S1 (single
- * owner) takes precedence.
+ * start only where that one runs, and must stop before it. Only agent operations are checked. The urgent release of
+ * addresses after a stall is another effect type, and may break the order because S1 (single owner) takes precedence.
  *
  * In crm mode, each `group` of the daemon is a single resource. `world.truth` is what really runs, as opposed to what
  * the daemons believe.
@@ -42,7 +42,7 @@ const isUp = ({ engine }: Daemon, key: string): boolean =>
 
 /**
  * Returns whether resource `key` must stop before `base` does. An unmanaged resource keeps running even if `base` stops
- * (S21), except on a node that is shutting down.
+ * (S21, unmanaged means untouched), except on a node that is shutting down.
  */
 function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
@@ -52,7 +52,10 @@ function isToStop(daemon: Daemon, key: string, base: string): boolean {
   return group?.ownership === 'running' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
 }
 
-/** Returns whether the stop is part of a planned shutdown, rather than the resolution of a split brain. */
+/**
+ * Returns whether the stop is part of a planned shutdown. A node that is shutting down can also stop a resource outside
+ * any plan, when it finds that the peer runs it too.
+ */
 function isLeavingInOrder({ engine: { node } }: Daemon, key: string): boolean {
   if (stageOf(node) !== 'leaving') return false;
   // The stop is planned in two cases. This node is executing a transition (`plan`) and has begun that stop (`begun`

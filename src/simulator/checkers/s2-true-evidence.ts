@@ -169,7 +169,7 @@ function reallyOff(world: World, daemon: Daemon, start: Start): void {
  */
 function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): void {
   const { node, transport } = daemon.engine;
-  // S8 forbids a takeover without fencing on a node that has fence devices.
+  // Invariant S8 forbids a takeover without fencing on a node that has fence devices.
   if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
   if (transport.peer?.heard === 'up')
     return reportViolation(world, daemon, start, "the transport receives the peer's keepalives");

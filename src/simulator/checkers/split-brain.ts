@@ -32,7 +32,8 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
         world.count('yielded over a one-way link');
         if (!linksAreSymmetric) return;
       }
-      // If the peer could not stop the group, this node must yield, whichever ran it first (S9).
+      // If the peer could not stop the group, this node must yield, whichever ran it first: S9 (a failed stop
+      // blocks every start).
       // The first field of the log message is the name of the group.
       const group = String(Object.values(effect.message.fields)[0]);
       if (peerReportsStopFailed(engine.node, group)) return;

@@ -1,6 +1,7 @@
 /**
  * Builds the events that a simulated daemon (`daemon.ts`) feeds to the node state machine: boot, network changes,
- * operation results and scheduler plans. They mirror the events that the real daemon in `src/daemon` builds.
+ * operation results and scheduler plans. They mirror the events that the real daemon in `src/daemon` builds. The file
+ * also has the check that the simulated operator makes before a cleanup.
  *
  * The node state machine is the daemon's pure logic for membership, fencing and resources. The agent host is the
  * separate process that runs resource agents, and the planner is the one that runs the scheduler.
@@ -91,6 +92,7 @@ export function wouldConfirmFalsely({ machine, engine }: Daemon, group: string |
 
 /** Delivers the planner's answer in crm mode. `undefined` means that the planner died. */
 export function planAnswered(daemon: Daemon, plan: CrmPlan | undefined): void {
+  // The answer is queued like a request on the control socket, so a stalled daemon handles it only when it resumes.
   daemon.deliver('control', () => {
     const nowUs = daemon.machine.clock();
     const event =
@@ -101,7 +103,8 @@ export function planAnswered(daemon: Daemon, plan: CrmPlan | undefined): void {
 
 /**
  * Builds the event for an agent's result. `isFollowed` tells the node that another result comes at once, so that it may
- * postpone its decisions. With `answersTogether`, every third result claims that.
+ * postpone its decisions. If the simulation's setup has `answersTogether`, every third result claims that, whether
+ * or not it is true. This tests that the node still decides if the announced result never comes.
  */
 export function resultEvent(machine: Machine, result: OperationResult): NodeEvent {
   const isFollowed = machine.world.setup.answersTogether === true && result.id % 3 === 0;

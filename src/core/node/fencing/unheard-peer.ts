@@ -12,7 +12,8 @@ import type { SeenPower } from './fencing-state.ts';
 
 /** Whether the peer is fenced when the wait for it is over. Otherwise this node waits without a limit. */
 export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
-  // The peer was heard earlier in this boot, by this daemon (`peerSeen`) or the previous one (`inherited`), so S7 does
+  // The peer was heard earlier in this boot, by this daemon (`peerSeen`) or the previous one (`inherited`), so
+  // S7 (a booting node waits for its peer) does
   // not apply.
   if (fencing.peerSeen || fencing.inherited !== undefined) return true;
   // Otherwise only `wait_for_all` set to off permits fencing. `waitsOn` means that a reload turned it off during the

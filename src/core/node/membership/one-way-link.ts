@@ -6,7 +6,8 @@
  * a keepalive before it reads its sockets, and the peer receives nothing while this node stalls. Both cases appear here
  * as a gap between two keepalives.
  *
- * A stall means that the daemon did not run for longer than the deadtime.
+ * A stall is a time in which a daemon does not run. After a stall that exceeds the deadtime, the daemon rejoins the
+ * cluster from the beginning, so only shorter stalls matter here.
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
@@ -33,8 +34,8 @@ export function readPeerVisibility(state: NodeState, sees: string | undefined): 
 
 /**
  * Returns whether the link works in one direction only: the peer has said so for a grace period, not counting gaps.
- * With heavy loss or a longer keepalive interval, every interval is a gap. So it is also enough that the peer has said
- * so for longer than a deadtime plus the grace period.
+ * If many packets are lost, or the peer's keepalive interval is longer than ours, every interval is a gap. So it is
+ * also enough that the peer has said so for a deadtime plus the grace period, which no single short stall can explain.
  */
 export function isLinkOneWay(state: NodeState): boolean {
   const { notReceivingSinceUs, notReceivingReportedUs, notReceivingForUs } = state.peer;
