@@ -39,8 +39,10 @@ export function quorumOf(state: NodeState): QuorumView {
  * holds resources keeps its quorum, even after a restart of the daemon.
  */
 function isStillWaiting({ peer, fencing, groups }: NodeState): boolean {
+  // `presence` covers only this daemon, while `peerSeen` also covers earlier daemons of this boot.
   if (peer.presence !== 'never' || fencing.peerSeen || fencing.proof !== undefined) return false;
   // The previous daemon of this boot had seen the peer.
   if (fencing.inherited !== undefined) return false;
+  // A group is held if it runs, or may be running, on this node.
   return !groups.some(({ ownership }) => isHeld(ownership));
 }

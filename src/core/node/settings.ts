@@ -21,7 +21,7 @@ export interface NodeOptions extends NodeSettings {
   readonly uuid: string;
 }
 
-/** The settings that a reload may change. */
+/** The settings that a reload may change. `TuningFor<'node'>` adds the tuning options that the node machine uses. */
 export interface NodeSettings extends Partial<TuningFor<'node'>> {
   /** The lines of haresources, or one entry for each resource in crm mode. */
   readonly groups: readonly GroupConfiguration[];
@@ -34,6 +34,7 @@ export interface NodeSettings extends Partial<TuningFor<'node'>> {
    * of announcing what it holds.
    */
   readonly legacyFailback?: boolean;
+  /** The nodes compare this hash to detect that their configurations differ. */
   readonly configurationDigest: string;
   /** The normalized configuration lines from which the digest is computed (`Configuration.meaning`). */
   readonly configurationMeaning: readonly string[];

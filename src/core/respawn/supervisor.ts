@@ -57,9 +57,11 @@ export function stepRespawn(state: RespawnState, event: RespawnEvent, nowUs: Mic
       for (const program of state.list)
         if (program.phase === 'pausing' && program.dueUs <= nowUs) spawn(program, nowUs, effects);
       break;
+    // An administrator's cleanup restarts the programs that were given up, or whose reboot failed.
     case 'retry':
       retry(state, nowUs, effects);
       break;
+    // A failfast program has died, but the machine could not be rebooted. The program stays down until a cleanup.
     case 'rebootFailed':
       setPhase(state, event.id, 'reboot-failed');
   }
@@ -138,7 +140,10 @@ function beginStop(program: RespawnProgram): void {
   program.stop = 'waits';
 }
 
-/** Stops programs one at a time, in reverse start order. */
+/**
+ * Stops programs one at a time, in reverse start order. A program's `stop` is `waits` until its turn comes, `asked`
+ * after SIGTERM, and `killed` after SIGKILL.
+ */
 function advanceStops(state: RespawnState, nowUs: Microseconds, effects: RespawnEffect[]): void {
   for (;;) {
     const program = state.list.findLast((candidate) => candidate.phase === 'stopping');
@@ -167,6 +172,7 @@ function ended(state: RespawnState, id: string, end: RespawnExit, nowUs: Microse
   if (program === undefined) return;
   if (program.phase === 'stopping') {
     log(program, effects, 'info', 'service-stopped');
+    // `removed` is false if the program was configured again while it stopped, so it is restarted.
     if (program.removed) state.list = state.list.filter((other) => other !== program);
     else spawn(program, nowUs, effects);
     program.stop = undefined;

@@ -36,12 +36,15 @@ export function simulate(cib: Cib, environment: Environment, failures: readonly 
   const decision = decide(cib, environment);
   const applied = applyTransition(decision, failures);
   const after = readClusterState(applied.cib, environment);
+  // These actions were not executed because an earlier one failed, so the reported transition leaves them out.
   const skipped = new Set(applied.skipped);
   const report: SimulationReport = {
     nodesBefore: nodeStates(decision.cluster),
     nodes: nodeStates(after),
+    // `withReasons` adds the cause to each entry for a fencing, a stop, a restart or a blocked start.
     actions: withReasons(decision, actionEntries(decision)),
     current: resourceTable(decision.cluster),
+    // `true` marks the table as the one after the transition, which shows no pending operations.
     revised: resourceTable(after, true),
     transition: transitionEntries({
       ...decision,

@@ -37,6 +37,7 @@ export function logLimited(
     return;
   }
   const message = { code, fields: { ...fields, suppressed: previous?.suppressed ?? 0 } };
+  // The message is stored as `problem` so that the status can show it.
   logged.set(key, { lastUs: context.nowUs, seenUs: context.nowUs, suppressed: 0, problem: message });
   context.effects.push({ type: 'log', level, message });
 }

@@ -8,7 +8,7 @@
  * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
  * - The detour is a route to the peer's other addresses, used when the heartbeat links fail.
  * - The node machine decides on membership and resources.
- * - Both are pure state machines that take events and return effects.
+ * - The transport and the node machine are pure state machines, and the engine is the code that connects them.
  */
 import type { LogEffect } from '../base/log-level.ts';
 import type { LinkId, NodeName } from '../base/types.ts';

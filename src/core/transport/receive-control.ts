@@ -17,6 +17,7 @@ export function receiveControl(context: StepContext, peer: TransportPeer, packet
   // link-test`.
   if (type === 'NS_rexmit') resend(context, peer, packet);
   if (type === 'NS_pbprobe') answerProbe(context, peer, packet);
+  // An echo answers one of our probes. The running link test records its round-trip time, or the size that passed.
   if (type === 'NS_pbecho') noteEcho(context, packet);
   if (type === 'NS_ackmsg') {
     const sequence = parseHexNumber(textOf(message, 'ackseq')) ?? 0;

@@ -18,6 +18,8 @@ export function reconfigure(context: StepContext, settings: TransportSettings): 
     state.nextKeepaliveUs = Math.min(state.nextKeepaliveUs, context.nowUs + keepaliveIntervalUs(state));
   // Before the first keepalive, the peer knows no deadtime, so the new one applies at once.
   else advertiseDeadtime(context, deadtimeMs);
+  // `advertised` is what keepalives carry. Once the transport has started, the new deadtime reaches it in a separate
+  // `advertise` event from the node machine.
   if (!state.started) state.advertised = { ...state.advertised, deadtimeMs };
   // `paths` holds the datagram size that was detected for each link.
   for (const link of state.paths.keys()) if (!settings.links.includes(link)) state.paths.delete(link);

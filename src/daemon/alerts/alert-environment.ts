@@ -52,6 +52,7 @@ function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string>
       return {
         CRM_alert_rsc: alert.resource,
         CRM_alert_task: alert.task,
+        // An alert carries no interval, so even a failed monitor is reported with 0.
         CRM_alert_interval: '0',
         CRM_alert_desc: description,
         CRM_alert_status: status,
@@ -66,6 +67,7 @@ function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string>
         CRM_alert_attribute_value: alert.value,
         CRM_alert_nodeid: String(nodes.indexOf(alert.node) + 1),
       };
+    // The kinds `group` and `alarm` exist only in Pairbeat, and have just a description.
     default:
       return { CRM_alert_desc: alert.text };
   }
@@ -80,8 +82,8 @@ const statuses = {
 } as const;
 
 /**
- * Removes control characters and limits the length. A variable cannot contain NUL, and an agent may print the value on
- * a terminal.
+ * Replaces control characters with a space and limits the length. A variable cannot contain NUL, and an agent may print
+ * the value on a terminal.
  */
 function sanitize(text: string): string {
   const clean = text.replace(/\p{Cc}+/gu, ' ');

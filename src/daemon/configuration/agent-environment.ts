@@ -18,6 +18,7 @@ export function agentEnvironment(
   { environment, logging }: Pick<Configuration, 'environment' | 'logging'>,
   { runDir, stateDir }: Directories,
 ): Record<string, string> {
+  // This directory of the installation holds Pairbeat's versions of the commands that agents call.
   const commands = productFile('dist/commands');
   const variables: Record<string, string> = {
     // Some agents call attrd_updater, crm_attribute and similar commands through PATH, and others through HA_SBIN_DIR.
@@ -25,6 +26,7 @@ export function agentEnvironment(
     HA_SBIN_DIR: commands,
     PAIRBEAT_RUN_DIR: runDir,
     PAIRBEAT_STATE_DIR: stateDir,
+    // This is the Node.js executable with which those commands run. It is not the name of a cluster node.
     PAIRBEAT_NODE: process.execPath,
     HA_debug: String(logging.debug),
     HA_LOGFACILITY: logging.facility ?? 'none',

@@ -10,7 +10,8 @@ import type { GuardianCredentials, GuardianSettings } from '../../ports/agents.t
 
 /**
  * Returns the guardian's deadline and priority. `deadtimeMs` is the deadtime that the peer currently applies to this
- * node. The guardian acts `marginMs` before that deadtime ends. A configured margin of 0 selects the default.
+ * node. The guardian acts `marginMs` before that deadtime ends. A configured margin of 0 selects the default, which is
+ * a tenth of the deadtime within fixed limits.
  */
 export function guardianSettingsOf(
   configuration: Configuration,

@@ -19,9 +19,11 @@ const usualDirectory = '/etc/ha.d/';
 /** Returns the missing file, or undefined if none is known to be missing. */
 export function missingDependency(script: string, haDirectory = usualDirectory): string | undefined {
   const text = readStart(script, readBytes);
+  // `shebangFault` checks the `#!` line. Only a missing interpreter matters here, not DOS line ends.
   const fault = shebangFault(script);
   if (fault?.kind === 'interpreter') return fault.interpreter;
   const interpreter = /^#!\s*(\/\S+)/.exec(text)?.[1];
+  // Sourced files are looked for only if the `#!` line names a shell directly, or if there is no such line.
   if (interpreter !== undefined && !/sh$/.test(interpreter)) return undefined;
   return missingSource(text, new Map(), depthMax, haDirectory);
 }
@@ -37,6 +39,7 @@ function missingSource(
   haDirectory: string,
 ): string | undefined {
   for (const line of text.split('\n')) {
+    // The two patterns match `NAME=value` and `${NAME:=value}`. The first assignment of a name is the one that counts.
     for (const [, name, value] of line.matchAll(/(?:^|[\s;])(?:export\s+)?([A-Za-z_]\w*)=("[^"]*"|'[^']*'|[^\s;]*)/g))
       if (!names.has(name!)) names.set(name!, expand(value!, names));
     for (const [, name, value] of line.matchAll(/\$\{([A-Za-z_]\w*):?=([^}]*)\}/g))
@@ -55,6 +58,7 @@ function missingSource(
   return undefined;
 }
 
+/** Removes the outer quotes and substitutes variables. An unknown variable without a default stays as it is written. */
 function expand(written: string, names: ReadonlyMap<string, string>): string {
   return written
     .replace(/^["']|["']$/g, '')

@@ -14,6 +14,7 @@ const withheld = 'for root and the group haclient only';
 
 export function statusFor({ isOperator }: Reader, status: StatusReport): StatusReport {
   if (isOperator) return status;
+  // `configurationDifference` quotes the configuration lines in which the two nodes differ.
   const { configurationDifference: _files, ...visible } = status;
   return {
     ...visible,
@@ -55,8 +56,12 @@ function withoutArguments(resource: string): string {
   const [type = '', ...rest] = resource.split('::');
   const isPublic = rest.length === 0 || /^(?:IPaddr2?|IPv6addr|IPsrcaddr|systemd)$/.test(type);
   if (isPublic) return resource;
+  // In `OCF::agent::arguments`, the second part names the agent and so stays visible.
   return type === 'OCF' ? `OCF::${rest[0]}::...` : `${type}::...`;
 }
 
-/** Returns the text up to the first colon, after which the output of a program may follow. */
+/**
+ * Returns the text up to the first colon, after which the output of a program may follow. If no space follows that
+ * colon, as in `IPaddr2::10.0.0.1`, the whole text is withheld.
+ */
 const firstSentence = (text: string): string => (/^[^:]*?(?=: |$)/.exec(text)?.[0] ?? '').slice(0, 200);

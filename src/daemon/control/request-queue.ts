@@ -22,12 +22,14 @@ export interface RateLimits {
 }
 
 const requestsPerIteration = 4;
+/** The wait before serving resumes when the token bucket is empty. */
 const pauseMs = 10;
 
 export function createRequestQueue(limits: RateLimits, nowMs: () => number = () => performance.now()): RequestQueue {
   const queues = new Map<string, RequestSource[]>();
   let tokens = limits.requestsAtOnce;
   let refilledMs = nowMs();
+  // This is true while `pump` runs, so that a request that calls `enqueue` does not start it a second time.
   let pumping = false;
   let scheduled: { readonly timeout?: NodeJS.Timeout; readonly immediate?: NodeJS.Immediate } | undefined;
 
@@ -49,6 +51,7 @@ export function createRequestQueue(limits: RateLimits, nowMs: () => number = () 
     return undefined;
   };
 
+  /** Serves a few requests, and schedules itself again while clients may be waiting. */
   const pump = (): void => {
     scheduled = undefined;
     pumping = true;

@@ -7,8 +7,9 @@ import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { ConfiguredFencing } from '../../ports/planner.ts';
 
 /**
- * Returns the merged configuration, in which the CIB's devices are tried before those of ha.cf. The files' own values
- * are kept in `files`, so the function can be applied to its own result when the CIB changes.
+ * Returns the merged configuration, in which the CIB's devices are tried before those of ha.cf. `cluster` holds the
+ * CIB's settings. The files' own values are kept in `files`, so the function can be applied to its own result when the
+ * CIB changes.
  */
 export function withFencing(configuration: Configuration, cluster: ConfiguredFencing): Configuration {
   const files = configuration.files ?? { fencing: configuration.fencing, tuning: configuration.tuning };
@@ -31,6 +32,7 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
       // (`pcmk_delay_base`) exists only in the CIB, and replaces that comparison.
       fenceDelayMs: cluster.delayMs ?? tuning.fenceDelayMs,
       fenceFixedDelayMs: cluster.fixedDelayMs,
+      // A probe tests a fence device without fencing anything.
       fenceProbeIntervalMs: cluster.probeIntervalMs ?? tuning.fenceProbeIntervalMs,
     },
   };

@@ -23,7 +23,7 @@ export interface FailoverPlanCacheParts {
 
 export class FailoverPlanCache {
   readonly #parts: FailoverPlanCacheParts;
-  /** The cache's last question as text, without its ID and ages, for comparison with later ones. */
+  /** The cache's last question as text, without its ID and the ages of failures, for comparison with later ones. */
   #basis = '';
   /** The ID of the cache's last request. These IDs count down from 0, while those of the core count up from 1. */
   #lastId = 1;
@@ -59,7 +59,10 @@ export class FailoverPlanCache {
     return true;
   }
 
-  /** Returns the cached plan if it was computed for exactly this request. */
+  /**
+   * Returns the cached plan if it was computed for exactly this request. Otherwise the caller must ask the planner, and
+   * the cache makes no request of its own until that plan arrives.
+   */
   cachedPlanFor(question: CrmQuestion): CrmPlan | undefined {
     const isKnown = this.#plan !== undefined && !this.#isExpired() && withoutId(question) === this.#basis;
     this.#isBusy = !isKnown;

@@ -51,6 +51,7 @@ export function sendToAgentHost(host: AgentHost, effect: HostEffect): void {
       const { type: _, ...renamed } = effect;
       return host.rename(renamed);
     }
+    // Runs one action of a resource's agent, such as a start or a stop.
     case 'operation':
       return host.run(effect.operation);
     // Removes all of this node's service addresses at once.

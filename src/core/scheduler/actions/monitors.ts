@@ -27,8 +27,10 @@ const monitoring = { rule: 'monitoring' };
 
 export function addMonitors(graph: GraphBuilder, lifecycle: Lifecycle): void {
   const { primitive, assignment } = lifecycle;
+  // `records` holds each node's history of the primitive, which may list recurring operations to cancel.
   if (primitive.operations.length === 0 && primitive.records.size === 0) return;
   for (const node of graph.cluster.nodes) {
+    // `graph.fences` has the nodes that this transition fences, which ends their monitors anyway.
     if (!node.online || graph.fences.has(node) || belongsToOtherInstance(lifecycle, node)) continue;
     const role = assignment.node === node ? assignment.role : remainingRole(primitive, node);
     const applicable = isMonitored(graph, lifecycle, node)
@@ -53,8 +55,8 @@ const remainingRole = ({ options, active }: Primitive, node: Node): Role =>
   options.unmanaged === undefined ? stopped : (active.find((presence) => presence.node === node)?.role ?? stopped);
 
 /**
- * Nothing is monitored in maintenance. An anonymous instance or an untouchable primitive is monitored only on its
- * assigned node.
+ * Nothing is monitored in maintenance, and neither is an orphan (`removed`). An anonymous instance or an untouchable
+ * primitive is monitored only on its assigned node.
  */
 const isMonitored = ({ cluster }: GraphBuilder, { primitive, assignment }: Lifecycle, node: Node): boolean =>
   (enclosingClone(primitive)?.unique !== false || assignment.node === node) &&
@@ -78,6 +80,7 @@ function addMonitor(
   const { primitive, start, promote, stops, demotes } = lifecycle;
   const { name, intervalMs } = operation;
   const runs = primitive.active.some((presence) => presence.node === node);
+  // An existing monitor is enough only if the primitive is already running, or stopped, as `role` demands.
   const isUpToDate = runs === (role !== stopped) && isAlreadyRecurring(primitive.records.get(node), operation);
   // A new monitor would overwrite the failure that has put the node in standby or made it unclean.
   const required = !isUpToDate && !(role !== stopped && (node.standbyOnFail || node.unclean));

@@ -73,6 +73,8 @@ function enforcePromotedMax(graph: GraphBuilder, clone: Clone): void {
     untouchable.includes(instance) ? [] : completionOf(graph, instance, 'demote'),
   );
 
+  // This is the excess over `promoted-max` if nothing were demoted, and each chosen instance adds one. It is passed to
+  // `addDependency` as the minimum number of `demotions` that must be possible.
   let demotionsNeeded = untouchable.length + demotions.length - clone.promotedMax;
   for (const instance of chosen) {
     demotionsNeeded += 1;
@@ -130,6 +132,8 @@ function addPseudoPair(
   // If no child can perform the task, the completion is both needed and blocked, and so blocks the actions that require
   // it.
   if (!needsAllChildren || (task === 'promote' && children.length === 0)) {
+    // The actions in one dependency are alternatives, so one child is enough here. `addDependencyOnEach`, in contrast,
+    // makes every action count.
     const childCompletions = children.flatMap((child) => completionOf(graph, child, task));
     addDependency(graph, completion, 'requires', childCompletions, why);
     addDependency(graph, completion, 'if-blocked', childCompletions, why);

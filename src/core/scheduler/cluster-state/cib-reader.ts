@@ -1,7 +1,8 @@
 /**
  * The shared context for reading one CIB, used by the scheduler and by the code that prepares a configuration for the
  * daemon. `CibReader` evaluates sets of name-value pairs with their rules, holds the cluster options, and collects
- * warnings and the next time at which a rule changes. `OptionReader` looks up typed options with their defaults.
+ * warnings and the next time at which a rule changes. `OptionReader` looks up typed options with their defaults. The
+ * file also has small helpers that all readers of the cluster state share.
  */
 import type { Cib, NvSet, Rule } from '../../cib/model.ts';
 import { canonicalValue, namesOf, type OptionScope, optionNamed } from '../../cib/options.ts';
@@ -13,6 +14,7 @@ import type { RuleContext } from './rules.ts';
 export class CibReader {
   readonly cib: Cib;
   readonly environment: Environment;
+  /** Finds the target of an `id-ref` anywhere in the configuration. */
   readonly references: References;
   readonly warnings: Warning[] = [];
   /** Caches parameter digests by their input, because many resources have the same parameters. */
@@ -74,7 +76,10 @@ export class OptionReader {
     this.#values = values;
   }
 
-  /** Returns the configured value, or undefined if there is none. */
+  /**
+   * Returns the configured value, or undefined if there is none. A choice is returned in its current spelling, so
+   * `Master` becomes `Promoted`.
+   */
   raw(name: string): string | undefined {
     if (this.#values.size === 0) return undefined;
     const option = optionNamed(this.#scope, name);

@@ -51,11 +51,15 @@ export class HistoryRules {
     const onFail = configured ?? defaultOnFail(operation, this.#cibReader.options.fencing);
     // By default, a resource that fails to stop inside a container is stopped by restarting the container.
     const isContained = operation === 'stop' && this.#primitive.options.meta.has('container');
+    // `block` or `fence` counts as the default unless the administrator wrote that very value.
     const isDefault = (onFail === 'block' || onFail === 'fence') && onFail !== setting?.writtenOnFail;
     return isContained && isDefault ? 'restart-container' : onFail;
   }
 
-  /** A demote without an `on-fail` of its own uses that of the promoted role's monitor. */
+  /**
+   * A demote without an `on-fail` of its own uses that of the promoted role's monitor. `on-fail=demote` is not
+   * inherited, because the demotion is what has failed.
+   */
   #onFailOfDemote(operation: string): OnFail | undefined {
     const promotedMonitor = this.#primitive.operations.find(
       ({ name, role }) => name === 'monitor' && role === promoted,
@@ -68,6 +72,7 @@ export class HistoryRules {
    * `failure-timeout`.
    */
   failuresOn(node: NodeDraft): FailCount | undefined {
+    // `id` includes the instance number and `name` does not. Anonymous instances share their counters.
     const counters = node.failures.get(this.#primitive.isUnique ? this.#primitive.id : this.#primitive.name);
     if (counters === undefined) return undefined;
     const count = counters.reduce((sum, counter) => addScores(sum, counter.count), 0);
@@ -114,7 +119,7 @@ export class HistoryRules {
 
   /**
    * Returns the digest that an operation with the current parameters would record. For a recurring operation, it
-   * includes the timeout. `onlyNames` limits it to a space-separated list of parameters.
+   * includes the timeout, by default Pacemaker's 20 s. `onlyNames` limits it to a space-separated list of parameters.
    */
   digestOf(
     node: Pick<NodeDraft, 'name' | 'attributes'>,

@@ -61,6 +61,8 @@ function readNode(definition: NodeDefinition, state: NodeState | undefined, cibR
     .flatMap(({ pairs }) => pairs)
     .find((pair) => pair.name === 'cluster-name');
   if (name?.value !== undefined) builtIn.set('#cluster-name', name.value);
+  // `pairs` evaluates sets into its last argument, where the first value of a name wins. So built-in attributes
+  // override transient ones, and those override the configured ones.
   const transient = cibReader.pairs(state?.transientAttributes ?? [], { attributes: builtIn }, new Map(builtIn));
   const attributes = cibReader.pairs(definition.attributes, { attributes: builtIn }, transient);
   const capacity = cibReader.pairs(
@@ -68,6 +70,7 @@ function readNode(definition: NodeDefinition, state: NodeState | undefined, cibR
     { attributes },
     cibReader.pairs(state?.transientUtilization ?? []),
   );
+  // `shutdown` holds the time at which the node asked to shut down, or 0.
   const leaving = isSet(attributes.get('shutdown'));
   const membership = membershipOf(state, leaving, options);
   const terminate = isSet(attributes.get('terminate')) || parseBoolean(attributes.get('terminate')) === true;
@@ -118,6 +121,7 @@ function membershipOf(
 ): Membership {
   const { in_ccm, crmd, join, expected } = state?.attributes ?? {};
   const member = in_ccm === undefined ? undefined : isTrueOrTime(in_ccm);
+  // `crmd` tells whether the node's cluster manager runs, and `in_ccm` whether the node is a cluster member.
   const controller = crmd === 'online' || (crmd !== undefined && isSet(crmd));
   const isExpectedUp = expected === 'member';
   const lostBecause = (rule: string): Membership => ({ online: false, lost: reason(rule) });
@@ -147,8 +151,8 @@ function isSet(text: string | undefined): boolean {
 }
 
 /**
- * Parses attributes such as `fail-count-web#monitor_10000` and `last-failure-...`. Only an old CIB may omit the
- * operation.
+ * Parses attributes such as `fail-count-web#monitor_10000` and `last-failure-...`. Only an old CIB (`isOld`, with a
+ * feature set before 3.0.13) may omit the operation.
  */
 function failureCountersOf(attributes: ReadonlyMap<string, string>, isOld: boolean): Map<string, FailureCounter[]> {
   const counters = new Map<string, FailureCounter[]>();

@@ -22,6 +22,7 @@ import { moveSurplusToEnd } from './surplus-instances.ts';
 import { upgradeOldOptions } from './upgrade.ts';
 
 export function readClusterState(written: Cib, environment: Environment): ClusterState {
+  // Old schemas spell some cluster options differently, or have cluster options that are now resource defaults.
   const cib = upgradeOldOptions(written);
   const cibReader = new CibReader(cib, environment);
   const { options } = cibReader;
@@ -39,6 +40,7 @@ export function readClusterState(written: Cib, environment: Environment): Cluste
   // With fencing enabled but impossible, any start could duplicate a resource. So only surplus clone instances (beyond
   // `clone-max`), which can only be stopped, stay managed.
   const lacksFenceDevice = options.fencing && !canFence;
+  // `moveSurplusToEnd` sorts the clone's instances in place, and returns the primitives of those beyond `clone-max`.
   const surplus = tree.resources.flatMap((resource) =>
     resource.kind === 'clone' ? moveSurplusToEnd(resource, { options, ...constraints }, lacksFenceDevice) : [],
   );
@@ -79,8 +81,8 @@ function applyTicketLoss(tickets: readonly TicketDependency[]): void {
 }
 
 /**
- * Makes a primitive unmanaged if it runs on a node in maintenance or lacks a fence device, and drops a void shutdown
- * lock.
+ * Makes a primitive unmanaged if it runs on a node in maintenance or the cluster lacks a fence device. Also drops its
+ * shutdown lock if it is active on a node that is to be fenced.
  */
 function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], lacksFenceDevice: boolean): void {
   const { active, options } = primitive;

@@ -18,7 +18,7 @@ export interface RuleContext {
   readonly meta?: ReadonlyMap<string, string>;
   readonly agent?: { readonly class?: string; readonly provider?: string; readonly type?: string };
   readonly operation?: { readonly name: string; readonly intervalMs: number };
-  /** Is called with each future time at which the result may change. */
+  /** Is called with each future start or end of a date range. A `<date_spec>` reports no such times. */
   readonly recheck?: (atS: number) => void;
 }
 
@@ -119,6 +119,7 @@ function dateHolds(expression: DateExpression, { nowS, recheck }: RuleContext): 
   const endS =
     parseDateS(expression.end) ??
     (startS === undefined || expression.duration === undefined ? undefined : addDurationS(startS, expression.duration));
+  // Ranges include their end and `gt` excludes its start, so the rule is checked again one second after each edge.
   for (const edgeS of [startS, endS]) if (edgeS !== undefined && edgeS >= nowS) recheck?.(edgeS + 1);
   switch (expression.operation ?? 'in_range') {
     case 'gt':
@@ -138,6 +139,7 @@ function matchesSpec(spec: Attributes, nowS: number): boolean {
   return Object.entries(spec).every(([part, range]) => {
     const value = now[part];
     const match = /^\s*(\d+)?\s*(-)?\s*(\d+)?\s*$/.exec(range);
+    // An attribute that is no part of a date, such as `id`, is ignored, and so is a malformed range.
     if (value === undefined || match === null) return true;
     const low = Number(match[1] ?? 0);
     const high = match[2] === undefined ? low : Number(match[3] ?? Number.POSITIVE_INFINITY);

@@ -54,9 +54,11 @@ function chainOf({ resolutions }: Decision, cause: Cause): CauseChain {
     seen.add(next);
     const { action, others, why } = next as Dependency;
     const [other] = others;
+    // A dependency on no action can never be satisfied, so its own reason is the root cause.
     if (other === undefined) return { links, root: why, ...last };
     if (other.resource?.kind === 'primitive') last = { waitsFor: other.resource };
     if (isWorthMentioning(other, action)) links.push(describeLink(other, why));
+    // The chain goes on with what blocked the other action, or else with why that action can never run (`impossible`).
     next = resolutions.get(other)?.cause ?? other.impossible;
   }
   return next === undefined || 'kind' in next ? { links } : { links, root: next, ...last };
@@ -113,14 +115,17 @@ function describeBans(decision: Decision, bans: readonly Ban[]): string {
 
 /** Describes one ban. If it comes from a colocation whose primary does not run or is not promoted, also says why. */
 function describeBan(decision: Decision, why: Reason): string {
+  // Only the reason of a colocation has the field `with`, which is the ID of its primary.
   const primary = decision.cluster.resourceById.get(String(why.fields?.['with'] ?? ''));
   if (primary === undefined) return describeReason(why);
   const outcomes = primitivesOf(primary).map((primitive) => outcomeOf(decision, primitive));
   const isAnyPromoted = outcomes.some((outcome) => outcome.promoted);
+  // `to` is the node on which a primitive runs after the transition, and is undefined if it runs nowhere.
   const problem = outcomes.find(({ cause, to }) => cause !== undefined && (to === undefined || !isAnyPromoted));
   if (problem?.cause === undefined) return describeReason(why);
 
   const { root } = chainOf(decision, problem.cause);
+  // If a colocation is the primary's root cause too, that reason is named as it is, without the bans behind it.
   const bans = root?.rule === why.rule ? [] : bansOn(decision, problem.primitive, root);
   const primaryReason = bans[0]?.why ?? root;
   const state = problem.to === undefined ? 'does not run' : 'is not promoted';

@@ -1,7 +1,7 @@
 /**
  * Explains the scheduler's decision about one resource, for `pairbeat simulate --why`, the crm shell, and the list of
- * stopped resources in each plan for the daemon. The result is one sentence, advice if there is a problem, and the
- * scores behind it. For example:
+ * stopped resources in each plan for the daemon. The result is normally one sentence, advice if there is a problem, and
+ * the scores behind it. For example:
  *
  *     vip runs on node2 and stays there; node1 is in standby.
  *
@@ -58,6 +58,8 @@ export function explain(decision: Decision, name: string, nodeName?: string): Ex
   const isSelected = (node: Node): boolean => nodeName === undefined || node.name === nodeName;
   return {
     resource: name,
+    // `carrierSentences` adds a sentence for each address in the same group, or colocated with the resource, whose
+    // network device has lost its carrier.
     sentence: [resourceSentence(decision, resource, name, outcomes), ...carrierSentences(cluster, first)].join(' '),
     ...(advice === undefined ? {} : { advice }),
     nodes: cluster.nodes.filter(isSelected).map((node) => {

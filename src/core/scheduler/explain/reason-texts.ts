@@ -109,6 +109,7 @@ export function describeReason(reason: Reason): string {
   // Some failures set the fail count to INFINITY (1,000,000). Printing that number would be misleading.
   const rule =
     reason.rule === 'failures' && Number(reason.fields?.['count']) >= infinity ? 'failed-for-good' : reason.rule;
+  // A rule without a text is shown by its name.
   return fillTemplate(reasonTexts[rule]?.cause ?? `${reason.rule.replaceAll('-', ' ')}[ ({by})]`, reason);
 }
 
@@ -119,6 +120,8 @@ export function adviceFor(reason: Reason): string | undefined {
 
 /** Fills the placeholders. A part such as `[ on {node}]` is left out if the reason has no node. */
 function fillTemplate(template: string, { by, fields }: Reason): string {
+  // The placeholders `times`, `allowed` and `codeText` put the fail count, the `migration-threshold` and the agent's
+  // exit code into words.
   const { count, limit, code } = fields ?? {};
   const values: Readonly<Record<string, unknown>> = {
     by,

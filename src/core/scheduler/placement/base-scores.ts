@@ -37,6 +37,7 @@ function addLocationScores(cluster: ClusterState, table: ScoreTable): NodesByRes
   const locatedNodes = new Map<Resource, Node[]>();
   const exclusiveNodes = new Map<Resource, Node[]>();
   for (const { id, resource, promotedOnly, scores, discovery } of cluster.locations) {
+    // `exclusive` is ignored on a member of a group. On the group itself, it applies to all members.
     if (discovery === 'exclusive' && resource.parent?.kind !== 'group')
       append(exclusiveNodes, resource, ...scores.keys());
     if (!promotedOnly) append(locatedNodes, resource, ...scores.keys());
@@ -101,6 +102,7 @@ function addStickiness(primitive: Primitive, table: ScoreTable): void {
   const untouchable = options.unmanaged ?? blocked;
   for (const { node, failure } of active) {
     const nodeIndex = table.nodeIndexes.get(node)!;
+    // With `restart-container`, the restart of the enclosing resource completes the stop, so the node stays usable.
     if (failure?.operation === 'stop' && failure.onFail !== 'restart-container')
       table.ban(primitive, nodeIndex, {
         rule: 'failure',
@@ -110,6 +112,8 @@ function addStickiness(primitive: Primitive, table: ScoreTable): void {
     else if (untouchable !== undefined && !['multiple-active', 'ticket'].includes(untouchable.rule))
       table.add(primitive, nodeIndex, infinity, untouchable);
   }
+  // The source of a live migration no longer counts once the resource has `arrived` on the target. A primitive that
+  // runs on several nodes has no single node to stick to.
   const presences = active.filter(({ migrating }) => migrating?.arrived !== true);
   if (untouchable !== undefined || presences.length !== 1) return;
   const currentIndex = table.nodeIndexes.get(presences[0]!.node)!;

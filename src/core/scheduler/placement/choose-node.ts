@@ -58,6 +58,7 @@ export function evaluateNodes(state: PlacementState, primitive: Primitive, conte
 
   // The primitive should fit together with its mandatory dependents. `full` lists the nodes without enough capacity,
   // and `first` is the emptiest node if none can take them all.
+  // `colocatedUnassigned` returns the primitive and those of its mandatory dependents that are still unassigned.
   const fit = state.capacity?.check(colocatedUnassigned(primitive, colocations, state.assignments), withDependents);
   const fullNodes = fit?.full ?? [];
   for (const nodeIndex of fullNodes)
@@ -153,6 +154,8 @@ export function chooseNode(
   if (currentIndex !== undefined && bestScore > 0 && favoursCurrent) return currentIndex;
 
   const strategy = state.cluster.options.placementStrategy;
+  // `minimal` fills the first node. The other strategies prefer the node with the fewest resources so far, then the
+  // current one, except that `balanced` puts free capacity before both.
   if (strategy === 'minimal') return candidates[0];
   const byLoad = sortedBy(candidates, (nodeIndex) => [state.resourceCounts[nodeIndex]!, nodeIndex !== currentIndex]);
   if (strategy === 'balanced') byLoad.sort(state.capacity!.mostFreeFirst);

@@ -31,6 +31,7 @@ type AssignInstance = (instance: Instance, context: CloneContext) => number | un
 export function assignClone(state: PlacementState, clone: Clone, assignInstance: AssignInstance): void {
   // The clone's own score on each node, plus the weighted preferences of the resources that are colocated with it.
   const cloneScores = state.colocations.withDependents(clone);
+  // The scores are kept so that reports and explanations can show them.
   recordFinalScores(state, clone, cloneScores);
   const instanceCounts = state.cluster.nodes.map(() => 0);
   const isFull = (nodeIndex: number): boolean => instanceCounts[nodeIndex]! >= clone.nodeMax;
@@ -94,6 +95,7 @@ function instancesInOrder(state: PlacementState, clone: Clone, cloneScores: Node
     const current = currentNodeIndex(state, instance);
     const mustLeave =
       current >= 0 && !isEligible(addNodeScores(ownScores, state.colocations.ownScores(instance))[current]!);
+    // Keys sort in ascending order, with false first. The first key of any other instance is at most 0, so 1 is last.
     if (mustLeave) return [1, 0, 0, 0];
     const bestAgentScore = Math.max(0, ...eligibleNodes.map((node) => agentPromotionScore(instance, node) ?? 0));
     return [-bestAgentScore, current < 0, nodes[current]?.unavailable !== undefined, hasFailed(instance)];

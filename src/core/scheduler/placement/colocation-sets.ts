@@ -46,9 +46,11 @@ export class ColocationSets {
   /** Colocates each member of a group with the previous member. These colocations come before the configured ones. */
   #addGroupColocations(resource: Resource): void {
     if (resource.kind === 'clone') for (const instance of resource.instances) this.#addGroupColocations(instance);
+    // The deprecated option `collocated=false` lets the members of a group run on different nodes.
     if (resource.kind !== 'group' || !resource.collocated) return;
     for (const [index, dependent] of resource.members.slice(1).entries()) {
       const primary = resource.members[index]!;
+      // A member with `critical=false` cannot make the members before it move.
       const influence = dependent.options.critical;
       const colocation = { id: resource.id, dependent, primary, score: infinity, attribute: '#uname', influence };
       this.#byPrimary.set(primary, [colocation]);
@@ -179,6 +181,7 @@ function inProcessingOrder(colocations: readonly Colocation[], end: ColocationEn
 export function isAboutPromotion({ dependent, dependentRole, primary, score }: Colocation): boolean {
   if (dependentRole === undefined || dependent.kind !== 'clone' || !dependent.promotable) return false;
   const excludesNodes = score <= -infinity || (score >= infinity && primary.kind === 'clone');
+  // For a promotable clone, the role `started` means unpromoted.
   return !(dependentRole === started && excludesNodes);
 }
 

@@ -36,6 +36,7 @@ export interface PlacementState {
   readonly assignments: Map<Primitive, Assignment>;
   /** The scores that decided each assignment. */
   readonly finalScores: Map<Resource, ReadonlyMap<Node, number>>;
+  /** The score by which each instance of a promotable clone was ranked for promotion. */
   readonly promotionScores: Map<Primitive, number>;
 }
 
@@ -80,6 +81,7 @@ export function recordFinalScores(
 
 /** Returns the index of the node that runs the first active primitive of `resource`, or -1 if none is active. */
 export function currentNodeIndex({ cluster }: PlacementState, resource: Resource): number {
+  // During a live migration, `currentPresence` gives the source node until the resource has arrived on the target.
   const presence = primitivesOf(resource).map(currentPresence).find(Boolean);
   return presence === undefined ? -1 : cluster.nodes.indexOf(presence.node);
 }

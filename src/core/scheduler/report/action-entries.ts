@@ -92,6 +92,7 @@ function entriesOf(plan: PrimitivePlan): ActionEntry[] {
     return current === undefined ? [] : inPlaceEntries(plan, current);
   }
 
+  // Any failure makes this a recovery, except a failed stop on a node that is offline by now.
   const isRecovery = active.some(({ node, failure }) => failure && (node.online || failure.operation !== 'stop'));
   // A healthy primitive that is migrating to its assigned node is listed as coming from the source.
   const migrationSource = stopping.find(
@@ -134,6 +135,7 @@ function stopEntries(
   const coversBlockedStop =
     !listsEveryNode && stopping.some(({ node, failure }) => failure && outcome('stop', node) === 'blocked');
   const { fromRole } = roleChange(primitive, assignment.role);
+  // A stop does not show the ordinary role `Started`, unless the primitive was to be promoted.
   const showsRole = fromRole !== undefined && (fromRole !== 'Started' || assignment.role === promoted);
   return listed.map(({ node }) => ({
     action: 'stop',
@@ -175,6 +177,8 @@ function inPlaceEntries(
   });
   if (assignment.role === role && outcome('demote') === 'scheduled')
     return [outcome('promote') === 'scheduled' ? entry('re-promote', promoted) : entry('demote', started)];
+  // If the role stays the same, only a reload of changed parameters is left to report. A scheduled reload is also shown
+  // instead of a change of role.
   let task: Task = 'reload';
   if (assignment.role !== role) task = assignment.role > role ? 'promote' : 'demote';
   if (outcome(task) === 'unneeded') return [];

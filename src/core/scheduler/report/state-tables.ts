@@ -52,6 +52,7 @@ export function nodeHealth({ options, cib }: ClusterState, { attributes }: Node)
   const [red = -infinity, yellow = 0, green = 0] = [limit('red'), limit('yellow'), limit('green')];
   const scores = values.flatMap((value) => parseScore(value) ?? (value === 'green' && isScored ? green : []));
   if (values.includes('red') || scores.some((score) => score <= red)) return 'red';
+  // If yellow and green have the same score, as they do by default, a number never counts as yellow.
   return values.includes('yellow') || (yellow !== green && scores.some((score) => score <= yellow))
     ? 'yellow'
     : 'green';
@@ -97,6 +98,7 @@ function isHidden(top: Resource): boolean {
   const parts = primitivesOf(top).filter(({ active }) => active.length > 0);
   const active = parts.flatMap((part) => part.active);
   if (active.length === 0 || active.some(({ node }) => node.online)) return false;
+  // `removed` marks an orphan, and `hasLeft` means that the node is cleanly offline, neither pending nor unclean.
   if (top.kind === 'primitive')
     return top.removed && top.options.unmanaged === undefined && active.every(({ node }) => hasLeft(node));
   // Every active member must be unmanaged (`unmanaged` holds the reason). Being unmanaged only for lack of a fence
@@ -144,6 +146,8 @@ function roleName(primitive: Primitive, node: Node): string {
 function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
   const clone = parent?.parent;
   if (parent?.kind !== 'group' || clone?.kind !== 'clone' || !clone.promotable || clone.unique) return false;
+  // A member is healthy if it runs only on this node and has no flag, other than being unmanaged for lack of a fence
+  // device.
   const isHealthy = (member: Primitive): boolean =>
     member.active.every((presence) => presence.node === node) &&
     flagsOf(member).every((flag) => flag === 'unmanaged' && member.options.unmanaged?.rule === 'no-fence-device');

@@ -84,6 +84,7 @@ function definitionOf({ configuration }: Cib, name: string): Definition | undefi
   for (const resource of configuration.resources) {
     const primitive = primitivesIn(resource).find((candidate) => candidate.id === id || candidate.id === name);
     if (primitive === undefined) continue;
+    // A primitive that refers to a template takes its class, provider and type from there.
     const template = configuration.templates.find((candidate) => candidate.id === primitive.template);
     return { recordedAs: isUnique(resource) ? name : primitive.id, agent: template ?? primitive };
   }

@@ -72,6 +72,7 @@ export class StatusEditor {
     delete editable.histories;
   }
 
+  /** Adds a result to the resource's history on its node. It changes no fail count; `countFailure` does that. */
   record(result: OperationResult): void {
     const { task, intervalMs, expected = 0, resource, node, isPending = false, extraAttributes } = result;
     const [status, rc] = isPending ? [pendingStatus, noResult] : [0, result.rc];
@@ -88,6 +89,7 @@ export class StatusEditor {
       operation: task,
       crm_feature_set: this.#cib.attributes['crm_feature_set'] ?? '3.16.1',
       'transition-key': key,
+      // Pacemaker repeats the execution status (0 means completed) and the exit code here, before the transition key.
       'transition-magic': `${status}:${rc};${key}`,
       on_node: node,
       'call-id': String(known.lastCall),
@@ -109,6 +111,7 @@ export class StatusEditor {
     else if (rc === expected) put(`${resource}_${task}_${intervalMs}`);
   }
 
+  /** Raises the operation's fail count by one, unless it is INFINITY, and sets the time of its last failure to now. */
   countFailure({
     node,
     resource,

@@ -30,10 +30,13 @@ export function buildTransition(cluster: ClusterState, placement: Placement): De
     const lifecycle = addLifecycle(graph, primitive);
     addMigration(graph, lifecycle);
     addMonitors(graph, lifecycle);
+    // Expired failures are cleared, and obsolete histories are deleted.
     addHistoryCleanup(graph, lifecycle);
   }
   addProbes(graph);
+  // With `requires=unfencing`, a node must be given access to shared devices before resources start there.
   addUnfencing(graph);
+  // A primitive with the meta attribute `container` starts after the resource that it names, and stops before it.
   addContainerDependencies(graph);
   for (const resource of cluster.resources) addCollective(graph, resource);
   addOrderDependencies(graph);

@@ -38,6 +38,8 @@ export function addMigration(graph: GraphBuilder, lifecycle: Lifecycle): void {
   const { node: target } = assignment;
   const inProgress = primitive.active.find(({ migrating }) => migrating !== undefined && migrating.to === target);
   const source = inProgress ?? primitive.active[0];
+  // A live migration needs both nodes online, a start that is possible, a source that is not about to be fenced, and a
+  // resource without failures.
   if (target === undefined || source === undefined || !target.online || start.impossible !== undefined) return;
   if (!source.node.online || graph.fences.has(source.node)) return;
   if (primitive.active.some(({ failure }) => failure !== undefined)) return;
@@ -51,6 +53,7 @@ export function addMigration(graph: GraphBuilder, lifecycle: Lifecycle): void {
     : addAction(graph, { task: 'migrate_to', resource: primitive, node: source.node, required: true });
   if (migrateTo !== migrateFrom) addDependency(graph, migrateFrom, 'requires', [migrateTo], migration);
   addDependencyOnEach(graph, migrateTo, 'blocked-with', [start, ...stops], migration);
+  // This marker is needed exactly if the migration is blocked. Dependents restart on it (`restartTriggerOf`).
   const fullRestart = addAction(graph, { task: 'pseudo', key: `${primitive.id} stopped and started` });
   addDependency(graph, fullRestart, 'if-blocked', [migrateTo], migration);
   graph.migrations.set(primitive, { migrateTo, migrateFrom, fullRestart });
@@ -116,6 +119,8 @@ export function withMigrationOrdering(
     const ownMigration = migrationOf.get(action);
     if (ownMigration === undefined || (kind !== 'after' && kind !== 'requires')) continue;
     for (const other of others) {
+      // The resource's own actions are skipped, and so are pseudo-actions that no order constraint names, such as those
+      // of its group.
       if (other.resource === action.resource || (other.task === 'pseudo' && why.rule !== 'order')) continue;
       const otherMigration = migrationOf.get(other);
       // If the other resource migrates too, only the order of the starts is kept: its migration completes first.

@@ -31,6 +31,8 @@ export function addOrderDependencies(graph: GraphBuilder): void {
     if (seenPairs.has(pair)) continue;
     seenPairs.add(pair);
 
+    // An `anyOf` order after a start counts as symmetrical even without a reverse order, so `then` stops if too few
+    // alternatives can run.
     const isSymmetrical = symmetricalIds.has(order.id) || (order.anyOf && order.firstAction === 'start');
     const affectsRunning = order.kind === 'mandatory' && !order.reverse && isSymmetrical;
     const [first] = order.first;
@@ -58,6 +60,7 @@ function addInterleavedOrder(
 ): void {
   const { firstAction, thenAction } = order;
   for (const instance of then.instances) {
+    // A start or promotion happens on the assigned node, and a stop or demotion on the current one.
     const node = isStartOrPromote(firstAction)
       ? assignedOrCurrentNode(graph, instance)
       : (currentNode(instance) ?? assignedNode(graph, instance));
@@ -90,6 +93,7 @@ function addOrder(
 ): void {
   const { firstAction, thenAction } = order;
   const why = reasonOf(order);
+  // `clone-min` is the number of instances that `then` needs. It does not apply to an order after a promotion.
   const minimum = (firstAction !== 'promote' && order.cloneMin) || 1;
   const prerequisites = prerequisitesOf(graph, firsts, firstAction, minimum);
   const kind = blocksThen(order, firsts, affectsRunning) ? 'requires' : 'after';

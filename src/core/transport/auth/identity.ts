@@ -23,6 +23,7 @@ export function identifySender(context: StepContext, packet: VerifiedPacket): Tr
   return undefined;
 }
 
+/** Counts a packet with this node's name or UUID, and logs it as critical unless this process sent it. */
 function noteOwnName(context: StepContext, packet: VerifiedPacket): void {
   const { state } = context;
   if (isReflection(context, packet)) {
@@ -47,6 +48,8 @@ function noteOwnName(context: StepContext, packet: VerifiedPacket): void {
 function isReflection(context: StepContext, packet: VerifiedPacket): boolean {
   const { options, generation, firstGeneration, sequence } = context.state;
   if (packet.node !== options.localNode || packet.uuid !== options.localUuid) return false;
+  // One process can go through several generations, from `firstGeneration` to the current one. Only the last sequence
+  // number of the current one is known.
   if (packet.generation < firstGeneration || packet.generation > generation) return false;
   return packet.generation < generation || packet.sequence <= sequence;
 }

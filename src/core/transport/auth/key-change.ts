@@ -42,6 +42,7 @@ function checkSendingKey(state: TransportState, peer: TransportPeer, sending: Au
     }
     return failure('keys-peer-does-not-say', fields);
   }
+  // The peer lists a key with the same index, method and fingerprint, so it has the same secret.
   if (isSameKey(peer.keys, sending, state.options.hashes)) return success(undefined);
   const numbers = peer.keys.statement.accepts.map(({ index }) => index);
   if (numbers.includes(sending.index)) return failure('keys-peer-differs', fields);

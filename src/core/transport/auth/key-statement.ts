@@ -23,6 +23,7 @@ export interface StatedKey {
 
 /** The sender and receiver of a statement. A secret has a different fingerprint for each pair of incarnations. */
 export interface FingerprintBinding {
+  /** The sender's UUID and generation. */
   readonly uuid: string;
   readonly generation: number;
   /** The receiver's generation that the sender has accepted, or 0. */
@@ -33,6 +34,7 @@ const fingerprintDigits = 12;
 /** Key indexes run from 0 to 15. */
 const keysMax = 16;
 
+/** Returns text such as `2 1:sha1:0123456789ab 2:sha256:ba9876543210`, where key 2 is the one that signs. */
 export function encodeKeyStatement(
   { sendIndex, keys }: Authentication,
   binding: FingerprintBinding,

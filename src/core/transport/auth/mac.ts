@@ -1,7 +1,8 @@
 /**
  * Computes and verifies message authentication codes in Heartbeat's form, `<key index> <lower-case hex>`. The code is
  * an HMAC (RFC 2104) under the secret in authkeys, or a CRC. The daemon passes in the cryptographic functions
- * (`Hashes`), because the core imports nothing from Node.js.
+ * (`Hashes`), because the core imports nothing from Node.js. The file also declares the cipher functions, and tells
+ * keys that only sign from keys that encrypt.
  */
 import type {
   Authentication,

@@ -48,10 +48,12 @@ function faultOf(method: AuthenticationMethod, hashes: Hashes): string | undefin
     return 'wrong-key-accepted';
   }
   const changed = bytes.slice();
+  // The last byte is the comma that ends a netstring, so this flips a bit of the MAC or of the cipher's tag.
   changed[changed.length - 2]! ^= 1;
   return openPacket(changed, right, hashes).ok ? 'changed-packet-accepted' : undefined;
 }
 
+/** Returns an authkeys configuration with one key. `weaknesses` holds only warnings for display, so it stays empty. */
 function authenticationWith(method: AuthenticationMethod, keySecret: string): Authentication {
   return { sendIndex: 1, keys: [{ index: 1, method, secret: method === 'crc' ? '' : keySecret }], weaknesses: [] };
 }

@@ -48,6 +48,7 @@ export function unwrapStoreMessage(
   authentication: Authentication,
   hashes: Hashes,
 ): Uint8Array | undefined {
+  // `findEncrypted` checks the framing and reads the key index, without decrypting.
   const packet = findEncrypted(bytesOf(message, 'data') ?? new Uint8Array(0));
   if (!packet.ok) return undefined;
   const key = strongKey(keyOf(authentication, packet.value.keyIndex));

@@ -71,6 +71,7 @@ function endLine(stream: ClassicStream, items: ClassicItem[]): void {
   if (isDelimiter(line, '>')) {
     if (frame !== undefined) refuse(items, 'unfinished', frame.length);
     reportOutside(stream, items);
+    // The new message begins with the line `>>>` and its newline, which the decoder expects.
     stream.frame = [...classicStart].map((character) => character.charCodeAt(0));
     return;
   }

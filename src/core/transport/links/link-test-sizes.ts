@@ -5,7 +5,10 @@
  */
 import type { SizeProbes } from './link-test-state.ts';
 
-/** UDP payloads. The last one needs IP fragments on Ethernet. */
+/**
+ * The sizes of UDP payloads that just fit common MTUs, such as 548 for 576 and 1472 for 1500 under IPv4. The last one
+ * needs IP fragments on Ethernet.
+ */
 const sizes: readonly number[] = [548, 972, 1232, 1252, 1372, 1452, 1472, 4000];
 const attemptsMax = 20;
 /** Fewer unanswered probes than this prove nothing. */
@@ -16,14 +19,17 @@ export const sizeSuffix = '#size';
 
 export const createSizeProbes = (): SizeProbes => ({ sent: [], largestAnswered: 0 });
 
-/** Notes and returns the probes of one round: each size above the largest that was answered. */
+/** Appends the probes of one round to `sent`, and returns them: each size above the largest that was answered. */
 export function nextSizeProbes(probes: SizeProbes): { readonly number: number; readonly bytes: number }[] {
   return sizes
     .filter((bytes) => bytes > probes.largestAnswered && attemptsOf(probes, bytes) < attemptsMax)
     .map((bytes) => ({ number: probes.sent.push(bytes) - 1, bytes }));
 }
 
-/** Notes the answer to a probe. `number` is its index in `sent`, which holds each probe's size. */
+/**
+ * Raises `largestAnswered` to the size of an answered probe. `number` is its index in `sent`, which holds each probe's
+ * size.
+ */
 export function noteSizeEcho(probes: SizeProbes, number: number): void {
   probes.largestAnswered = Math.max(probes.largestAnswered, probes.sent[number] ?? 0);
 }
@@ -45,6 +51,7 @@ export function sizeLimitOf(probes: SizeProbes, smallLoss: number): SizeLimit | 
   const attempts = attemptsOf(probes, dropsBytes);
   // The largest probe travels in three fragments, each of which may be lost.
   const chance = (1 - (1 - smallLoss) ** (dropsBytes > 1472 ? 3 : 1)) ** attempts;
+  // `chance` is the probability that ordinary loss alone would have dropped every attempt.
   return attempts >= attemptsMin && chance < 1e-4 ? { passesBytes: probes.largestAnswered, dropsBytes } : undefined;
 }
 

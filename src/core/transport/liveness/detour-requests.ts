@@ -15,8 +15,9 @@ import type { StepContext } from '../state.ts';
 import { detourDeadline } from './detour.ts';
 
 /**
- * Starts the detour when it is due. The first request is sent at once, because half a deadtime may contain only one
- * keepalive. While the detour is `active`, every keepalive is also sent on it as a request.
+ * Starts the detour when it is due. The first request is sent at once, because the detour may begin as late as half a
+ * deadtime into the silence, and the other half may contain only one scheduled keepalive. While the detour is `active`,
+ * every keepalive is also sent on it as a request.
  */
 export function beginDetour(context: StepContext): void {
   const deadline = detourDeadline(context.state);
@@ -41,6 +42,7 @@ export function answerDetourRequest(
   if (packet.detour !== 'ask' || packet.type !== 'status' || options.detour !== true) return;
   const { uuid, generation, sequence } = packet;
   const { answered } = detour;
+  // `answered` identifies the last request that was handled, so that its copies and replays get no reply.
   if (answered.uuid === uuid && answered.generation === generation && sequence <= answered.sequence) return;
   detour.answered = { uuid, generation, sequence };
   // The sender's capabilities (`pbcaps`) show whether the reply may be split into several datagrams.

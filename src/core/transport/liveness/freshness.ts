@@ -14,6 +14,7 @@ import type { StepContext, TransportPeer } from '../state.ts';
 
 /** Rejects a packet for another incarnation of this node. This runs before the sender's generation is checked. */
 export function isForThisIncarnation(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
+  // `forPairbeat` holds the fields that only Pairbeat sends, and is undefined for a packet from Heartbeat 3.
   const acceptedGeneration = packet.forPairbeat?.acceptedGeneration;
   // 0 means that the peer has not accepted any incarnation of ours yet. `isFresh` judges such a packet later.
   if (acceptedGeneration === undefined || acceptedGeneration === 0) return true;
@@ -59,15 +60,19 @@ export function isFresh(context: StepContext, peer: TransportPeer, packet: Verif
   return false;
 }
 
-/** Notes a rejected packet, and stops requesting its retransmission (`window.missing`), which would be rejected too. */
+/**
+ * Reports a rejected status as a sign of a one-way link. Also stops requesting any rejected packet's retransmission
+ * (`window.missing`), which would be rejected too.
+ */
 function noteIgnoredPacket(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   if (packet.type === 'status') noteOneWayStatus(context, peer, packet);
   if (packet.uuid === peer.uuid && packet.generation === peer.generation) peer.window.missing.delete(packet.sequence);
 }
 
 /**
- * Notes a status that does not acknowledge our current generation, which usually means a one-way link. Each sequence
- * number counts once, so a replay can delay this node only for its own length.
+ * Tells the node machine about a status that does not acknowledge our current generation, which usually means a one-way
+ * link. A node that still waits for first contact then waits longer before it starts resources. Each sequence number
+ * counts once, so a replay can delay this node only for its own length.
  */
 function noteOneWayStatus(context: StepContext, peer: TransportPeer, { generation, sequence }: VerifiedPacket): void {
   const { state } = context;
@@ -78,6 +83,7 @@ function noteOneWayStatus(context: StepContext, peer: TransportPeer, { generatio
   if (!isNew) return;
   state.accounts.oneWayStatus = { generation, sequence, atUs: context.nowUs };
   context.effects.push({ type: 'toNode', event: { type: 'peerDoesNotHearUs', nowUs: context.nowUs, node: peer.name } });
+  // Such a status is normal just after startup, so nothing is logged during the first deadtime.
   if (context.nowUs - state.startedUs < state.advertised.deadtimeMs * 1000) return;
   logLimited(context, 'peer-does-not-hear-us', 'error', 'peer-does-not-hear-us', { node: peer.name });
 }

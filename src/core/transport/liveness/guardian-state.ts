@@ -37,6 +37,7 @@ export interface GuardianIdentity {
 export interface GuardianHold {
   /** The state as it is sent and journaled. Use `holdOf` and `stateOfHold`. */
   readonly letter: 'p' | 'f';
+  /** The key that identifies the group. It is unrelated to the keys in authkeys. */
   readonly key: string;
   /** With `p`: the resource is unmanaged and is left running. An older release reads only the letter, and waits. */
   readonly isUnmanaged?: true;
@@ -72,6 +73,7 @@ export interface PeerIncarnation {
   readonly lastReportNumber: number | undefined;
 }
 
+/** The length of an incarnation's random name, in hexadecimal digits. */
 export const nameDigits = 32;
 
 /**

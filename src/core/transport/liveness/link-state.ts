@@ -12,18 +12,23 @@ import { detourLink } from '../detour-state.ts';
 import type { PeerLink, StepContext, TransportPeer } from '../state.ts';
 import { endDetour } from './detour.ts';
 
-/** Notes a packet on its link. Returns whether its sequence number was new for that link. */
+/**
+ * Returns whether the packet's sequence number is new for its link. If so, it restarts the link's deadtime and marks a
+ * heartbeat link as up.
+ */
 export function noteLinkHeard(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
   const link = packet.link === detourLink ? peer.detour : peer.links.get(packet.link);
   if (link === undefined || packet.sequence <= link.highestSequence) return false;
   link.highestSequence = packet.sequence;
   link.lastHeardUs = context.nowUs;
+  // The detour is never reported as a link. A packet on a real link stops the sending on the detour.
   if (link === peer.detour) return true;
   endDetour(context);
   if (!link.up) changeLink(context, peer, link, true);
   return true;
 }
 
+/** Returns the earliest time at which a link that is up will have been quiet for the peer's deadtime. */
 export function linkDeadline(peer: TransportPeer): Microseconds | undefined {
   let earliest: Microseconds | undefined;
   for (const link of peer.links.values()) {

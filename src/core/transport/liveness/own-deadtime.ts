@@ -17,6 +17,7 @@ import type { StepContext, TransportPeer } from '../state.ts';
 export function advertiseDeadtime(context: StepContext, deadtimeMs: number): void {
   const { state } = context;
   const { ownDeadtime } = state;
+  // Before the transport has `started`, the peer has been told no deadtime, so even a longer one applies at once.
   if (deadtimeMs <= ownDeadtime.deadtimeMs || !state.started) return applyDeadtime(context, deadtimeMs);
   if (ownDeadtime.longer?.deadtimeMs === deadtimeMs) return;
   state.ownDeadtime = { ...ownDeadtime, longer: { deadtimeMs, sinceSequence: undefined } };

@@ -28,9 +28,11 @@ export function renumberKeepalive(
   const at = head.fields.length;
   const value = sequence.toString(16);
   const former = previous.fields[at]!;
+  // A number with more digits would shift the bytes after it, so the keepalive must then be encoded anew.
   if (former.name !== 'seq' || former.value.length !== value.length) return undefined;
   previous.body ??= encodeNetstringBody(previous);
-  // The digits follow `<length>:(0)seq=`, where the length is that of the text after the colon.
+  // The digits follow `<length>:(0)seq=`, where the length is that of the text after the colon: the 7 characters of
+  // `(0)seq=` plus the digits.
   const digitsAt = netstringStart.length + head.encoded.netstring.length + `${value.length + 7}:(0)seq=`.length;
   for (let digit = 0; digit < value.length; digit++) previous.body[digitsAt + digit] = value.charCodeAt(digit);
   const fields = previous.fields.slice();

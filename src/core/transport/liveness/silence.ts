@@ -72,6 +72,7 @@ export function declareSilent(context: StepContext, peer: TransportPeer): void {
  */
 function peerDeadline(peer: TransportPeer): Microseconds | undefined {
   if (peer.heard !== 'up') return undefined;
+  // `lastStatusUs` is when the peer's last keepalive arrived.
   const heardUs = Math.max(peer.lastStatusUs, peer.pending?.heardUs ?? 0);
   return heardUs + peer.deadtimeMs * usPerMs;
 }

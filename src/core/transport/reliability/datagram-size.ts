@@ -66,6 +66,7 @@ export function needsShortStatus(state: TransportState, statusBytes: number): bo
 export function mayNeedSmallDatagrams(state: TransportState): boolean {
   const { peer, nowUs, startedUs } = state;
   if (peer === undefined || largeMessages(state) === 'whole') return false;
+  // `hearsUs` is true if the peer's last status said that it receives our packets.
   return peer.heard === 'never'
     ? nowUs - startedUs >= sizeSuspicionUs(state)
     : peer.heard === 'silent' || !peer.hearsUs;

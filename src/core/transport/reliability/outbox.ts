@@ -14,11 +14,13 @@ export const outboxMax = 256;
 /** The start of hundreds of resources may use up the budget for a few seconds; a longer time is reported. */
 const reportAfterUs = 30 * usPerSecond;
 
+/** Sends a status ahead of schedule as soon as the budget allows. Further calls until then add no second one. */
 export function postStatus(context: StepContext): void {
   context.state.outbox.isStatusDue = true;
   flushOutbox(context);
 }
 
+/** Queues a message, and sends what the budget allows. If the queue is full, the new message is dropped and logged. */
 export function postMessage(context: StepContext, message: Message, dest: NodeName | undefined): void {
   const { outbox, peer } = context.state;
   if (outbox.messages.length < outboxMax)
@@ -31,6 +33,7 @@ export function postMessage(context: StepContext, message: Message, dest: NodeNa
   flushOutbox(context);
 }
 
+/** Returns when the next waiting item may be sent. `updates` is the budget for messages and unscheduled keepalives. */
 export function outboxDeadline({ outbox, sendBudget }: TransportState): Microseconds | undefined {
   return outbox.isStatusDue || outbox.messages.length > 0 ? nextTokenUs(sendBudget, 'updates') : undefined;
 }

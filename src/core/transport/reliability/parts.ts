@@ -38,7 +38,10 @@ export interface SplitRequest {
   readonly encode: (part: Message) => Uint8Array | undefined;
 }
 
-/** Returns the datagrams, each of at most `limitBytes`, or none if a part cannot be signed. */
+/**
+ * Returns the datagrams, or none if a part cannot be signed. Each has at most `limitBytes`, unless that would take more
+ * parts than a receiver accepts (`wireLimits.parts`).
+ */
 export function splitIntoParts({ plain, message, wholeBytes, limitBytes, hashes, encode }: SplitRequest): Uint8Array[] {
   const body = encodeNetstringBody(message);
   const digest = digestOfBody(body, hashes);

@@ -13,6 +13,7 @@ import { detourLink } from '../detour-state.ts';
 import type { StepContext, TransportPeer } from '../state.ts';
 import { addPart, type PartOutcome } from './reassembly.ts';
 
+/** Returns `complete` with the whole message if this part was the last one missing, or else what became of the part. */
 export function receivePart(context: StepContext, peer: TransportPeer, part: VerifiedPacket): PartOutcome {
   const { accounts, options } = context.state;
   const outcome: PartOutcome = isOld(peer, part)
@@ -37,6 +38,7 @@ export function isExpectedPart({ state }: StepContext, peer: TransportPeer, part
  * out of the bounded table.
  */
 function isOld(peer: TransportPeer, { uuid, generation, link, message }: VerifiedPacket): boolean {
+  // Generations and sequence numbers under another UUID cannot be compared with the known ones.
   if (uuid !== peer.uuid) return false;
   if (generation !== peer.generation) return generation < peer.generation;
   const sequence = parseHexNumber(textOf(message, 'seq'));

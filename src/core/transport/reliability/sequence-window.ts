@@ -9,10 +9,14 @@ export interface SequenceWindow {
   /** The highest sequence number received. */
   last: number;
   readonly missing: Map<number, MissingMessage>;
-  /** The most recently filled gaps. A retransmission arrives on every link, so duplicates of these are expected. */
+  /**
+   * The most recently filled gaps. A retransmission arrives on every link, so duplicates of these are not logged as
+   * replays.
+   */
   readonly filled: Set<number>;
 }
 
+/** When the retransmission of a message is next requested, and how often it has been requested so far. */
 export interface MissingMessage {
   nextRequestUs: Microseconds;
   requests: number;
@@ -58,6 +62,7 @@ export function takeSequence(
   return jumped === 0 ? 'next' : 'ahead';
 }
 
+/** Adds the number to `filled`, and drops the oldest entry if the set is over its limit. */
 function noteFilled({ filled }: SequenceWindow, sequence: number): void {
   filled.add(sequence);
   const [oldest] = filled;
