@@ -13,6 +13,7 @@
 import { coincidenceNames } from './coincidences.ts';
 
 export const coveragePoints = [
+  // Two faults at once, or a fault in the middle of an operation.
   ...coincidenceNames,
   // the wire
   'datagram lost',

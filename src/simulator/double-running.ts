@@ -5,12 +5,11 @@
  * `world.truth` is what really runs, as opposed to what the daemons believe. `written` is a resource as the
  * configuration spells it, and serves as its ID. Clone instances (`isShared`) may run on both nodes and do not count.
  */
-
-/** The total time for which at least one resource ran on both nodes. */
 import type { Checker } from './checkers/checker.ts';
 import { isShared } from './world/clones.ts';
 import type { World } from './world/world.ts';
 
+/** The total time for which at least one resource ran on both nodes. */
 export interface Overlap {
   readonly us: number;
   /** The part of that time which began after a fence device or an operator falsely confirmed that a node was off. */

@@ -32,6 +32,7 @@ export function addMatrix(total: Matrix, more: Readonly<Matrix>): void {
   }
 }
 
+/** Returns the number of injected faults of each kind, summed over all phases. */
 export function byKind(matrix: Readonly<Matrix>): Record<string, number> {
   return Object.fromEntries(
     Object.entries(matrix).map(([kind, row]) => [kind, phases.reduce((sum, phase) => sum + row[phase], 0)]),

@@ -32,6 +32,8 @@ export function isIn(world: World, phase: Phase): boolean {
  * nodes.
  */
 function isMoving(node: NodeState): boolean {
+  // `plan` is the transition that this node is executing in crm mode, and each task is one action on one node. Without
+  // one, `isHandingOver` tells whether a standby, takeover or failback is in progress.
   const tasks = node.crm?.plan?.tasks;
   if (tasks === undefined || node.peer.presence !== 'up') return isHandingOver(node);
   // `migrate` and `arrive` are the two halves of a live migration: `migrate_to` and `migrate_from`.

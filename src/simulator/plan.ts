@@ -30,7 +30,7 @@ function valueOrThrow<Value>(parsed: JsonResult<Value>): Value {
 export interface Plan {
   readonly seed: number;
   readonly setup: Setup;
-  /** The resources (`group#index`) whose script does not support `status`. */
+  /** The resources (`group#index`) whose script does not support `status`, and so always reports "stopped". */
   readonly mute: readonly string[];
   /** The node that is powered on first, and the delay before the other. */
   readonly boot: { readonly first: string; readonly secondMs: number };
@@ -98,8 +98,8 @@ export function writtenPlan(plan: Plan): string {
 }
 
 /**
- * Formats a plan for people: one line for the pair and one for each fault. A group appears as `KEY@OWNER(...)`, with
- * the first letter of each resource's type.
+ * Formats a plan for people: one line for the pair and one for each fault. A group appears as `KEY@OWNER(...)`: its
+ * name, its preferred node, and the first letter of each resource's type.
  */
 export function describePlan({ seed, setup, faultsForMs, faults, boot, theme }: Plan): string[] {
   const groups = setup.groups

@@ -6,17 +6,16 @@
  * or "log this". The agent host is the separate process that runs resource agents; its guardian stops the resources if
  * the daemon dies or hangs.
  */
-
-/**
- * A checker observes a simulation run through these hooks, which the simulated world calls. It may read the world,
- * count coverage points and report a violation with `world.violate`, but it must not change the run.
- */
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Machine } from '../world/machine.ts';
 import type { Instance } from '../world/truth.ts';
 import type { World } from '../world/world.ts';
 
+/**
+ * A checker observes a simulation run through these hooks, which the simulated world calls. It may read the world,
+ * count coverage points and report a violation with `world.violate`, but it must not change the run.
+ */
 export interface Checker {
   /** Called before an effect is carried out. Packet transmissions are not passed. */
   effect?(world: World, daemon: Daemon, effect: EngineEffect): void;

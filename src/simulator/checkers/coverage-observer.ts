@@ -6,6 +6,9 @@
  * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
  * daemon dies or hangs. A restart in place is the restart of a failed resource on the same node. To offer a group is to
  * report a state that lets the peer start it.
+ *
+ * A handover is an agreed move of groups between two live nodes. Its reason is `failback` if the groups return to their
+ * preferred node, and `ipfail` if they go to the node that reaches more ping nodes.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -112,6 +115,8 @@ export function createCoverageObserver(): Checker {
         if (verb === 'standby') world.count(effect.ok ? 'standby accepted' : 'standby refused');
         if (verb === 'takeover' && effect.ok) world.count('takeover accepted');
       }
+      // Skip the scan of the groups after a timer or a packet that caused neither an operation nor a log message. An
+      // event with `to: 'node'` is one for the membership and resource logic, as opposed to the packet layer.
       if (event?.to !== 'node' && !effects.some((effect) => effect.type === 'operation' || effect.type === 'log'))
         return;
       for (const group of node.groups) {

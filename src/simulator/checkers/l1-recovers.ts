@@ -26,6 +26,7 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
   if (exceptFailed && world.machines.some(({ daemon }) => hasFailedInCrmMode(daemon!.engine.node))) return [];
   const problems: string[] = [];
   const [first, second] = world.machines;
+  // A handover is an agreed move of groups to the peer, as after a standby request.
   for (const { name, daemon } of world.machines)
     if (isHandingOver(daemon!.engine.node)) problems.push(`${name} is still handing over`);
   for (const configuration of world.files.groups) {
@@ -132,6 +133,8 @@ function fencingMs({ fencing }: Setup): number {
     fencing.delayMs +
     (1 + fencing.devices) * (fencing.timeoutMs + answerGraceMs) +
     longestPauseMs +
+    // A node that was powered off rather than reset takes ten times as long to return, as it waits for an operator.
+    // `bootUs[1]` is the longest boot after a reset.
     (10 * fencing.bootUs[1]) / usPerMs
   );
 }
@@ -145,5 +148,7 @@ export function recoveryBoundUs({ setup, files, longestDeadtimeMs }: World): num
   const operationsMs =
     size * (setup.startTimeoutMs + setup.stopTimeoutMs) +
     setup.stopRetryMax * (setup.stopRetryDelayMs + setup.stopTimeoutMs);
+  // The operations count twice, as a group may have to be tried on both nodes. The five deadtimes and the 12 seconds
+  // are a margin for detection and for the exchange of reports, and not an exact sum.
   return (setup.initdeadMs + 5 * longestDeadtimeMs + 2 * operationsMs + fencingMs(setup) + 12_000) * usPerMs;
 }

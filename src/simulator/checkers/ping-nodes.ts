@@ -18,7 +18,8 @@ export function createPingNodeChecker(): Checker {
     // A frozen machine sends no pings, so the replies that it missed still count after it resumes.
     for (const { index, frozen, thawedUs } of world.machines) {
       if (frozen || !world.network.reachesOutside(index)) lastCutUs[index] = world.nowUs;
-      // This checker may not have run while the machine was frozen.
+      // This checker may not have run while the machine was frozen, so it also uses the end of the last freeze
+      // (`thawedUs`).
       lastCutUs[index] = Math.max(lastCutUs[index]!, thawedUs);
     }
   };

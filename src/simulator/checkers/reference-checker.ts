@@ -5,14 +5,13 @@
  * Evidence is the reason for which a node believes that its peer does not run a group. The model is shown each effect
  * of a daemon (`does`) and each packet that it sends (`sends`).
  */
-
-/** The fraction of runs that use the model. It parses every packet a second time, which is slow. */
 import type { Daemon } from '../world/daemon.ts';
 import { Draw } from '../world/draw.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { ReferenceModel } from './reference-model.ts';
 
+/** The fraction of runs that use the model. It parses every packet a second time, which is slow. */
 const share = 0.2;
 
 /** Decides from the seed alone whether a run uses the model. 'second opinion' only names the random stream. */
@@ -33,7 +32,10 @@ export function createReferenceChecker(): Checker {
   };
 }
 
-/** Returns the daemon's model, which is created on first use, or `undefined` in a run without models. */
+/**
+ * Returns the daemon's model, which is created on first use, or `undefined` in a run without models. The simulated
+ * daemon calls this too, to show the model its incoming events and packets.
+ */
 export function modelOf(world: World, daemon: Daemon): ReferenceModel | undefined {
   if (!world.usesReferenceModel) return undefined;
   daemon.model ??= new ReferenceModel(daemon);

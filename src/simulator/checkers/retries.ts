@@ -16,7 +16,10 @@ const failuresPerSecondMax = 4;
 export function createRetryChecker(): Checker {
   const inFlight = new WeakMap<Daemon, Map<number, Operation>>();
   const failedAtUs = new Map<string, readonly number[]>();
-  /** The resources whose last `migrate_to` failed, so that they may still run on the source node. */
+  /**
+   * The resources whose last `migrate_to` failed, so that they may still run on the source node. They are stored by
+   * `group`, because migration exists only in crm mode, where each group is one resource.
+   */
   const hasNotLeft = new Set<string>();
   return {
     effect(world, daemon, effect) {

@@ -24,13 +24,13 @@ import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers, isOneInContact } from './contact.ts';
 
-/** The longest time between two reports of a guardian. */
+/** The longest time between two reports of a guardian, on its own clock. `worldUsFor` converts it to simulated time. */
 const reportIntervalUs = 500_000;
 
 export function createSingleOwnerChecker(): Checker {
   const overlapSinceUs = new Map<string, number>();
   let contactSinceUs: number | undefined;
-  const rule = new PairRule();
+  const requirement = new FencingRequirement();
   return {
     started(world, node, instance) {
       const other = world.truth.find(1 - node, instance.written);
@@ -43,7 +43,7 @@ export function createSingleOwnerChecker(): Checker {
         );
         return;
       }
-      if (rule.holds(world) && !world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)))
+      if (requirement.holds(world) && !world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)))
         world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);
       world.count(
         world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
@@ -57,7 +57,7 @@ export function createSingleOwnerChecker(): Checker {
     },
     stepped(world, daemon) {
       clearUnprotectedFlags(world);
-      rule.update(world);
+      requirement.update(world);
       if (!isOneInContact(world)) contactSinceUs = undefined;
       else contactSinceUs ??= world.nowUs;
       if (overlapSinceUs.size > 0 && contactSinceUs !== undefined)
@@ -70,8 +70,9 @@ export function createSingleOwnerChecker(): Checker {
  * Tracks since when both nodes have known that one of them has fence devices. From then on, neither may take over
  * without fencing.
  */
-class PairRule {
+class FencingRequirement {
   #sinceUs: number | undefined;
+  /** The last time at which both nodes were members in contact. Only until then could they learn of the devices. */
   #agreedUs = 0;
 
   update(world: World): void {
@@ -118,7 +119,7 @@ function checkOverlapsEnd(world: World, { machine }: Daemon, since: Map<string, 
     (setup.stopTimeoutMs + setup.startTimeoutMs);
   const boundUs = (2 * world.longestDeadtimeMs + 1000 + stopsMs) * usPerMs;
   for (const [name, sinceUs] of since) {
-    // The time limit starts again when an operator makes a new stop possible.
+    // The time limit does not run while the nodes cannot end the overlap by themselves.
     if (hasFailedStop(world, name) || hasDivergedDefinitions(world, name)) since.set(name, world.nowUs);
     else if (world.nowUs - Math.max(sinceUs, contactSinceUs) >= boundUs)
       world.violate(
@@ -163,6 +164,7 @@ function checkGuardianWasInTime(world: World, node: number, instance: Instance, 
   const here = world.machines[node]!;
   // `lastBeatUs` is the time of that machine's last keepalive. A machine that was frozen since then could not act.
   if (there.daemon !== undefined || !there.powered || there.frozen || there.thawedUs > (there.lastBeatUs ?? 0)) return;
+  // The guarantee needs a live agent host, and covers only a resource that already ran at the last keepalive.
   if (
     there.host === undefined ||
     !there.host.alive ||
@@ -173,6 +175,8 @@ function checkGuardianWasInTime(world: World, node: number, instance: Instance, 
   // A last keepalive arrived after a partition, so the nodes are about to resolve the split brain in the normal way.
   if (here.daemon?.engine.node.peer.presence === 'up') return;
   const peer = here.daemon?.engine.transport.peer;
+  // If this node missed that last keepalive, its deadtime began earlier than the guardian assumes. `lastStatusUs` is
+  // the arrival of the last one that it received, and `clockOf` converts simulated time to its clock.
   if (peer === undefined || here.clockOf(there.lastBeatUs) > peer.lastStatusUs) return;
   if (!other.isAddress) {
     // Only addresses must be gone in time. For a slower resource the guardian must still be sending reports, provided
@@ -184,6 +188,7 @@ function checkGuardianWasInTime(world: World, node: number, instance: Instance, 
   }
   // An injected fault of the agents excuses a late release.
   if (there.agents.faults.stopFails > 0 || there.agents.faults.slow > 0 || there.agents.broken.size > 0) return;
+  // So does an earlier failed stop of this address, which the agent host's list of resources still records.
   if (there.host.inventory.get(other.written)?.state === 'stop-failed') return;
   world.violate(
     'S1',

@@ -17,6 +17,7 @@ export function createConstraintOrderChecker(): Checker {
       if (effect.type !== 'operation') return;
       const { machine } = daemon;
       const { action, group } = effect.operation;
+      // Each order constraint is a pair `[first, then]`: `then` may run only while `first` runs on the same node.
       const orders = machine.files.orders ?? [];
       // Order cannot be kept if the agent host (the process that runs the agents) is dead, or has `acted`: stopped
       // everything by itself because the daemon died or hung.

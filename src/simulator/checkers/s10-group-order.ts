@@ -19,7 +19,8 @@ export function createGroupOrderChecker(): Checker {
       if (effect.type !== 'operation') return;
       const { action, group, resource } = effect.operation;
       if (action !== 'start' && action !== 'stop') return;
-      // The previous release starts the resources that follow one that failed to start after a reload.
+      // A node that runs the previous release is exempt, because that release is known to break the order: if a
+      // resource fails to start after a reload, it still starts the ones behind it.
       if (action === 'start' && daemon.machine.version === 'previous') return;
       const state = daemon.engine.node.groups.find(({ configuration }) => configuration.key === group);
       if (state === undefined) return;

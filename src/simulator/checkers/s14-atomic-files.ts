@@ -7,11 +7,10 @@
  * A generation is the increasing number of a daemon's run. It is stored in both identity files. Every other file keeps
  * its last content in `NAME.previous`, which is read if the current copy is corrupted.
  */
-
-/** The contents that one file may legitimately have. */
 import { peersFile } from '../../daemon/state/records.ts';
 import type { Machine } from '../world/machine.ts';
 
+/** The contents that one file may legitimately have. */
 interface Versions {
   /** The last content whose write was reported as durable. */
   sure: string | undefined;
@@ -43,7 +42,10 @@ export class AtomicFileChecker {
   readonly #corruptedBefore = new Set<string>();
   #generation = 0;
   #isRestored = false;
-  /** Set when a corrupted file made this machine forget the peer generation that it had accepted. */
+  /**
+   * Set when a corrupted file or a restore made this machine forget the peer generation that it had accepted. The disk
+   * passes this on to the S16 checkers, which then excuse the acceptance of an older packet.
+   */
   peersAreOld = false;
 
   constructor(machine: Machine) {
@@ -56,7 +58,7 @@ export class AtomicFileChecker {
     this.#writeBegins(name);
   }
 
-  /** Records that a new generation is being written. */
+  /** Records that a new generation is being written. `usedGeneration` follows if that succeeds. */
   generating(): void {
     for (const name of identity) this.#writeBegins(name);
   }
@@ -85,6 +87,7 @@ export class AtomicFileChecker {
   read(name: string, bytes: Uint8Array | undefined): void {
     const versions = this.#of(name);
     const found = bytes === undefined ? undefined : textOf(bytes);
+    // The content of a backup is not known here, so the first read after a restore defines the expected content.
     if (versions.unknown && !versions.possible.includes(found ?? '')) versions.sure = found;
     versions.unknown = false;
     const allowed = [versions.sure, ...versions.possible];
@@ -110,6 +113,7 @@ export class AtomicFileChecker {
     this.peersAreOld = true;
   }
 
+  /** Checks that the generation which a daemon has stored and now uses is higher than every earlier one. */
   usedGeneration(generation: number): void {
     if (generation <= this.#generation)
       this.#machine.world.violate(

@@ -25,7 +25,8 @@ export function expectNoEffect(daemon: Daemon, take: () => void): void {
   });
   take();
   stopWatching();
-  // The transport (the daemon's packet layer) is `paused` from a noticed stall until the daemon has rejoined.
+  // The transport (the daemon's packet layer) is `paused` from a noticed stall until the daemon has rejoined, and is
+  // not `started` until the daemon has finished booting. The check covers only normal operation.
   if (hasStalled || transport.paused || !transport.started) return;
   if (seen.length > 0) machine.world.violate('S15', `${machine.name}: a forged packet causes ${seen.join(' ')}`);
   const after = fingerprint(daemon);

@@ -26,6 +26,7 @@ const budgetedPerWindow = 850 + 2 * 500;
 const stormUs = 3 * usPerSecond;
 /** Requests to retransmit one message must be 50 ms apart, and 100 ms after this many of them. */
 const quickRequests = 10;
+/** The largest number of requests for one message. By then the transport must have given the message up. */
 const requestsMax = 40;
 
 interface Traffic {
@@ -45,7 +46,7 @@ export function createTrafficChecker(): Checker {
   const all = new WeakMap<Daemon, Traffic>();
   return {
     stepped(world, daemon, _event, effects) {
-      // A daemon that runs the previous release is not checked.
+      // A daemon that runs the previous release is not checked, and neither is one whose process has `ended`.
       if (effects.length === 0 || daemon.core !== world.coreOf('present') || daemon.ended) return;
       let traffic = all.get(daemon);
       if (traffic === undefined) {
@@ -68,6 +69,8 @@ function checkRate(world: World, { engine: { transport }, machine }: Daemon, tra
   const transmitted = accounts.counters.transmitted ?? 0;
   if (nowUs - traffic.windowStartUs >= windowUs)
     Object.assign(traffic, { windowStartUs: nowUs, transmittedBefore: transmitted, keepaliveMs: Infinity });
+  // The transport shortens its interval so that three keepalives fit into the deadtime that the peer applies to this
+  // node (`ownDeadtime`).
   traffic.keepaliveMs = Math.min(traffic.keepaliveMs, options.timing.keepaliveMs, ownDeadtime.deadtimeMs / 3);
   // Each keepalive interval allows two keepalives, a short and a full one. Per link, it also allows a request to send
   // smaller datagrams, and a packet of the link test.
@@ -102,11 +105,11 @@ function checkBackOff(world: World, daemon: Daemon, traffic: Traffic, effects: r
     // `NS_rexmit` is Heartbeat's request to retransmit the messages from `firstseq` to `lastseq`.
     if (packet?.type !== 'NS_rexmit') continue;
     const [first, last] = [Number(textOf(packet.message, 'firstseq')), Number(textOf(packet.message, 'lastseq'))];
-    for (let number = first; number <= last; number++) noteRequest(world, daemon, traffic, number);
+    for (let number = first; number <= last; number++) checkAndCountRequest(world, daemon, traffic, number);
   }
 }
 
-function noteRequest(
+function checkAndCountRequest(
   world: World,
   { engine: { transport }, machine }: Daemon,
   { requests }: Traffic,

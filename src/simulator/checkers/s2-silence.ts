@@ -36,6 +36,7 @@ function check(world: World, daemon: Daemon): void {
   // converts them to this machine's clock.
   for (const { atUs, bytes } of daemon.arrivals) {
     const arrivedUs = machine.clockOf(atUs);
+    // A keepalive that arrives within the last millisecond races with the deadtime's timer, and is not counted.
     if (arrivedUs <= heardUs || arrivedUs >= deadlineUs - usPerMs) continue;
     if (isNewKeepalive(daemon, bytes))
       world.violate(
@@ -58,6 +59,8 @@ function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
   if (packet?.type !== 'status' || textOf(packet.message, 'src') !== peer.name) return false;
   if (packet.generation !== peer.generation || packet.sequence <= peer.lastStatusSequence) return false;
   if (wasGivenUp(engine, packet.sequence)) return false;
+  // `forPairbeat` has the header fields that Pairbeat adds to Heartbeat's: the ID of the sender's incarnation, and the
+  // generation and ID of ours that the sender has accepted.
   const { acceptedGeneration, acceptedIncarnationId: acceptedId, incarnationId: senderId } = packet.forPairbeat ?? {};
   // 0 means that the sender has not accepted any generation of ours yet.
   if (acceptedGeneration === 0) return isSameIncarnation(senderId, peer.incarnationId);
@@ -70,7 +73,7 @@ function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
 
 /**
  * Compares incarnation IDs, which distinguish two runs with the same generation after a restore. The previous release
- * sends none, and that matches any ID.
+ * sends none, and a sender that has not accepted an ID of ours sends '0'. Both match any ID.
  */
 function isSameIncarnation(reported: string | undefined, present: string | undefined): boolean {
   return reported === undefined || present === undefined || reported === '0' || reported === present;
@@ -84,5 +87,6 @@ function wasGivenUp({ transport }: Daemon['engine'], sequence: number): boolean 
   const { peer, accounts } = transport;
   // The transport still accepts a number beyond the highest that it has seen (`last`), or one that it is `missing`.
   const isOpen = peer !== undefined && (sequence > peer.window.last || peer.window.missing.has(sequence));
+  // The transport does not record which numbers it gave up, so any closed number counts once it has given up one.
   return !isOpen && (accounts.counters['given-up'] ?? 0) > 0;
 }

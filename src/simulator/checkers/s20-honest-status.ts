@@ -33,6 +33,8 @@ export function createHonestStatusChecker(): Checker {
         if (there > 0 || !areBothMembers(world)) lacksSinceUs.delete(machine.index);
         else if (!lacksSinceUs.has(machine.index)) lacksSinceUs.set(machine.index, world.nowUs);
         const sinceUs = lacksSinceUs.get(machine.index) ?? world.nowUs;
+        // Three deadtimes plus the longest packet delay of the run are enough for the peer's keepalives to bring the
+        // news.
         if (world.nowUs - sinceUs > 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs)
           world.violate('S20', `${machine.name}: reports PROTECTED, but ${machine.other.name} has no fence device`);
       }

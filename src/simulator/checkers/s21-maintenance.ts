@@ -23,14 +23,15 @@ export function createMaintenanceChecker(): Checker {
       for (const { key, ownership } of node.groups) {
         if (crmResource(node.options.crm, key)?.isUnmanaged !== true) here.delete(key);
         else if (ownership === 'running' && world.truth.ofGroup(machine.index, key).length > 0) here.add(key);
+        // A resource that the peer holds too may be stopped here, so it loses its protection.
         else if (here.has(key) && isActiveOnPeer(machine, key)) here.delete(key);
       }
     },
     stopped: (_, node, { group }) => void unmanaged[node]!.delete(group),
     // Called whenever a daemon or a guardian asks for a stop.
     stopOrdered(world, machine, group) {
-      // `stopOrder` is the guardian's copy of the configuration. A stop is a violation only if that copy has the flag
-      // too.
+      // `stopOrder` is the guardian's copy of the configuration, which can differ from the daemon's. A stop is a
+      // violation only if that copy also marks the resource as unmanaged.
       if (!unmanaged[machine.index]!.has(group) || machine.host?.stopOrder?.[group]?.isUnmanaged !== true) return;
       if (!isActiveOnPeer(machine, group))
         world.violate('S21', `${machine.name}: stop of ${group}, which is unmanaged`);

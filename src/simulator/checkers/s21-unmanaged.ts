@@ -9,12 +9,6 @@
  * The agent host is the separate process that runs resource agents; its guardian stops the resources if the daemon dies
  * or hangs. A stall means that the daemon did not run for longer than the deadtime.
  */
-
-/**
- * The events that may stop an unmanaged group: a stall, the guardian's report that it has stopped everything, the death
- * of the agent host, the greeting of its replacement (`hostReady`), and a request to shut down.
- */
-
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
@@ -22,6 +16,10 @@ import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { type Checker, isLog } from './checker.ts';
 
+/**
+ * The events that may stop an unmanaged group: a stall, the guardian's report that it has stopped everything, the death
+ * of the agent host, the greeting of its replacement (`hostReady`), and a request to shut down.
+ */
 const forcing: ReadonlySet<string> = new Set(['stall', 'guardianActed', 'hostLost', 'hostReady', 'stopRequested']);
 
 export function createUnmanagedChecker(): Checker {
@@ -59,8 +57,8 @@ export function createUnmanagedChecker(): Checker {
         // check of that role is allowed while the instance is unmanaged, because the node must know whether it is
         // promoted.
         if (action === 'status' && !wasUnmanaged.includes(group)) continue;
-        // `instanceOf` maps the group of a promoted role to its clone instance, so that each of the two protects the
-        // other.
+        // `instanceOf` maps the group of a promoted role to its clone instance. If either of the two is unmanaged, an
+        // operation on the other is thus a violation too.
         if (!wasUnmanaged.some((key) => instanceOf(key) === instanceOf(group)) || yielded.includes(group)) continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
       }

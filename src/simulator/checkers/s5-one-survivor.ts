@@ -8,15 +8,13 @@
  *
  * A report is the list of group states that a node sends in every keepalive.
  */
-
-/** A node's decision to fence its peer, with the delay that it chose. */
-
 import { usPerMs } from '../../core/base/types.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
 import { areBothMembers } from './contact.ts';
 
+/** A node's decision to fence its peer, with the delay that it chose. */
 interface FenceDecision {
   readonly atUs: number;
   readonly delayMs: number;
@@ -35,6 +33,8 @@ export function createOneSurvivorChecker(): Checker {
     stepped(world) {
       if (world.setup.fencing === undefined || !areBothMembers(world)) return;
       const now = machineStatesOf(world);
+      // A new period begins when a state changes, or when the nodes were not both members for two keepalive intervals,
+      // because reports may have been missed meanwhile.
       if (now !== states || world.nowUs - agreedUs > 2 * world.setup.keepaliveMs * usPerMs) sameSinceUs = world.nowUs;
       states = now;
       agreedUs = world.nowUs;
@@ -46,6 +46,7 @@ export function createOneSurvivorChecker(): Checker {
       const theirs = decisions[1 - machine.index];
       // Both decisions must belong to the same loss of contact.
       const isOneSilence = theirs !== undefined && theirs.agreedUs === agreedUs && hasNotBooted(world, agreedUs);
+      // With a configured `fence_delay` of 0, neither node is meant to wait.
       if (!isOneSilence || engine.node.options.fencing!.delayMs === 0) return;
       if (theirs.delayMs === 0 && decision.delayMs > 0) world.count('the peer fences first');
       // After this time, every earlier report has arrived and been processed.

@@ -29,6 +29,8 @@ export function createNeedlessFencingChecker(): Checker {
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
       // A peer that was never heard has no deadtime to wait for. The S7 checker (wait for all) covers that case.
       if (peer === undefined || peer.heard === 'never') return;
+      // A live peer may be fenced while its keepalives report a failed stop or, in crm mode, another resource failure
+      // to which `on-fail=fence` could apply.
       if (peerReportsFailure(engine.node)) return;
       const silentMs = (machine.clock() - peer.lastStatusUs) / usPerMs;
       if (peer.heard === 'up' || silentMs < peer.deadtimeMs)

@@ -33,12 +33,14 @@ export function createWaitForAllChecker(): Checker {
    * the time of the predecessor's last keepalive and the deadtime that was announced in it.
    */
   const inheritsRelease = ({ machine }: Daemon, { lastBeatUs, promisedDeadtimeMs = 0 }: HostHello): boolean => {
+    // `lastBooted` is the predecessor. A power loss clears it, so nothing is inherited across a reboot.
     const before = machine.lastBooted;
     if (before === undefined || !released.has(before)) return false;
     const nowUs = machine.clock();
     const deadtimeUs = Math.max(machine.files.deadtimeMs, promisedDeadtimeMs) * usPerMs;
     const wasPending = nowUs - (lostUs.get(before) ?? Number.NEGATIVE_INFINITY) <= pendingForUs;
     const { node } = before.engine;
+    // The stage `left` means that the predecessor stopped cleanly, and `node.nowUs` is then the time of its last step.
     if (stageOf(node) === 'left') return wasPending && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs);
     return wasPending || (lastBeatUs > 0 && nowUs - lastBeatUs <= deadtimeUs);
   };
@@ -53,6 +55,8 @@ export function createWaitForAllChecker(): Checker {
       // `heldHere` means that the start is inside a group that already runs here, because an earlier daemon of this
       // boot started it.
       if (isStart && effect.evidence?.kind === 'heldHere') return;
+      // `hasReportedOff` is true if the latest power report that this machine got since its boot says that the peer is
+      // off.
       if (isStart && world.fences.hasReportedOff(machine)) mayStart.add(daemon);
       if (isStart && mayStart.has(daemon)) return;
       world.violate(
@@ -76,6 +80,7 @@ export function createWaitForAllChecker(): Checker {
         ((what.fencedPeer !== undefined &&
           what.nowUs - what.hello.lastBeatUs <= daemon.machine.files.deadtimeMs * usPerMs) ||
           inheritsRelease(daemon, what.hello));
+      // `silent` releases the daemon too, because only a peer that was heard before can fall silent.
       if (presence === 'up' || presence === 'left' || presence === 'silent' || isConfirmation || follows)
         released.add(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;

@@ -32,7 +32,7 @@ export function createFailedStopChecker(): Checker {
       // A clone instance may run on both nodes anyway.
       if (isShared(world, group)) return;
       if (isClearedByPeer(daemon, group)) return;
-      if (wasEnded(effect.evidence?.kind)) known.get(daemon)?.delete(group);
+      if (provesStoppedOnPeer(effect.evidence?.kind)) known.get(daemon)?.delete(group);
       if (!known.get(daemon)?.has(group)) return;
       world.violate(
         'S9',
@@ -69,5 +69,5 @@ export function createFailedStopChecker(): Checker {
  * Returns whether this evidence shows that the resource no longer runs on the peer: an operator's confirmation,
  * fencing, or a later successful stop by the peer's guardian. The S2 checker verifies that the evidence is true.
  */
-const wasEnded = (evidence: string | undefined): boolean =>
+const provesStoppedOnPeer = (evidence: string | undefined): boolean =>
   ['operator', 'peerFenced', 'guardianStopped'].includes(evidence ?? '');

@@ -46,7 +46,8 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
       // If two fence devices reported falsely, neither start is flagged, so ping nodes and UUIDs decide
       // (docs/configure/fencing.md).
       if (theirs.evidence === 'peerFenced' && !isTakenUnfenced(engine.node, group)) return;
-      // The record of unfenced takeovers was corrupted, and its previous copy still listed this group.
+      // The daemon has restarted since the start, and may have read an outdated list of unfenced takeovers from disk.
+      // `hasRotted` means that a file there was corrupted or restored from a backup at some time in this run.
       if (isTakenUnfenced(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted) return;
       // Only the peer's instance comes from a takeover, so this node ran the group first and should have kept it.
       if (!ours.unprotected && theirs.unprotected) {
@@ -54,8 +55,8 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
       }
       const before = yielded.get(group);
       // The peer has already yielded to this very instance, and has not restarted the group since.
-      const toUs = before?.node === 1 - machine.index && before.theirStartUs === ours.sinceUs;
-      if (toUs && theirs.sinceUs <= before.atUs) world.violate('split', `both nodes yield ${group}`);
+      const peerYieldedToOurs = before?.node === 1 - machine.index && before.theirStartUs === ours.sinceUs;
+      if (peerYieldedToOurs && theirs.sinceUs <= before.atUs) world.violate('split', `both nodes yield ${group}`);
       yielded.set(group, { node: machine.index, atUs: world.nowUs, theirStartUs: theirs.sinceUs });
     },
   };
@@ -75,6 +76,7 @@ function isTakenUnfenced(node: NodeState, key: string): boolean {
  * what the present daemon read from disk at its start.
  */
 function hasForgotten({ daemon }: Machine, { group, sinceUs, unprotected }: Instance): boolean {
+  // A machine without a daemon has no flag to compare, so it is treated in the same way.
   if (daemon === undefined) return true;
   return unprotected && daemon.bootedUs > sinceUs && !daemon.written.takenUnfenced.includes(group);
 }

@@ -24,6 +24,7 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
     ({ isAddress, group }) => isAddress && !node.groups.some((each) => each.key === group && isUnmanaged(node, each)),
   );
   return () => {
+    // A daemon that exited or was killed meanwhile cannot release anything.
     if (daemon.ended) return;
     for (const { group, index, written } of held) {
       // The address is gone, or the process that runs the agents is working on it. `written` is its ID.

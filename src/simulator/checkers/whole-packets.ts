@@ -2,9 +2,6 @@
  * Parses datagrams for the simulator's checkers. Large messages travel in several parts, and this class joins them with
  * its own code, so that the checkers do not depend on the daemon's reassembly.
  */
-
-/** The number of split messages that are remembered. */
-
 import { openPacket } from '../../core/transport/auth/packet.ts';
 import { ByteBuilder } from '../../core/transport/codec/bytes.ts';
 import { bytesOf, textOf } from '../../core/transport/codec/message.ts';
@@ -13,6 +10,7 @@ import { readHeader, type VerifiedPacket } from '../../core/transport/codec/pack
 import { partType } from '../../core/transport/reliability/parts.ts';
 import type { TransportState } from '../../core/transport/state.ts';
 
+/** The number of split messages that are remembered. */
 const messagesMax = 1000;
 
 export class WholePackets {

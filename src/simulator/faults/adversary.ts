@@ -6,6 +6,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 import { type Attack, attacks } from '../world/adversary.ts';
 import { nodeNames } from '../world/setup.ts';

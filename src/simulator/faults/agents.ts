@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * `applies` limits a fault to certain setups. A dead resource or a wrong status needs periodic monitoring (`intervalMs`
+ * above 0) to be noticed.
  */
 import type { Draw } from '../world/draw.ts';
 import type { Machine } from '../world/machine.ts';
@@ -42,6 +45,7 @@ export const slowDisk: FaultKind<OnNodes & { readonly factor: number }> = {
   share: 1,
   draw: (draw, pair) => ({
     nodes: drawNodes(draw, pair),
+    // The factor multiplies the duration of each write. `roundMs` only rounds it to three decimals.
     factor: roundMs(draw.logUniform(2, 500)),
     forMs: deadtimes(draw, pair, 1, 20),
   }),

@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
@@ -36,6 +39,7 @@ export const plugPulled: FaultKind<PlugPulled> = {
     });
     if (restartMs !== undefined) {
       machine.killDaemon();
+      // `runUnlessFrozen` delays the start while the machine is suspended, and drops it if the machine is off.
       world.schedule(toUs(restartMs), () => machine.runUnlessFrozen(() => machine.startDaemon()), 0);
     }
     // The repair cancels a power loss that has not happened yet.

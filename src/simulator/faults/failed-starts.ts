@@ -60,7 +60,8 @@ export function failStart(machine: Machine, stage: StartStage, connectedUs: numb
     machine.killDaemon();
   } else if (host?.alive === true) {
     host.connectWithoutBoot();
-    // `hasStartingDaemon` is false if a real daemon has connected meanwhile, which must not be disconnected.
+    // `hasStartingDaemon` is false if a real daemon has connected meanwhile, which must not be disconnected. On a
+    // suspended machine, `runUnlessFrozen` delays the disconnection until it resumes.
     world.schedule(connectedUs, () => machine.runUnlessFrozen(() => host.hasStartingDaemon && host.disconnect()));
   }
 }

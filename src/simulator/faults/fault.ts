@@ -2,8 +2,8 @@
  * Defines the faults that the simulator injects, such as a cut link or a killed daemon.
  *
  * A fault is plain data: its time, kind, target and duration. A run gets a list of faults that is drawn from a seed or
- * written by hand, and removing one fault leaves the others unchanged, which allows shrinking a failing run. Each kind
- * of fault is a `FaultKind` in the table in `kinds.ts`.
+ * written by hand, and removing one fault leaves the others unchanged, so a failing run can be reduced to the few
+ * faults that cause the failure. Each kind of fault is a `FaultKind` in the table in `kinds.ts`.
  */
 import type { Phase } from '../phase.ts';
 import type { Draw } from '../world/draw.ts';

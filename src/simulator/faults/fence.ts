@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 import { type FenceBehaviour, fenceBehaviours } from '../world/fence-devices.ts';
 import type { Machine } from '../world/machine.ts';
@@ -62,6 +65,7 @@ export const fenceMisbehaves: FaultKind<{
     const mine = { is: behaviour, often };
     fences.behaviour = mine;
     return () => {
+      // A later fault of this kind may have replaced the behaviour, and this repair must not end that one.
       if (fences.behaviour === mine) fences.behaviour = undefined;
     };
   },

@@ -68,6 +68,7 @@ export class Faults {
       // Resume a frozen machine and a daemon that was suspended with SIGSTOP.
       machine.thaw();
       machine.daemon?.continue();
+      // A machine that has missed the latest edit of the configuration now gets it, and its daemon reloads.
       if (world.configurations === undefined && machine.files !== world.files) machine.write(world.files);
       machine.startDaemon();
     }
@@ -104,6 +105,8 @@ export class Faults {
     const repair = faultKinds[kind].inject(world, fault);
     if (repair === 'missed') return this.#missed(waiting);
     world.trace(undefined, 'fault', () => describeFault(fault));
+    // These calls only feed statistics: the table of faults by phase, and the counters of rare coincidences, such as
+    // both machines being off at once. `countRepair` below does the latter for the end of a fault.
     world.faultCounts.count(kind, phase);
     countInjection(world, kind, phase);
     if (repair === undefined) return;

@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 
 import { changeKeys, signingWith, withKey, withOnly, writeKeys } from '../world/keys.ts';
@@ -17,7 +20,8 @@ type Step = 'add' | 'sign' | 'drop';
 
 /**
  * Rotates the key in three rounds over both nodes: add the new key, sign with it, drop the old one. A step that is
- * refused, or whose node is down, is retried. A step in the wrong order must be refused while the peer is in contact.
+ * refused, or whose node is down, is retried. The daemon should refuse a step that would break the contact to its peer.
+ * This fault does not check that itself; it only gives the daemon the occasion.
  */
 export const keyRotation: FaultKind<{
   readonly first: string;
@@ -77,6 +81,7 @@ function endRotation(world: World): void {
   const [first, second] = world.machines;
   const indexes = [...first.keys.keys, ...second.keys.keys].map(({ index }) => index);
   const all = indexes.reduce((keys, index) => withKey(keys, index), first.keys);
+  // Unlike `changeKeys`, `writeKeys` bypasses the daemon's check, so this repair cannot be refused.
   for (const machine of world.machines) writeKeys(machine, signingWith(all, Math.min(...indexes)));
 }
 

@@ -8,6 +8,9 @@
  * suspends a machine, and `daemonStop` only its daemon. `death` makes a resource die. `plugPulled` cuts the power
  * during a disk write. `fenceLines` edits the fence devices in ha.cf, `operator` runs commands such as standby,
  * `workByHand` unmanages a group, and `wallJump` sets the wall clock.
+ *
+ * `oneWay` cuts everything that one node sends. `failedStarts` makes the daemon fail during start-up, whereas
+ * `startFailure` fails the start of a resource. `attributeChange` has an agent set a transient node attribute.
  */
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';

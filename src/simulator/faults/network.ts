@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 import type { Draw } from '../world/draw.ts';
 import type { PathFaults } from '../world/network.ts';
@@ -159,6 +162,7 @@ export function somePaths(draw: Draw, { setup }: Pair): string[] {
   return some.length > 0 ? some : [draw.pick(all)];
 }
 
+/** Returns the fault settings of a path, which the caller may change, or `undefined` if the pair has no such path. */
 export function pathOf({ network }: World, path: string): PathFaults | undefined {
   const [nodes = '', link = ''] = path.split('#');
   return network.paths[nodeIndex(nodes.split('>')[0]!)]?.[Number(link)];

@@ -18,8 +18,8 @@ export interface OnNodes {
 }
 
 /**
- * A fault that suspends a process or machine. `order` seeds the order in which it handles its timers and queues when it
- * resumes.
+ * A fault that suspends a process or machine. `order` decides the order in which it handles its timers and queues when
+ * it resumes. It is a seed, or a list of the exact random values to use.
  */
 interface Pause extends OnNodes {
   readonly order: number | readonly number[];
@@ -104,6 +104,8 @@ export const gracefulStop = nodeFault(0.5, 20, (machine) => {
 export const stateRestored = nodeFault(0.3, 10, (machine) => {
   if (!machine.powered || machine.daemon === undefined) return 'missed';
   machine.crash();
+  // Nothing is restored if there is no backup yet, or if a node runs the previous release, which cannot readmit a
+  // restored peer. The fault is then a plain power loss.
   if (machine.disk.restoreBackup()) machine.world.count('state restored from a backup');
   return () => machine.powerOn();
 });
@@ -134,6 +136,7 @@ function pause(act: Act): FaultKind<Pause> {
         const isOwner = [...world.truth.all(machine.index)].length > 0;
         const repair = act(machine);
         if (repair === 'missed' || repair === undefined) return repair;
+        // This only stores the random source that the machine will use to order its backlog when it resumes.
         machine.drawAfterPause(order);
         return () => {
           const isLong = world.nowUs - sinceUs > machine.files.deadtimeMs * 1000;

@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { Draw } from '../world/draw.ts';
@@ -69,6 +72,8 @@ function carryOut(world: World, machine: Machine, { verb, scope = 'all', group, 
  * agents.
  */
 export function cleanUp(world: World, machine: Machine, group: string | undefined): void {
+  // `setup` has the groups at the start of the run and `files` the current ones. A group that a reload has removed may
+  // still have a failed stop.
   for (const { key } of [...world.setup.groups, ...world.files.groups])
     if (group === undefined || group === key) world.stopByHand(key);
   machine.agents.repair(group);
@@ -126,6 +131,7 @@ export const reload: FaultKind<Edit> = {
     world.files = written;
     world.longestDeadtimeMs = Math.max(world.longestDeadtimeMs, written.deadtimeMs);
     world.count('configuration changed');
+    // `write` replaces that machine's configuration files and makes its daemon reload them.
     machine.write(written);
     // If another change comes first, the second node gets only that newer change.
     world.schedule(toUs(secondMs), () => machine.other.write(world.files), 0);

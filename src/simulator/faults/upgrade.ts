@@ -5,6 +5,9 @@
  * In a kind of fault (`fault.ts`), `share` is its weight in the random choice, `draw` picks its parameters, and
  * `inject` applies it and returns the repair, if any, or `missed` if there is no target. `deadtimes(..., low, high)`
  * draws a duration in multiples of the deadtime.
+ *
+ * A last argument of 0 makes `world.schedule` run an event first among those of the same instant. Without it, the order
+ * would be drawn at random, and that draw would change the rest of the run.
  */
 import { nodeNames, type Setup } from '../world/setup.ts';
 import type { Version } from '../world/versions.ts';
@@ -39,6 +42,7 @@ export const upgrade: FaultKind<{
     // The previous release forever refuses a peer whose disk was restored from a backup.
     if (to === 'previous' && world.machines.some(({ disk }) => disk.wasRestored)) return 'missed';
     world.count(to === 'previous' ? 'went back to the previous release' : 'upgraded to the present release');
+    // This selects the release of the next daemon that starts on the machine.
     machine.version = to;
     if (inPlace) machine.killDaemon();
     else daemon.requestStop();

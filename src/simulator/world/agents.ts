@@ -43,6 +43,7 @@ export class Agents {
   /** The status results that a scenario forces, by `group#index`. */
   readonly forcedStatus = new Map<string, OperationOutcome>();
   readonly #world: World;
+  /** This machine's seeded random sources. Durations, failures and status results each have their own. */
   readonly #streams: Streams;
   readonly #node: number;
 
@@ -61,6 +62,7 @@ export class Agents {
   behave(operation: Operation): Behaviour {
     const { action } = operation;
     const tookUs = this.#duration(operation);
+    // Any other action succeeds quickly here. `statusOf` gives the real answer of a status check.
     if (action !== 'start' && action !== 'stop') return { tookUs: 200, outcome: 'done', runsAfterwards: true };
     const { truth } = this.#world;
     // Like stock agents, these refuse to stop a promoted instance and to promote a stopped one. `truth` is what really
@@ -82,12 +84,14 @@ export class Agents {
     return {
       tookUs: timedOut ? operation.timeoutMs * usPerMs : tookUs,
       outcome,
+      // A failed operation may have done its work all the same, so the daemon can assume nothing about the resource.
       runsAfterwards: draw.chance(action === 'stop' ? 0.8 : 0.5),
     };
   }
 
   /** Makes a resource die, as after a crash or the out-of-memory killer. */
   die(machine: Machine, group: string, index: number): void {
+    // The daemon could never notice the death of a resource without a status, so such a resource is spared.
     if (this.withoutStatus.has(`${group}#${index}`)) return;
     this.#world.trace(machine, 'fault', () => `${group}#${index} dies`);
     const instance = this.#world.truth.ofGroup(machine.index, group).find((each) => each.index === index);
@@ -100,6 +104,7 @@ export class Agents {
     const reported = this.forcedStatus.get(key) ?? (this.withoutStatus.has(key) ? 'not-running' : undefined);
     if (reported !== undefined) return reported;
     const draw = this.#streams.status;
+    // Only the status scripts of services give wrong answers in the simulation. The check of an address never does.
     if (operation.resource.type !== 'IPaddr' && draw.chance(this.faults.wrongStatus)) {
       this.#world.coverage.count('status was wrong');
       return draw.pick(['not-running', 'unknown', 'timeout', 'running']);

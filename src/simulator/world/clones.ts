@@ -40,6 +40,7 @@ export function migrate(machine: Machine, { resource }: Operation): 'done' | 'fa
   const { world, index, other, agents, streams } = machine;
   const instance = world.truth.find(index, resource.written);
   if (instance === undefined) return 'failed';
+  // Migrations have no fault of their own, so they fail with the same probability as starts.
   const hasFailed = streams.failures.chance(agents.faults.startFails);
   if (hasFailed && streams.failures.chance(0.5)) return 'failed';
   world.truth.stop(index, resource.written);

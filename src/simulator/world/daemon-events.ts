@@ -36,6 +36,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     takenUnfenced: written.takenUnfenced,
     stopFailedAtPeer: written.stopFailedAtPeer,
     splitGroups: written.splitGroups,
+    // The groups that were unmanaged here and on the peer, and the resource failures of crm mode.
     unmanaged: written.unmanaged,
     ...(written.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: written.unmanagedAtPeer }),
     crmFailures: written.crmFailures,
@@ -43,6 +44,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     ...(written.fencedPeer === undefined ? {} : { fencedPeer: written.fencedPeer }),
     ...(written.fencingRule === undefined ? {} : { fencingRule: written.fencingRule }),
     ...(written.peerContact === undefined ? {} : { peerContact: written.peerContact }),
+    // `lastBooted` is the previous daemon since the machine was powered on, if there was one.
     ...(machine.lastBooted === undefined ? {} : { predecessor: predecessorOf(machine.lastBooted) }),
   };
 }
@@ -52,6 +54,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
  * new daemon.
  */
 function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
+  // The stage `left` means that the daemon completed a clean shutdown.
   const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
   return { beganUs: node.bootUs, end, followedUs: machine.clock() };
 }

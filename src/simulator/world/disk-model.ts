@@ -3,13 +3,12 @@
  * and a created, renamed or removed name only after the fsync of its directory. At a power loss, any part of the
  * unsynced changes may survive.
  */
+import { dirname } from 'node:path';
+import type { Draw } from './draw.ts';
 
 /**
  * The unit in which content reaches the disk. It is tiny because most of Pairbeat's files would fit into one real page.
  */
-import { dirname } from 'node:path';
-import type { Draw } from './draw.ts';
-
 export const pageBytes = 32;
 
 /** The content of one file: what a reader sees now (`seen`), and what survives a power loss for certain (`sure`). */

@@ -17,7 +17,10 @@ export class Draw {
     this.#state = createRandom(mixed);
   }
 
-  /** Creates a source that returns these 32-bit values first, and then a fixed stream. */
+  /**
+   * Creates a source that returns these 32-bit values first, and then a fixed stream. With it, a plan can dictate the
+   * exact order in which a suspended machine handles its backlog.
+   */
   static ofValues(values: readonly number[]): Draw {
     const draw = new Draw(1, 'given');
     draw.#given = values;

@@ -30,8 +30,10 @@ export function createEngine(machine: Machine, generation: number): Engine {
     ...transportSettings(machine.files),
     authentication: machine.keys,
     seed: machine.streams.clock.uint32(),
+    // The peer generations that earlier daemons accepted and stored, with which replayed packets are recognized.
     persistedPeers: machine.disk.peers,
     hashes: world.hashes,
+    // The real daemon passes random text, so that encryption never repeats a nonce. This text is unique but repeatable.
     entropy: `entropy of ${machine.name}, life ${++machine.daemonStarts}`,
     // The present release announces that it reads the reports of a guardian (which stops the resources of a dead
     // daemon), and messages that are split into parts.
@@ -81,10 +83,14 @@ export function transportSettings(files: Setup): TransportSettings {
   const timing = { keepaliveMs, deadtimeMs, warntimeMs, initdeadMs, deadpingMs: deadtimeMs };
   // The detour sends keepalives over the service network while all configured links are down.
   const detour = files.serviceNetwork === true;
+  // `hopfudge` is added to a packet's hop limit, as in ha.cf. `maxRexmitDelayMs` is the longest random delay before a
+  // lost message is requested from a Heartbeat 3 peer.
   return { links, timing, messageFormat, hopfudge: 1, maxRexmitDelayMs: 250, detour };
 }
 
 function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings | undefined {
+  // `lines` describes the fence lines in this node's ha.cf, which a fault may edit. `devices` is their number, or
+  // `undefined` if the file has none.
   if (fencing === undefined || lines.devices === undefined) return undefined;
   const { action, timeoutMs, delayMs, waitForAll, probeIntervalMs } = fencing;
   // `isNew` marks a device whose parameters a reload has changed.
@@ -103,6 +109,7 @@ export function settingsOf({ name, files, fenceLines, isConfigured }: Machine): 
   // With `awaitsCib`, the node starts and stops nothing until a reload brings the CIB.
   if (!isConfigured) return { ...settings, groups: [], crm: undefined, awaitsCib: true };
   const { crm } = settings;
+  // `withMaintenance` marks the resources that the CIB makes unmanaged on this node, and copies its maintenance mode.
   return crm === undefined ? settings : { ...settings, crm: withMaintenance(crm, files.maintenance?.[name]) };
 }
 

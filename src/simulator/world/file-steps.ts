@@ -47,6 +47,7 @@ function executeStep(step: FileStep, { model, draw, failing }: StepEnvironment):
       return model.read(step.path, step.limitBytes);
     case 'writeSynced':
       if (failing === 'ENOSPC') {
+        // The disk fills up in the middle of the write, so only the first half of the content stays.
         model.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
         throw fileError('ENOSPC');
       }

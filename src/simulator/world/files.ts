@@ -6,17 +6,17 @@
  * `files` is the simulated content of ha.cf and haresources, and `draw` is a seeded source of random numbers. `written`
  * is a resource as the configuration spells it, and serves as its ID.
  */
-
-/** The counter that gives each added resource and group a new name. */
 import { nonEmpty } from '../../core/base/non-empty.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Draw } from './draw.ts';
 import { makeGroup, nodeNames, type Setup } from './setup.ts';
 
+/** The counter that gives each added resource and group a new name. */
 let serial = 0;
 
 /** Returns the configuration after one random change. */
 export function changedFiles(files: Setup, draw: Draw): Setup {
+  // A change that is listed twice is twice as likely.
   const change = draw.pick([
     addResource,
     addResource,
@@ -35,6 +35,7 @@ export function changedFiles(files: Setup, draw: Draw): Setup {
 function addResource(files: Setup, draw: Draw): Setup {
   const group = draw.pick(files.groups);
   const resources = [...group.resources];
+  // The first resource names the group, so it must stay first.
   resources.splice(draw.between(1, resources.length), 0, newResource(draw));
   return withGroup(files, group, resources);
 }
@@ -64,6 +65,7 @@ function reorder(files: Setup, draw: Draw): Setup {
 function addGroup(files: Setup, draw: Draw): Setup {
   if (files.groups.length > 3) return removeGroup(files, draw);
   const key = `later${++serial}`;
+  // The last argument is the group's index. The offset keeps it apart from those of the initial groups.
   const group = makeGroup(key, draw.pick(nodeNames), ['service'], 50 + serial);
   return { ...files, groups: [...files.groups, { ...group, resources: [...group.resources, newResource(draw)] }] };
 }

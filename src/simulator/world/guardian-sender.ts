@@ -31,12 +31,14 @@ export function guardianSenderSystemOf(machine: Machine, host: SenderHost): Guar
     held: () => ({ groups: new Set(host.held()), busy: new Set(host.busy()) }),
     // A real host answers false if its predecessor's inventory file was damaged. That is not simulated.
     isInventoryComplete: () => true,
-    // The machine keeps this record, so that it outlives the agent host.
+    // The machine keeps this record, so that it outlives the agent host. Storing it never fails here, so
+    // `endIncarnation` always returns true.
     endedIncarnation: () => machine.endedIncarnation,
     endIncarnation(incarnation) {
       machine.endedIncarnation = incarnation;
       return true;
     },
+    // Stands in for the sockets over which the reports go to the peer, on every link.
     open: () => ({
       send(datagrams) {
         world.coverage.count('guardian sent a report');
@@ -46,11 +48,15 @@ export function guardianSenderSystemOf(machine: Machine, host: SenderHost): Guar
       },
       close: () => undefined,
     }),
+    // `worldUsFor` converts the interval from the machine's drifting clock to simulated time.
     every: (intervalMs, run) => every(machine, machine.worldUsFor(intervalMs * usPerMs), host.isAlive, run),
   };
 }
 
-/** Calls `run` at this interval while the agent host lives, and returns a function that cancels the calls. */
+/**
+ * Calls `run` at this interval while the agent host lives, and returns a function that cancels the calls. While the
+ * machine is suspended, `runUnlessFrozen` holds the next call back.
+ */
 function every(machine: Machine, intervalUs: number, isAlive: () => boolean, run: () => void): () => void {
   let isOver = false;
   const scheduleNext = (): void => {

@@ -13,6 +13,7 @@ import type { Machine } from './machine.ts';
 /** The parts of the simulated agent host that only its guardian uses. */
 interface Operations {
   submit(operation: Operation, done: (outcome: OperationOutcome) => void): void;
+  /** Aborts every running or queued agent operation. Each ends with the outcome `unknown`. */
   killInFlight(): void;
 }
 
@@ -36,6 +37,8 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
   };
   const timers: GuardianTimers = {
     after(delayUs, run) {
+      // `worldUsFor` converts the delay from the machine's drifting clock to simulated time. While the machine is
+      // suspended, `runUnlessFrozen` holds the timer back.
       const timer = world.schedule(machine.worldUsFor(delayUs), () =>
         machine.runUnlessFrozen(() => {
           if (timer.cancelled || !host.alive) return;
@@ -47,7 +50,8 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
         timer.cancelled = true;
       };
     },
-    // A simulated release takes no time, and keepalives are reported by a direct call, so neither needs to wait.
+    // In the product, `soon` waits for the release of the addresses, and `afterReading` for keepalive notices that are
+    // still in the daemon's socket. Here a release takes no time and the notices are direct calls, so neither waits.
     soon: (run) => run(),
     afterReading: (run) => run(),
   };
@@ -78,6 +82,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     sharedKeepaliveUs: () => undefined,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
+    // In crm mode, this table gives the order of the stops, and marks the unmanaged resources that must keep running.
     stopOrder: () => host.stopOrder,
     log: () => undefined,
     // Called once the addresses are released, with the resources that are still being stopped or are left running.

@@ -51,6 +51,7 @@ export function changeKeys(machine: Machine, keys: Authentication): boolean {
 /** Writes and reloads authkeys without checking the change. */
 export function writeKeys(machine: Machine, keys: Authentication): void {
   machine.keys = keys;
+  // The reload arrives like a request on the control socket, so a suspended daemon handles it only when it resumes.
   machine.daemon?.deliver('control', () => {
     const { daemon } = machine;
     machine.world.trace(

@@ -61,7 +61,10 @@ export class SimNetwork {
     this.paths = [make(), make()];
   }
 
-  /** Whether both nodes have run the present release for the whole run. The previous release needs IP fragments. */
+  /**
+   * Whether both nodes have run the present release for the whole run. The previous release cannot split a large
+   * message into small datagrams, so `payloadLimit` no longer applies once a node has run it.
+   */
   get hasOneRelease(): boolean {
     const [first, second] = this.#world.machines;
     this.#hasOneRelease &&= first?.version === 'present' && second?.version === 'present';
@@ -75,6 +78,7 @@ export class SimNetwork {
     const linkIndex = link === detourLink ? setup.links.length : setup.links.indexOf(link);
     const path = this.paths[from]![linkIndex]!;
     if (this.recording) this.#record(from, link, bytes);
+    // The simulated attacker overhears every packet, even one that is then lost, as material for its attacks.
     if (world.adversary.active) world.adversary.record(from, link, bytes);
     if (this.hasOneRelease && bytes.length > this.payloadLimit) return world.count('datagram lost for its size');
     if (path.cut) return;
@@ -116,6 +120,7 @@ export class SimNetwork {
     const { machines } = this.#world;
     for (const { index, name } of machines)
       this.unplugged[index] = nodes.includes(name) ? isOut : (this.unplugged[index] ?? false);
+    // Each daemon is told the state of its own cable. A suspended one learns it when it resumes.
     for (const { daemon } of machines) daemon?.deliver('control', () => daemon.reportCarrier());
   }
 
@@ -130,6 +135,7 @@ export class SimNetwork {
     const recordings = this.#recorded[from]!;
     const recording = { link, bytes };
     if (recordings.length < recordedMax) recordings.push(recording);
+    // A full list is only rarely updated, so that old packets stay available for a replay.
     else if (this.#recorder.chance(0.05)) recordings[this.#recorder.between(0, recordedMax - 1)] = recording;
   }
 }

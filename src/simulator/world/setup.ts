@@ -68,11 +68,15 @@ export interface Setup {
   readonly latencyJitterUs: number;
   /** The largest random delay of a timer, as in a real event loop. */
   readonly timerJitterUs: number;
-  /** Whether every third operation result arrives in a batch with another. */
+  /**
+   * Whether every third operation result tells the daemon that another result follows at once, as in a batch. The
+   * announced result need not come.
+   */
   readonly answersTogether?: boolean;
-  /** The range of the normal duration of a start or stop. */
+  /** The range of the normal duration of a start or stop, for an address and for any other resource. */
   readonly addressActionUs: readonly [number, number];
   readonly serviceActionUs: readonly [number, number];
+  /** The range of the normal time that the daemon needs to store a record, including the fsyncs. */
   readonly diskUs: readonly [number, number];
 }
 
@@ -110,7 +114,7 @@ export type ResourceKind = 'address' | 'service';
 
 /**
  * Builds a haresources group with one made-up resource per entry of `kinds`. `written` is the resource as haresources
- * would spell it.
+ * would spell it. `owner` is the preferred node, and `index` numbers the group and makes its addresses unique.
  */
 export function makeGroup(
   key: string,

@@ -40,7 +40,8 @@ export function isUnprotected(
   if (evidence?.kind !== 'heldHere') return false;
   return (
     evidence.first === 'unprotected' ||
-    // With fence devices, a silent peer never excuses an overlap.
+    // Without fencing, a peer that is out of contact may have taken the group over meanwhile. With fence devices, a
+    // silent peer never excuses an overlap.
     (world.setup.fencing === undefined && daemon?.engine.node.peer.presence !== 'up') ||
     world.truth.ofGroup(index, group).some(({ unprotected }) => unprotected) ||
     // The resource may have died as the only running part of its group. Its restart then inherits the flag from its

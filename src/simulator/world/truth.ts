@@ -8,6 +8,7 @@ import type { StartEvidence } from '../../core/node/evidence.ts';
 
 export interface Instance {
   readonly group: string;
+  /** The position of the resource in its group when it was started. */
   readonly index: number;
   /** The resource as it is written in the configuration. This identifies it across changes of its group. */
   readonly written: string;

@@ -28,7 +28,7 @@ export interface Core {
   readonly stepEngine: typeof stepEngine;
   readonly stepTimers: typeof stepTimers;
   readonly engineDeadline: (engine: Engine) => number | undefined;
-  /** Returns whether this release has the operator's command. */
+  /** Returns whether this release has the operator's command. The simulator drops a command that it does not have. */
   knows(command: NodeCommand): boolean;
 }
 
@@ -42,8 +42,8 @@ export const presentCore: Core = {
 };
 
 /**
- * Returns the ownership state of a group, such as `running` or `stopFailed`. It is derived from the state machine,
- * because the previous release has no `ownership` field.
+ * Returns the ownership state of a group, such as `running` or `stopFailed`. It is derived from the current state of
+ * the group's state machine (`snapshot.value`), because the previous release has no `ownership` field.
  */
 export const ownershipOf = ({ snapshot }: Pick<GroupState, 'snapshot'>): OwnershipState =>
   ownershipOfMachineState[snapshot.value] ?? 'unknown';
