@@ -18,7 +18,10 @@ export interface GroupReachability {
    * The device that has the group's address, or would get it. With several addresses, it is the one in the worst state.
    */
   readonly device: string;
-  /** `unknown`: neither the configuration nor a route determines the device. */
+  /**
+   * Whether the device has a carrier (`connected`) or not (`lost`). `none` means that it has no cable to lose, and
+   * `unknown` that neither the configuration nor a route determines the device.
+   */
   readonly cable: Cable | 'unknown';
   /** The indexes of the group's address resources that are not configured on any device. */
   readonly missing: readonly number[];
@@ -87,6 +90,7 @@ function placeOf(view: NetworkView, resource: ResourceConfiguration): AddressPla
   const address = addressIn(resource);
   const written = deviceIn(resource);
   const holders = view.addresses.filter((one) => one.address === address).map(({ index }) => deviceAt(view, index));
+  // An address on a loopback device counts only if the resource names that device.
   const holder = holders.find((device) => device !== undefined && (!device.loopback || device.name === written));
   const isThere = holder !== undefined;
   const device =
@@ -108,6 +112,7 @@ const deviceAt = (view: NetworkView, at: number | undefined): NetworkDevice | un
  * address.
  */
 function deviceIn({ args }: ResourceConfiguration): string | undefined {
+  // The arguments were split at `::`, which also cuts an IPv6 address apart, so they are joined again.
   const third = args.join('::').split('/')[2] ?? '';
   return third === '' || /^\d/.test(third) ? undefined : third.split(':')[0];
 }
@@ -124,7 +129,11 @@ function routeTo(view: NetworkView, { args }: ResourceConfiguration, address: st
     .toSorted((left, right) => right.prefixLength - left.prefixLength || left.metric - right.metric)[0]?.index;
 }
 
-/** A link over a device without a cable, as between two nodes on one machine, never counts as lost. */
+/**
+ * Returns the devices of the links and addresses if the node has lost all of them, and otherwise nothing. Serial links
+ * have no network device and are ignored. A link over a device without a cable, as between two nodes on one machine,
+ * never counts as lost.
+ */
 function cutOff(
   view: NetworkView,
   groups: readonly GroupReachability[],

@@ -5,7 +5,8 @@
  *
  * A report holds the group states that a node sends in every keepalive. An incarnation is one run of a daemon, and its
  * generation is the increasing number of that run. A node's guardian is a separate process that stops its resources if
- * its daemon dies or hangs.
+ * its daemon dies or hangs. The peer's report is fresh if it was written for the current run of this daemon, and
+ * received since the last silence. A node holds a group that runs or may run there.
  */
 import type { Microseconds } from '../base/types.ts';
 import type { FenceAction } from './fencing/settings.ts';
@@ -35,6 +36,7 @@ export type StartEvidence =
       readonly kind: 'peerFenced';
       readonly device: string;
       readonly action: FenceAction;
+      /** The device's status query returned OFF afterwards. */
       readonly verified: boolean;
       readonly peerGeneration: number;
       readonly requestedUs: Microseconds;
@@ -46,6 +48,7 @@ export type StartEvidence =
    */
   | {
       readonly kind: 'unprotected';
+      /** False if the peer was never heard, so that the wait was initdead. */
       readonly peerSeen: boolean;
       readonly silentSinceUs: Microseconds;
       readonly deadtimeMs: number;
@@ -55,7 +58,10 @@ export type StartEvidence =
   | { readonly kind: 'operator'; readonly who: string }
   /** The peer reports that it has migrated the running resource here. It is taken over without a start. */
   | { readonly kind: 'migration'; readonly peerGeneration: number; readonly reportVersion: number }
-  /** The configuration that both nodes use permits the resource to run on both at once. */
+  /**
+   * The configuration that both nodes use permits the resource to run on both at once. The field `configuration` is the
+   * shortened digest of that CIB.
+   */
   | { readonly kind: 'shared'; readonly configuration: string }
   /**
    * A reload adds or restarts a resource of a group that this node has held continuously since a start with the

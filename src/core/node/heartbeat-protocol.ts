@@ -16,6 +16,7 @@ import { askStandby } from './haresources/handover.ts';
 import { askedGroups } from './haresources/handover-scope.ts';
 import type { NodeState } from './state.ts';
 
+// These two handle a message of the handshake, and the timers that repeat a request or give up on it.
 export { handoverMessage, handoverTimer } from './haresources/handover.ts';
 export { settleHeartbeat3Peer } from './haresources/heartbeat3/join.ts';
 export { readHeartbeat3Message } from './haresources/heartbeat3/messages.ts';

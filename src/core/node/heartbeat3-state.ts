@@ -10,7 +10,8 @@
  *
  * A claim is Heartbeat's `resource` message; it is stable if the sender is not starting or stopping anything.
  * `reqnodes` asks for the node list, `starting` asks for a claim, and `done` ends one side's part of a handover. In the
- * comments below, "it" is the peer.
+ * comments below, "it" is the peer. Legacy failback is `auto_failback legacy`: there are no claims, and a node asks for
+ * each of its groups with `ip-request`.
  */
 
 import type { Microseconds } from '../base/types.ts';
@@ -32,7 +33,10 @@ export interface Heartbeat3Peer {
   /** When this node last sent `starting`, and whether either node has sent it. No classes are claimed before that. */
   startingSentUs: Microseconds | undefined;
   introduced: boolean;
-  /** Since when this node, as a member, has lacked a stable claim of the peer. */
+  /**
+   * Since when this node, as a member, has lacked a stable claim of the peer. If that lasts, it sends `starting` to ask
+   * for one.
+   */
   doubtSinceUs: Microseconds | undefined;
   /** Since when neither node has held the peer's own class, or when this node last requested it. */
   orphanedSinceUs: Microseconds | undefined;
@@ -58,7 +62,10 @@ export interface Heartbeat3Peer {
   takenOver: boolean;
   /** When it reported the end of its takeover (`mach_down`). */
   takenOverUs?: Microseconds | undefined;
-  /** The sequence number of the `done` with which it finished taking a class. */
+  /**
+   * The sequence number of the `done` with which it finished taking a class. Only a stable claim with a higher number
+   * clears `handed`.
+   */
   takenSequence: number | undefined;
   /** The classes that it has handed to us with `done`, until we have taken them. */
   offered: ClassFlags;
@@ -70,7 +77,10 @@ export interface Heartbeat3Peer {
   released: ReadonlySet<string>;
   /** Legacy failback: when this node last requested its groups. */
   requestedUs: Microseconds | undefined;
-  /** Legacy failback: the groups that it has requested, each with whether this node held it at the time. */
+  /**
+   * Legacy failback: the groups that it has requested, each with whether this node held it at the time. The reply
+   * reports that in its field `weown`.
+   */
   wanted: ReadonlyMap<string, boolean>;
   /** The groups whose failed start has already made this node offer their class. */
   triedToGive: ReadonlySet<string>;

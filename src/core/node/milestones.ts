@@ -31,6 +31,7 @@ export type FailoverRecord =
       readonly node: NodeName;
       readonly startedUs: Microseconds;
       readonly finishedUs: Microseconds;
+      /** Whether the attempt succeeded. Despite the record's kind, failed attempts are recorded too. */
       readonly confirmed: boolean;
       readonly device?: string;
       readonly action?: FenceAction;
@@ -67,6 +68,7 @@ export type FailoverRecord =
       /** The peer's name. It is absent in older journals. */
       readonly peer?: NodeName;
     }
+  /** The stop of a resource was requested. The next kind, `operationResult`, records the end of a start or a stop. */
   | { readonly kind: 'stop'; readonly us: Microseconds; readonly group: string; readonly index: number }
   | ({
       readonly kind: 'operationResult';

@@ -17,10 +17,14 @@ export interface LastPublished {
    * another group.
    */
   listsDigest: string;
-  /** The version of the first report that carried `listsDigest`. */
+  /**
+   * The version of the first report that carried `listsDigest`. Once the peer has acknowledged it, the peer knows the
+   * current lists.
+   */
   listsVersion: number;
   /** The version of the peer's report that this node has acknowledged. */
   ack: number;
+  /** The keepalive field `pbdig`: the digest of this node's configuration, which the peer compares with its own. */
   configurationDigest: string;
   /**
    * The content of Heartbeat's `resource` message: whether this node holds its own groups, the peer's, both or none,
@@ -36,7 +40,10 @@ export interface LastPublished {
   addresses?: string;
   /** The keepalive field `pbattr`: this node's transient attributes. */
   attributes: string;
-  /** The peer's status, as last reported to the hooks. */
+  /**
+   * The peer's status, as last reported to the hooks. It is `init` before the first report to them. Hooks are the
+   * scripts that run on cluster events.
+   */
   peerStatus: string;
 }
 

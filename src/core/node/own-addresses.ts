@@ -11,7 +11,8 @@ import type { GroupState } from './groups/group-state.ts';
 import type { NodeState } from './state.ts';
 
 /**
- * Stores the machine's addresses. `served` keeps every address that a resource has mentioned since the daemon started.
+ * Stores the machine's addresses, and the port on which the peer can reach it there. `served` keeps every address that
+ * a resource has mentioned since the daemon started.
  */
 export function noteOwnAddresses(state: NodeState, event: Extract<NodeEvent, { type: 'ownAddresses' }>): void {
   const { port, addresses } = event;
@@ -43,6 +44,7 @@ export function addressesToAdvertise(state: NodeState): string {
   return text;
 }
 
+/** One shared empty list, because `isMadeFrom` compares lists by identity. */
 const none: readonly never[] = [];
 
 /**
@@ -50,6 +52,8 @@ const none: readonly never[] = [];
  * `2001:db8::1,2001:db8::2`.
  */
 function addressesIn(text: string): string[] {
+  // The first split keeps colons, and so finds IPv6 addresses. The second finds IPv4 addresses that touch a colon or a
+  // letter. `canonicalAddress` rejects every token that is not an address.
   const tokens = [...text.split(/[^0-9a-fA-F:.]+/), ...text.split(/::(?=\d+\.\d+\.\d+\.\d+)|[^0-9.]+/)];
   return tokens.flatMap((token) => canonicalAddress(token) ?? []);
 }

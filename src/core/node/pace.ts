@@ -15,7 +15,7 @@ import type { NodeEvent } from './events.ts';
 import type { NodeState } from './state.ts';
 
 const timerName = 'go on';
-/** A step is full once it has emitted this many effects. A start takes two. */
+/** A step is full once it has emitted this many effects. Starting one resource emits two. */
 const effectsMax = 32;
 /**
  * With more pending results than this, further ones will arrive within `gatherUs`, so settling waits that long for
@@ -38,9 +38,12 @@ export function isStepFull(state: NodeState): boolean {
 export function settleDelayUs(state: NodeState, event: NodeEvent): Microseconds | undefined {
   if (event.type !== 'operationResult') return undefined;
   const { outcome } = event.result;
+  // `done` is a successful action, and `running` and `not-running` are the answers of a status check. Any other outcome
+  // is a failure.
   if (outcome !== 'done' && outcome !== 'running' && outcome !== 'not-running') return undefined;
   if (pendingResults(state) > manyResults) return gatherUs;
-  // `isFollowed`: another result arrived together with this one, and is the next event.
+  // `isFollowed`: another result arrived together with this one, and is the next event. A delay of 0 leaves the
+  // settling until after that event.
   return event.isFollowed === true ? 0 : undefined;
 }
 

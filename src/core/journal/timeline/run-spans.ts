@@ -29,13 +29,19 @@ export class RunSpans {
   readonly #spans: RunSpan[] = [];
   readonly #shared = new Set<string>();
 
-  /** Notes at a start whether the resource is a clone instance, which may run on both nodes. */
+  /**
+   * Called when a start is permitted. It stores whether the resource is a clone instance, which may run on both nodes,
+   * so that its spans get `isShared`. It opens no span.
+   */
   permitted(resource: string, isShared: boolean): void {
     if (isShared) this.#shared.add(resource);
     else this.#shared.delete(resource);
   }
 
-  /** Opens a span. An address serves from its first announcement, and any other resource from the end of its start. */
+  /**
+   * Opens a span at `us`, unless one is open. For an address the caller passes the time of its first announcement to
+   * the network (gratuitous ARP), and for any other resource the end of its start.
+   */
   started(resource: string, us: Microseconds): void {
     if (!this.#open.has(resource)) this.#open.set(resource, us);
   }
@@ -55,8 +61,9 @@ export class RunSpans {
   }
 
   /**
-   * Closes the spans that the guardian has ended. `left` is the inventory that remains, and `written` is a resource's
-   * ID there. An entry is `unknown` if its start or stop has not finished, and does not count as running.
+   * Closes the spans that the guardian has ended. `left` is the inventory that remains, and `written` is a resource as
+   * the configuration spells it, which is also its name in the spans. An entry is `unknown` if its start or stop has
+   * not finished, and does not count as running.
    */
   guardian(left: readonly InventoryEntry[], us: Microseconds): void {
     const kept = left.filter(({ state }) => state !== 'unknown').map(({ resource }) => resource.written);

@@ -21,6 +21,7 @@ export interface AttributeStore {
   readonly outgoing: OutgoingChanges;
   /** The peer's attributes, as it last reported them. */
   peer: ReadonlyMap<string, string>;
+  /** The peer's counterparts of `pending` and `hidden`. An `undefined` value is a pending deletion. */
   peerPending: ReadonlyMap<string, string | undefined>;
   peerHidden: ReadonlyMap<string, string>;
   /** The number of the last change received from the peer, and the peer generation that it belongs to. */
@@ -51,7 +52,10 @@ export interface PendingValue {
  * that it has.
  */
 export interface OutgoingChanges {
-  /** Whether the peer is a member, as last published to local commands in the pseudo-attribute `#member`. */
+  /**
+   * Whether the peer is a member, as last published to local commands in the pseudo-attribute `#member`. It is kept so
+   * that only a change is published.
+   */
   isPeerMember: boolean;
   /** Whether this node has quorum, as last published in the pseudo-attribute `#quorum`. */
   isQuorate: boolean;
@@ -66,7 +70,10 @@ export interface OutgoingChanges {
   confirmed: number;
   /** The highest change number that has been sent. */
   sent: number;
-  /** How often the changes up to `sent` have been sent without an acknowledgement. */
+  /**
+   * How often the changes up to `sent` have been sent without an acknowledgement. The pause before the next repetition
+   * grows with it.
+   */
   attempts: number;
 }
 

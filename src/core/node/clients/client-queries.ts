@@ -10,6 +10,7 @@ import { type NodeState, stageOf } from '../state.ts';
 
 /** No command waits longer than this, so older queries are dropped. */
 const expiryUs = 60 * usPerSecond;
+/** The most queries that wait at once. A further one displaces the oldest. */
 const waitingMax = 16;
 
 /**
@@ -24,7 +25,8 @@ export function hasClient(state: NodeState, client: string): boolean {
 /**
  * Queries the peer; `cn` is the client's name, and `cs` in the reply its status. The request succeeds if the client is
  * online, fails with `client-offline` if not, and gets no reply if the peer sends none. A peer that is not up counts as
- * offline at once. `requestId` identifies the local command, which waits in `questions` for the reply.
+ * offline at once. `requestId` identifies the local command, which waits in `questions` for the reply. A `final` reply
+ * is the last one that the command receives.
  */
 export function queryPeerClient(state: NodeState, client: string, requestId: number): void {
   const { questions, peer, options } = state;
@@ -46,6 +48,7 @@ export function queryPeerClient(state: NodeState, client: string, requestId: num
 export function answerClientQuery(state: NodeState, message: Message): void {
   const client = textOf(message, 'cn') ?? '';
   const cs = hasClient(state, client) ? 'online' : 'offline';
+  // The texts that are echoed are cut short, so that a malformed query cannot make the reply large.
   const answer = { result: 'OK', cn: client.slice(0, 128), to_id: (textOf(message, 'from_id') ?? '').slice(0, 32), cs };
   state.effects.push({ type: 'send', message: messageOf('respond-cstatus', answer), dest: state.options.peer });
 }

@@ -3,7 +3,9 @@
  * either node, so the command is sent on as the message `pbcleanup`. Its field `looks` marks a refresh, which also
  * probes the resource and ends its shutdown lock.
  *
- * In crm mode, a group is one resource or Promoted role.
+ * In crm mode, a group is one resource or Promoted role. A shutdown lock keeps a resource stopped until the cleanly
+ * shut down node on which it ran has returned. `state.crm` is `undefined` in haresources mode, where nothing is
+ * forwarded.
  */
 
 import { crmResource } from '../../config/crm-configuration.ts';

@@ -38,6 +38,10 @@ export function peerCrmReport({ peer }: NodeState): CrmReport | undefined {
   return peer.presence === 'up' && peer.fresh ? peer.report?.crm : undefined;
 }
 
+/**
+ * Chooses the coordinator and makes it the owner of every group. If the choice has changed, all planning state is
+ * dropped. After each event the daemon applies its rules, including this one, in rounds until nothing changes.
+ */
 export function settleCoordinator(state: NodeState, crm: CrmState): void {
   // The peer cannot coordinate any more either, so this node's planner gets another chance.
   if (crm.coordinator === state.options.peer && peerCrmReport(state)?.canCoordinate === false) crm.unanswered = 0;
@@ -55,6 +59,8 @@ export function settleCoordinator(state: NodeState, crm: CrmState): void {
   crm.suspendedMonitors = [];
   crm.abortedPlan = undefined;
   crm.plansToNotify = undefined;
+  // A call is one `notify` action on a clone instance. This drops their IDs, which belong to the old plan; calls that
+  // are still running stay tracked.
   forgetCalls(crm);
 }
 

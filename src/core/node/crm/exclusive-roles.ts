@@ -27,7 +27,10 @@ const exclusiveGroupsOf = (
 ): readonly GroupState[] =>
   exclusiveKeys.length === 0 ? [] : groups.filter(({ key }) => exclusiveKeys.some((exclusive) => exclusive === key));
 
-/** Returns whether the peer's last keepalive showed the group as held, or its stop has failed there. */
+/**
+ * Returns whether the peer's last keepalive showed the group as held, or its stop has failed there. A group that the
+ * peer has not reported counts as stopped.
+ */
 const isHeldAtPeer = (state: NodeState, group: GroupState): boolean =>
   group.stopFailedAtPeer || isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
 
@@ -40,7 +43,8 @@ export function isFreeOfExclusiveRoles(state: NodeState, group: GroupState): boo
   return exclusiveGroupsOf(state, group).every((exclusive) => {
     if (exclusive.ownership !== 'stopped') return false;
     // If this node coordinates, the gate must permit a start of the other role too. That proves that the peer neither
-    // holds it nor can still act on an earlier offer.
+    // holds it nor can still act on an earlier offer. `factsFor` collects what the gate judges by, and `evidenceFor` is
+    // its verdict. Neither starts anything.
     if (exclusive.owner === self) return evidenceFor(factsFor(state, exclusive)).ok;
     // Otherwise the peer coordinates. It never starts one role while it offers us another, so its report is enough.
     return !isHeldAtPeer(state, exclusive);

@@ -19,7 +19,7 @@ import type { NodeState } from '../state.ts';
 /**
  * Returns whether the task has to wait. `afterFencing` marks a task that the plan puts after the fencing, and
  * `afterLostStops` lists the peer's resources whose stop it depends on. A start that need not wait still needs the
- * evidence of the ownership gate.
+ * evidence of the ownership gate. Without that list, the task waits for the fencing.
  */
 export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStops }: CrmTask): boolean {
   if (afterFencing !== true) return false;
@@ -39,6 +39,8 @@ export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStop
  */
 function isPlanAwareOfAllStops(state: NodeState): boolean {
   const { guardian, presence } = state.peer;
+  // The peer is `silent` once its deadtime has expired without a clean shutdown. Its guardian must report every group
+  // as stopped or stopping; otherwise the peer has to be fenced after all.
   if (presence !== 'silent' || guardian?.certain !== true || !isGuardianStoppingAll(state)) return false;
   return guardian.holds.every(({ key }) => {
     const group = findGroup(state, key);

@@ -27,7 +27,8 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
       if (ownership === 'running') places.add(placeOf(group.key, node));
       if (ownership === 'stopFailed') places.add(failedStopAt(group.key, node));
     }
-    // The peer may report the failed stop under another name.
+    // After a rename, the peer may report the failed stop under another name, which the lookup above misses.
+    // `stopFailedAtPeer` covers that case.
     if (group.stopFailedAtPeer) places.add(failedStopAt(group.key, peer));
   }
   return places;
@@ -47,6 +48,7 @@ export function isPlanOutdated(state: NodeState, { tasks, ran, begun, done }: Ru
     const place = placeOf(resource, node);
     if (task === 'start' || task === 'arrive') expected.add(place);
     else expected.delete(place);
+    // While a task is under way, the resource may or may not run there, so its place is not compared.
     if (!done.has(at)) changing.add(place);
     // Each node reports the progress of a migration in its own time, so both count as changing.
     if (task === 'migrate') for (const name of [self, peer]) changing.add(placeOf(resource, name));

@@ -30,13 +30,15 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   if (plan === undefined) return;
   crm.abortedPlan = undefined;
   // A task may have finished after the abort, which `isDone` reads from the resource's current state. Its last argument
-  // says that the task was begun.
+  // says that the task was begun. A notification that was begun counts as finished, so it holds back no later one.
   const isFinished = (at: number): boolean =>
     plan.done.has(at) ||
     (plan.begun.has(at) && (plan.tasks[at]!.task === 'notify' || isDone(state, plan.tasks[at]!, true)));
   const pending = plan.tasks.flatMap(({ notify, after }, at) =>
     notify?.type === 'post' && !plan.done.has(at) && after.every(isFinished) ? [at] : [],
   );
+  // A call is one `notify` action on one instance. `beginCall` runs those for this node. Those for the peer travel in
+  // keepalives, so a copy of the plan is kept until the peer has answered them.
   for (const at of pending) if (!plan.begun.has(at)) beginCall(state, crm, plan, at);
   const atPeer = pending.filter((at) => plan.tasks[at]!.node === state.options.peer);
   if (atPeer.length === 0) return;
@@ -46,7 +48,10 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   ].slice(-plansToNotifyMax);
 }
 
-/** Marks the notifications that the peer has delivered, and drops a plan once all are delivered or the peer is gone. */
+/**
+ * Marks the notifications that the peer has delivered, and drops a plan once all are delivered or the peer is gone. A
+ * notification counts as delivered once its call has finished, even if it failed.
+ */
 export function settlePendingNotifications(state: NodeState, crm: CrmState): void {
   if (crm.plansToNotify === undefined) return;
   for (const plan of crm.plansToNotify)

@@ -20,6 +20,10 @@ import { type NodeState, stageOf } from '../state.ts';
 import { matchesResourceName } from './cleanup.ts';
 import type { CrmState, ShutdownLock } from './crm-state.ts';
 
+/**
+ * Drops the locks that have ended, and locks each resource that still runs on a node that is shutting down. With the
+ * option off, all locks are dropped. The stored list is replaced only if it has changed.
+ */
 export function settleShutdownLocks(state: NodeState, crm: CrmState): void {
   const { self, peer, crm: configuration } = state.options;
   if (configuration?.locksOnShutdown !== true) {
@@ -64,7 +68,10 @@ function ownershipOn(state: NodeState, node: NodeName, group: GroupState): Owner
   return state.peer.presence === 'up' ? peerStatementOf(state, group)?.ownership : undefined;
 }
 
-/** Ends the locks of one resource, or of all, on an administrator's refresh. */
+/**
+ * Ends the locks of one resource, or of all, on an administrator's refresh (`crm_resource --refresh`). The name of a
+ * CIB group ends the locks of its members.
+ */
 export function clearShutdownLocks(state: NodeState, requestedName: string | undefined): void {
   const { crm } = state;
   if (crm?.shutdownLocks === undefined) return;

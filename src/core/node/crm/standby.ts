@@ -9,7 +9,8 @@ import type { NodeState } from '../state.ts';
 
 /**
  * Returns a problem if the command names groups, or asks for a partial standby: only a whole node can be in standby. A
- * takeover of any scope ends the standby.
+ * takeover of any scope ends the standby. `standby` is true for `hb_standby` and false for `hb_takeover`, and `scope`
+ * is their argument, such as `all`, `local` or `foreign`.
  */
 export function setStandby(
   state: NodeState,

@@ -1,7 +1,7 @@
 /**
  * Suspends the monitors of promotable instances that the current plan demotes or stops, until the planner's next
  * answer. Many databases exit when they are demoted, and that must not count as a failure. The coordinator applies this
- * to its own instances, and lists the peer's in its report.
+ * to its own instances, and lists the peer's in its keepalives, so that the peer suspends those.
  *
  * The planner is the process that stores the CIB and runs the scheduler. The coordinator is the node that runs the
  * scheduler's plan (Pacemaker's DC).

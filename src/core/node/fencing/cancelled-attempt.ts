@@ -16,6 +16,7 @@ const lateEffectUs = 30 * usPerSecond;
 export function cancelAttempt(state: NodeState): void {
   const { attempt } = state.fencing;
   if (attempt === undefined) return;
+  // This effect aborts the attempt. Its result still arrives, and is ignored.
   state.effects.push({ type: 'endFence', attempt: attempt.id });
   const untilUs = state.nowUs + lateEffectUs;
   state.fencing.cancelled = { device: attempt.device, untilUs, isReported: false };
@@ -35,10 +36,12 @@ export function settleCancelledAttempt(state: NodeState): void {
     const problem = { code: 'fencing-called-back', fields };
     raiseAlarm(state, problem);
     state.effects.push({ type: 'log', level: 'warning', message: problem });
+    // This function runs after each event, so the timer only has to wake the daemon when the alarm is to end.
     arm(state.timers, 'fencing called back', cancelled.untilUs);
     state.fencing.cancelled = { ...cancelled, isReported: true };
   }
   if (isHeard && state.nowUs < cancelled.untilUs) return;
+  // This is also reached without an alarm, if the attempt was cancelled while the peer was not up.
   state.fencing.cancelled = undefined;
   endAlarm(state, 'fencing-called-back');
   if (state.peer.presence !== 'silent' || !cancelled.isReported) return;

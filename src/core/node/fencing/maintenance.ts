@@ -24,11 +24,14 @@ export function hasLeftResourcesRunning(state: NodeState): boolean {
 /**
  * Returns whether automatic fencing is held back. It is while the whole cluster is in maintenance mode, and for a peer
  * that left unmanaged resources running. There is one exception: if that peer's daemon failed instead of shutting down
- * (`left`), the peer is fenced as soon as one of those resources is to be managed again.
+ * (`left`), the peer is fenced as soon as one of those resources is to be managed again. The cluster needs to know that
+ * the resource has stopped there before it may start it here.
  */
 export function isFencingSuspended(state: NodeState): boolean {
   const { fencing, options, peer } = state;
   // An administrator has ordered the fencing, directly or by repeating a `confirm-off` that a device contradicted.
+  // `confirm-off` declares that the peer is off, and `attemptsBeforeInsisting` is set by such a repetition; its value
+  // does not matter here.
   if (fencing.ordered !== undefined || fencing.confirmation?.attemptsBeforeInsisting !== undefined) return false;
   if (options.crm?.maintenance?.isClusterWide === true) return true;
   if (!hasLeftResourcesRunning(state)) return false;
@@ -36,8 +39,8 @@ export function isFencingSuspended(state: NodeState): boolean {
 }
 
 /**
- * Maintains the `fencing-suspended` alarm. `isSpared` means that only maintenance keeps this node from fencing the
- * peer.
+ * Raises and logs the `fencing-suspended` alarm while a lost (`silent`) peer is spared, and ends it otherwise.
+ * `isSpared` means that only maintenance keeps this node from fencing the peer.
  */
 export function noteSparedPeer(state: NodeState, isSpared: boolean): void {
   const code = 'fencing-suspended';

@@ -17,9 +17,13 @@ const pollFirstUs = 2 * usPerSecond;
 const pollLongestUs = 30 * usPerSecond;
 /** The longest interval once the peer is known to be off, when only the status needs the result. */
 const pollWhenOffUs = 300 * usPerSecond;
+/** This timer has no handler. It wakes the daemon, whose rules then call `pollPower` again. */
 const timer = 'fencing look';
 
-/** Returns the usable devices. One that has given a false confirmation is excluded until a cleanup. */
+/**
+ * Returns the usable devices. One that confirmed the fencing of a peer that was in fact alive (`lied`) is excluded
+ * until the administrator runs a cleanup.
+ */
 export function trustedDevices(state: NodeState): string[] {
   const devices = state.options.fencing?.devices ?? [];
   return devices.map(({ name }) => name).filter((name) => healthOf(state.fencing, name).state !== 'lied');
@@ -35,6 +39,7 @@ export function askPower(state: NodeState): void {
       device,
       target: peer,
       timeoutMs: fencing.timeoutMs,
+      // This makes the probe of the device also ask for the target's power state.
       power: true,
     });
 }
@@ -48,6 +53,7 @@ export function pollPower(state: NodeState): void {
   if (nowUs < fencing.nextPowerPollUs || fencing.confirmation !== undefined) return;
   fencing.powerPolls++;
   const lastUs = fencing.proof === undefined ? pollLongestUs : pollWhenOffUs;
+  // The exponent is capped at 16, far beyond the longest interval, only to keep the number small.
   fencing.nextPowerPollUs = nowUs + Math.min(pollFirstUs * 2 ** Math.min(fencing.powerPolls - 1, 16), lastUs);
   arm(state.timers, timer, fencing.nextPowerPollUs);
   askPower(state);

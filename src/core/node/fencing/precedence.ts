@@ -36,7 +36,7 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
 function countHeldThere(state: NodeState): number {
   const { heartbeat3: heartbeat3Peer, report } = state.peer;
   // Heartbeat 3 says only whether it holds all groups that haresources assigns to this node (`ours`), and all of its
-  // own (`theirs`).
+  // own (`theirs`). `isOwnerOf` tells whether haresources assigns the group to this node.
   if (isHeartbeat3Peer(state))
     return state.groups.filter((group) => heartbeat3Peer.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
   return (report?.groups ?? []).filter(({ ownership }) => isHeld(ownership)).length;

@@ -8,6 +8,7 @@
  */
 import type { TuningFor } from '../../config/tuning.ts';
 
+/** The inherited fields are the optional fencing values from the table of tunable settings (config/tuning.ts). */
 export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   /** The devices in configured order. If empty, fencing is configured but this node has no device for its peer. */
   readonly devices: readonly FenceDeviceSettings[];
@@ -33,6 +34,7 @@ export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
 export interface FenceDeviceSettings {
   /** The unique name that the status and the log use. */
   readonly name: string;
+  /** The kind of device, as the configuration names its plugin or fence agent. */
   readonly type: string;
   /** A reload has added the device or changed its parameters, so earlier probe results do not apply. */
   readonly isNew?: boolean;

@@ -12,12 +12,11 @@ import type { SeenPower } from './fencing-state.ts';
 
 /** Whether the peer is fenced when the wait for it is over. Otherwise this node waits without a limit. */
 export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
-  // The peer was heard earlier in this boot, by this daemon (`peerSeen`) or the previous one (`inherited`), so
-  // S7 (a booting node waits for its peer) does
-  // not apply.
+  // The peer was heard earlier in this boot, by this daemon (`peerSeen`) or the previous one (`inherited`), so this
+  // node does not count as booting and need not wait.
   if (fencing.peerSeen || fencing.inherited !== undefined) return true;
   // Otherwise only `wait_for_all` set to off permits fencing. `waitsOn` means that a reload turned it off during the
-  // wait, which does not count.
+  // wait, which does not count: a reload alone must not fence a peer that was never heard.
   return options.fencing?.waitForAll === false && !fencing.waitsOn;
 }
 
@@ -28,10 +27,11 @@ export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
  */
 export function offWhileJoining(state: NodeState): SeenPower | undefined {
   const { fencing, options, nowUs } = state;
-  // With this alarm, keepalives of the peer are arriving, so it cannot be off.
+  // This alarm means that keepalives of the peer arrive although it does not receive ours, so it cannot be off.
   if (fencing.power?.is !== 'off' || hasAlarm(state, 'peer-does-not-hear-us')) return undefined;
   const listensUntilUs = state.waitingSinceUs + Math.min(3 * options.keepaliveMs, options.deadtimeMs) * usPerMs;
   if (nowUs >= listensUntilUs) return fencing.power;
+  // The timer only wakes the daemon, so that this check is repeated when the listening time is over.
   arm(state.timers, 'fencing listen', listensUntilUs);
   return undefined;
 }

@@ -25,6 +25,8 @@ export const addressIndexes = (group: GroupState): number[] =>
  * most urgent.
  */
 export function releaseAddresses(state: NodeState, groups: readonly GroupState[]): void {
+  // `operationFor` only builds the request for the resource at `index`, with a new ID and a timeout. The effect runs
+  // it, and the group's own state does not change here.
   const operations = groups
     .filter((group) => isHeld(group.ownership))
     .flatMap((group) => addressIndexes(group).map((index) => operationFor(state, group, index, 'stop')));
@@ -43,6 +45,10 @@ export function announceAddresses(state: NodeState, groups: readonly GroupState[
   }
 }
 
+/**
+ * Schedules the next periodic announcement; an interval of 0 turns them off. When the timer fires, step.ts announces
+ * the addresses of all running groups and calls this again.
+ */
 export function armPeriodicAnnounce(state: NodeState): void {
   const { announceIntervalMs } = state.options;
   if (announceIntervalMs > 0) arm(state.timers, 'announce', state.nowUs + announceIntervalMs * usPerMs);

@@ -16,13 +16,14 @@ import type { Operation, OperationOutcome } from '../agents.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState, RetriedAction } from './group-state.ts';
 
+/** The pauses are 1, 2, 4, 8 and then 15 s: `doublesEvery` is the number of failures per doubling. */
 const delays: BackOff = { firstUs: usPerSecond, longestUs: 15 * usPerSecond, doublesEvery: 1 };
 
 const timerOf = ({ key }: GroupState, action: RetriedAction): string => `back-off ${action} ${key}`;
 
 /**
- * Counts the result of the group's operation. A promotion and an arrival by migration count as starts, and a demotion
- * as a stop.
+ * Counts the result of the group's operation. Every action but `stop` counts as a start, including an arrival by
+ * migration. A promotion or demotion is the start or stop of the Promoted role's group.
  */
 export function countAttempt(state: NodeState, group: GroupState, ended: Operation, outcome: OperationOutcome): void {
   // The success of one resource resets nothing, because the next resource of the group may be the one that fails.

@@ -16,6 +16,7 @@ import { sameResource } from './change.ts';
 import type { GroupChange } from './group-machine.ts';
 import { isAddress } from './is-address.ts';
 
+/** `size`, the number of resources during the change, is left out because it is the length of `merged`. */
 export interface ChangePlan extends Omit<GroupChange, 'size'> {
   /**
    * The list that applies during the change, with both the added and the removed resources. The inherited fields are
@@ -63,5 +64,6 @@ function mergeLists(current: readonly ResourceConfiguration[], wanted: ResourceL
   return merged;
 }
 
+/** Resources are compared by agent and arguments, so `10.0.0.1` and `IPaddr::10.0.0.1` are the same. */
 const includesResource = (list: readonly ResourceConfiguration[], resource: ResourceConfiguration): boolean =>
   list.some((other) => sameResource(other, resource));

@@ -23,10 +23,14 @@ import { isGivingAway, isHandingOver } from './handover-phase.ts';
 import { peerCanTake } from './monitor.ts';
 import { resourceId } from './resource-lists.ts';
 
+/**
+ * Offers an incomplete group to the peer when that is possible, and forgets the omission once the peer runs all of it.
+ */
 export function settleLeftOut(state: NodeState, group: GroupState): void {
   if (group.leftOut.length === 0) return;
   const ownership = group.ownership;
-  // The whole group runs on the peer, so all of it is tried again when it returns here.
+  // The whole group runs on the peer, so all of it is tried again when it returns here. `clearLeftOut` empties both
+  // lists and ends the alarms.
   if (
     ownership === 'stopped' &&
     state.peer.fresh &&
@@ -37,16 +41,20 @@ export function settleLeftOut(state: NodeState, group: GroupState): void {
   if (ownership !== 'running' || group.stoppedDependents === undefined || group.unmanaged !== undefined) return;
   // The offer waits while this node is joining or leaving, or a standby or failback is moving groups.
   if (stageOf(state) !== 'member' || isHandingOver(state) || isGivingAway(state, group)) return;
+  // The peer can take the group if it is a member, receives our packets, and neither runs it nor has failed to start
+  // it.
   if (!peerCanTake(state, group) || !peerListsAllResources(state, group)) return;
   const fields = { group: group.configuration.key, down: group.stoppedDependents.join(' '), peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'group-offered-incomplete', fields } });
   group.stoppedDependents = undefined;
+  // This begins the stop, after which the group is reported as `offered`.
   stopGroup(state, group, 'offered');
 }
 
 /**
  * Returns whether the peer's list has every configured resource. With an older haresources it would start the
- * dependents without the resource that they need.
+ * dependents without the resource that they need. The peer reports each resource by its `resourceId`, a hash that both
+ * nodes compute alike.
  */
 function peerListsAllResources(state: NodeState, group: GroupState): boolean {
   const reported = peerStatementOf(state, group)?.resources;

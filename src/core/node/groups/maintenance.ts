@@ -14,6 +14,10 @@ import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
 
+/**
+ * Returns whether the CIB leaves the resource unmanaged. `traitsOf` selects the answers of the current mode, crm or
+ * haresources, so that this code need not test the mode.
+ */
 export function isUnmanaged(state: NodeState, { key }: Pick<GroupState, 'key'>): boolean {
   return traitsOf(state).isUnmanaged(state, key);
 }
@@ -27,7 +31,10 @@ export function wasLeftRunning(state: NodeState, group: GroupState, entries: rea
   return isUnmanaged(state, group) || traitsOf(state).wasLeftUnmanaged(entries);
 }
 
-/** Returns whether the resource runs here or is being probed, and neither this daemon nor its guardian will stop it. */
+/**
+ * Returns whether the resource runs here or is being probed, and neither this daemon nor its guardian will stop it. A
+ * probe is the check whether a resource already runs, so until it ends the resource may be running.
+ */
 export function staysRunning(state: NodeState, group: GroupState): boolean {
   return (group.ownership === 'running' || group.probe !== undefined) && isUnmanaged(state, group);
 }

@@ -26,7 +26,8 @@ import { startProbe } from './probe.ts';
 
 /**
  * Probes a running or stopped group. The `entries` tell the probe what is believed to run. A resource is `proven` if
- * its agent's "stopped" can be trusted, for example because it has reported "running" before.
+ * its agent's "stopped" can be trusted, for example because it has reported "running" before. In any other state, or if
+ * a probe is open already, nothing is done.
  */
 export function reprobe(state: NodeState, group: GroupState): void {
   const { ownership, configuration, monitor } = group;
@@ -38,6 +39,8 @@ export function reprobe(state: NodeState, group: GroupState): void {
     state: 'running' as const,
     statusSeenRunning: monitor.watches[index]?.proven === true,
   }));
+  // A resource that the probe finds running, and that may stay here, is then adopted without a start. This holds even
+  // if the CIB has just made it managed again.
   const wasUnmanaged = true;
   startProbe(state, group, entries, wasUnmanaged);
 }
@@ -49,6 +52,7 @@ export function reprobe(state: NodeState, group: GroupState): void {
 export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration | undefined): void {
   if (before === undefined) return;
   for (const group of state.groups) {
+    // A removed resource is not managed again, and neither is one that `pairbeat unmanage` still covers.
     if (group.wanted === undefined || group.unmanaged !== undefined) continue;
     if (!isUnmanagedIn(before, group.key) || isUnmanaged(state, group)) continue;
     // Keeping a probed resource needs the gate's permission, which may be refused while the peer is absent. So only its

@@ -24,6 +24,7 @@ export function mayFailBack(state: NodeState): boolean {
   if (!carrierAllowsFailback(state) || isStillStoppedThere(state)) return false;
   if (!options.reach.ipfail) return true;
   const theirs = peerReach(state);
+  // The peer's count of ping nodes is not known at present, so it is no reason to wait.
   if (theirs === undefined) return true;
   if (theirs < livePingNodes(reach.nodes)) return false;
   if (!reach.fetched) return true;
@@ -31,6 +32,7 @@ export function mayFailBack(state: NodeState): boolean {
   if (theirs === 0 || reach.peerEvenSinceUs === undefined) return false;
   const dueUs = reach.peerEvenSinceUs + failbackDelayUs(state);
   if (state.nowUs >= dueUs) return true;
+  // This timer and `carrier home` only wake the daemon, so that the failback is considered again when it is due.
   arm(state.timers, 'ipfail home', dueUs);
   return false;
 }
@@ -43,6 +45,8 @@ export function noteFetched(state: NodeState, keys: readonly string[]): void {
   const isOutOfReach = given.some((group) => peerStatementOf(state, group)?.served === false);
   if (isLess) state.reach.fetched = true;
   if (isOutOfReach) state.carrier.fetched = true;
+  // `failbackDue` lets auto_failback return the groups. Normally only a (re)joining peer sets it, but this peer never
+  // left.
   if (isLess || isOutOfReach) state.peer.failbackDue = true;
 }
 
@@ -66,6 +70,7 @@ function carrierAllowsFailback(state: NodeState): boolean {
  * system started one at boot. A group handed over now would be down until that has finished.
  */
 function isStillStoppedThere(state: NodeState): boolean {
+  // Heartbeat 3 does not report the states of single groups, so there is nothing to judge by.
   if (isHeartbeat3Peer(state)) return false;
   return state.groups.some((group) => {
     const there = group.ownership === 'running' ? peerStatementOf(state, group)?.ownership : undefined;

@@ -21,10 +21,14 @@ const askHeartbeatForUs = 60 * usPerSecond;
 export function armAskAgain(state: NodeState): void {
   const waitedUs = state.nowUs - (state.handover?.startedUs ?? state.nowUs);
   const pauseUs = isHeartbeat3Peer(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
+  // When this timer fires, handover.ts sends the request again and calls this function again.
   arm(state.timers, 'handover again', state.nowUs + pauseUs);
 }
 
-/** Called before each repetition to a Heartbeat 3 peer. Logs a warning for the first one. */
+/**
+ * Called before each repetition to a Heartbeat 3 peer. Logs a warning for the first one. Only the first repetition
+ * comes sooner than two pauses after the request.
+ */
 export function warnOfIgnoredRequest({ handover, nowUs, options, effects }: NodeState): void {
   if (handover === undefined || nowUs >= handover.startedUs + 2 * askHeartbeatAgainUs) return;
   const fields = { peer: options.peer, scope: handover.scope, forMs: askHeartbeatForUs / usPerMs };
@@ -41,6 +45,7 @@ export function extendRequest(state: NodeState): boolean {
   if (handover === undefined || state.handoverPhase.value !== 'asking') return false;
   if (nowUs >= handover.startedUs + askHeartbeatForUs) return false;
   sendUnblockingDone(state);
+  // When this timer fires, handover.ts calls this function again, and fails the handover if the result is false.
   arm(state.timers, 'handover limit', nowUs + askGiveUpUs);
   return true;
 }

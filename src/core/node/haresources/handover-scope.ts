@@ -11,7 +11,10 @@ import type { GroupState } from '../groups/group-state.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
 import { isOwnerOf, type NodeState } from '../state.ts';
 
-/** Returns the groups of the scope, as seen from this node, restricted to `only` if that is given. */
+/**
+ * Returns the groups of the scope, as seen from this node, restricted to `only` if that is given. `isOwnerOf` tells
+ * whether haresources assigns a group to this node.
+ */
 export function groupsInScope(state: NodeState, scope: StandbyScope, only?: readonly string[]): GroupState[] {
   return state.groups.filter(
     (group) =>
@@ -40,6 +43,7 @@ export function cannotNarrow(
   const unknown = only.find((key) => !state.groups.some((group) => group.configuration.key === key));
   if (unknown !== undefined) return noSuchGroup(state, unknown);
   if (state.peer.product !== 'heartbeat') return undefined;
+  // A list that names every group of the scope narrows nothing, so Heartbeat 3 can handle it.
   const whole = groupsInScope(state, scope).every((group) => only.includes(group.configuration.key));
   return whole ? undefined : { code: 'peer-takes-classes', fields: { peer: state.options.peer } };
 }

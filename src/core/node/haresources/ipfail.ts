@@ -1,7 +1,8 @@
 /**
  * The built-in replacement of Heartbeat's ipfail, for haresources mode. A node that reaches fewer ping nodes than its
- * peer hands all its groups to the peer. A ping node counts as dead only after deadping, and the difference must then
- * last for two keepalives, so that a lost reply moves nothing. failback.ts decides when the groups return.
+ * peer hands all its groups to the peer. A ping node counts as dead only after deadping (the ha.cf setting for how long
+ * it may be silent), and the difference must then last for two keepalives, so that a lost reply moves nothing.
+ * failback.ts decides when the groups return.
  *
  * The daemon settles after each event: it applies its rules in rounds until nothing changes.
  */
@@ -37,13 +38,16 @@ export function settleIpfail(state: NodeState): void {
   reach.askAgainUs = state.nowUs + askAgainUs;
   const fields = { ours: livePingNodes(reach.nodes), theirs: peerReach(state) ?? 0, peer: options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'ipfail-gives', fields } });
-  // Hands over all groups. The last argument is the command to reply to, and there is none.
+  // Begins to hand over all groups, with `ipfail` as the recorded reason. The last argument is the command to reply to,
+  // and there is none.
   askStandby(state, 'all', 'ipfail', undefined);
 }
 
 /** Compares the two nodes' counts of live ping nodes, and records since when each result has held. */
 function compare(state: NodeState): void {
   const { reach } = state;
+  // `theirs` is `undefined` while this node is not a member or has no current count of the peer. Neither result holds
+  // then.
   const theirs = stageOf(state) === 'member' ? peerReach(state) : undefined;
   const ours = livePingNodes(reach.nodes);
   // A node that has just begun to ping does not know its count yet. `init` is a ping node without a result so far, and

@@ -26,6 +26,7 @@ export function readPeerVisibility(state: NodeState, sees: string | undefined): 
   }
   const isFirst = peer.notReceivingSinceUs === undefined;
   const gapUs = nowUs - peer.notReceivingReportedUs;
+  // An interval longer than half the grace period, which is normally one and a half keepalives, counts as a gap.
   if (isFirst) peer.notReceivingForUs = 0;
   else if (gapUs <= graceUs(state) / 2) peer.notReceivingForUs += gapUs;
   peer.notReceivingSinceUs ??= nowUs;
@@ -47,4 +48,5 @@ export function isLinkOneWay(state: NodeState): boolean {
   );
 }
 
+/** The grace period gives a link that has just recovered time to deliver our keepalive and the peer's next one. */
 const graceUs = ({ options }: NodeState): Microseconds => Math.max(3 * options.keepaliveMs, 300) * usPerMs;

@@ -16,6 +16,7 @@ import { membershipMachine } from './membership-machine.ts';
  * nothing.
  */
 export function sendToMembership(state: NodeState, event: MembershipEvent): void {
+  // `advance` computes the transition without side effects, and `snapshot` is the resulting state.
   state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, event).snapshot;
 }
 
@@ -23,5 +24,6 @@ export function sendToMembership(state: NodeState, event: MembershipEvent): void
 export function waitForPeer(state: NodeState, waitMs: number): void {
   state.waitingSinceUs = state.nowUs;
   state.waitMs = waitMs;
+  // The timer only wakes the daemon at the end of the wait. The rules compare the time with `waitsUntilUs` themselves.
   arm(state.timers, 'wait', waitsUntilUs(state));
 }

@@ -1,9 +1,9 @@
 /**
  * Encodes and decodes the clone notifications in a crm report, for crm-report.ts. A call orders one `notify` action on
  * the peer's instance, and is repeated until the peer lists its ID as `answered`. Its TYPE is `pre` or `post`, and its
- * ID is `PLAN.TASK`. The `notifications` are the values of the `notify_*` variables for the agent: for each kind
- * (`start`, `stop`, `active` and so on) a list of `INSTANCE@NODE`, separated by commas. Each field is a list separated
- * by spaces:
+ * ID is `PLAN.TASK`: the plan's number and the task's index in it. The `notifications` are the values of the `notify_*`
+ * variables for the agent: for each kind (`start`, `stop`, `active` and so on) a list of `INSTANCE@NODE`, separated by
+ * commas. Each field is a list separated by spaces:
  *
  *   pbcrn   the calls that the coordinator orders, as ID/RESOURCE/TYPE/OPERATION
  *   pbcra   the IDs of the calls that the sender has finished
@@ -61,6 +61,7 @@ function decodeCall(item: string): NotifyCall | undefined {
   };
 }
 
+/** Returns the entry inside a list of one, because the caller's `flatMap` removes one level. */
 function decodeNotification(item: string): [[string, CrmNotification]] | undefined {
   const [key, ...lists] = item.split('|');
   if (!key || lists.length !== notificationKinds.length) return undefined;

@@ -30,11 +30,14 @@ export interface OwnershipRecord {
   /** The evidence on which the current start was permitted. */
   evidence: StartEvidence | undefined;
   /**
-   * Whether the group was taken over without fencing, and the peer has not agreed yet. Such a holder yields after a
-   * split brain.
+   * Whether the group was taken over without fencing, and the peer has not yet acknowledged that start or reported the
+   * group as stopped. Such a holder yields after a split brain.
    */
   takenUnfenced: boolean;
-  /** The report version that first showed the current start and `takenUnfenced`. */
+  /**
+   * The report version that first showed the current start and `takenUnfenced`. Until the peer has acknowledged it, the
+   * peer may not know that the group runs here.
+   */
   heldAtVersion: number;
   /** The report version that first showed the current offer, or the current state of a migration to the peer. */
   offeredAtVersion: number;
@@ -55,7 +58,7 @@ export interface OwnershipRecord {
   stopFailedAtPeer: boolean;
   /**
    * Whether the group was migrated to the peer, which has not reported the outcome yet. The peer's guardian may not
-   * know of it.
+   * know of it. So the guardian's word that everything has stopped does not cover this group.
    */
   isSentToPeer?: boolean | undefined;
   /** The time at which a split brain over the group was found, until it is resolved. */

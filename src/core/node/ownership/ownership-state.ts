@@ -18,7 +18,9 @@ export const ownershipStates = [
    * withdrawn.
    */
   'offered',
-  /** A start failed here and everything was stopped cleanly. This counts as an offer until a cleanup. */
+  /**
+   * A start failed here and everything was stopped cleanly. This counts as an offer until a cleanup clears the failure.
+   */
   'startFailed',
   'starting',
   'running',
@@ -28,8 +30,8 @@ export const ownershipStates = [
   /** The group may run: it is being probed, or the result of an operation was lost. */
   'unknown',
   /**
-   * A live migration to the peer is announced or under way. From now on the peer is responsible for anything that
-   * arrives there.
+   * A live migration to the peer is announced or under way. From now on the peer either runs or stops whatever part of
+   * the resource arrives there, even if the migration fails.
    */
   'migrating',
   /**

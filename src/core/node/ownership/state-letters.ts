@@ -1,7 +1,8 @@
 /**
  * The one-letter codes of ownership states and probe results. They are fixed formats: reports carry them on the wire
- * (report.ts), and journals, the recorded reason for a start and the `letter` field of problems record them. All logic
- * uses the named values, and converts here where it reads or writes one of those formats.
+ * (report.ts), and they are stored in journals (the daemon's recordings of its events), in the evidence for a start,
+ * and in the `letter` field of error messages. All logic uses the named values, and converts here where it reads or
+ * writes one of those formats.
  *
  * A report holds the group states that a node sends in every keepalive.
  */
@@ -25,7 +26,7 @@ export type StateLetter = (typeof stateLetters)[OwnershipState];
 
 /**
  * A probe is still `probing`, or has found the group's `address` running, only another resource (`service`), or
- * `nothing`.
+ * `nothing`. A probe is the check whether a group's resources already run on a node.
  */
 const probeLetters: Readonly<Record<ProbeResult, string>> = { probing: '?', address: 'a', service: 's', nothing: '-' };
 

@@ -19,9 +19,15 @@ export interface CarrierState {
   readonly lostSinceUs: Map<string, Microseconds>;
   /** For each group, since when the peer has reported that clients could reach it there. */
   readonly servedThereSinceUs: Map<string, Microseconds>;
-  /** The last time at which none of this node's devices had a carrier. */
+  /**
+   * The last time at which none of this node's devices had a carrier. For `initdead` after it, this node takes nothing
+   * over from a silent peer, because the fault was probably its own.
+   */
   cutOffUs: Microseconds | undefined;
-  /** The earliest time for the next handover request, in case the last one failed. */
+  /**
+   * The earliest time at which this node may again ask the peer to take the groups that are unreachable here, in case
+   * the last one failed.
+   */
   askAgainUs: Microseconds;
   /**
    * Set while groups are here because they were unreachable on the peer. Their failback then waits until the peer's

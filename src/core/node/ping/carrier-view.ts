@@ -25,7 +25,8 @@ export function networkChanged(state: NodeState, reachability: NetworkReachabili
  * or that is unknown.
  */
 export function servedHere(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>): boolean | undefined {
-  // `cable` is the state of the carrier on the device of the group's address.
+  // `cable` is the state of the carrier on the device of the group's address. A device without a cable (`none`) cannot
+  // lose it, so it counts as reachable.
   const cable = reachabilityFor(state, key)?.cable;
   return cable === undefined || cable === 'unknown' ? undefined : cable !== 'lost';
 }
@@ -42,12 +43,14 @@ export function reachabilityFor({ carrier: { reachability } }: NodeState, key: s
   return reachability === undefined ? undefined : reachabilityByKey(reachability.groups).get(key);
 }
 
+/** Indexes a list by `key`. `derived` caches the index, so it is built once for each `network` event. */
 const reachabilityByKey = derived(byKey<GroupReachability>);
 
 /**
  * Returns whether a start must wait because this node is, or just was, cut off. That applies if its evidence rests on
  * the peer's silence, without fencing (`unprotected`) or with it (`peerFenced`): the fault is probably here. After the
- * carrier returns, the peer gets `initdead` to be heard, as after a boot.
+ * carrier returns, the peer gets `initdead` to be heard, as after a boot. The evidence is the reason why the peer
+ * cannot be running the group.
  */
 export function isTooCutOffFor(state: NodeState, { kind }: StartEvidence): boolean {
   const { cutOffUs } = state.carrier;

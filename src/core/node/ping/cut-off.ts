@@ -1,7 +1,7 @@
 /**
  * Maintains the `no-carrier` alarm of a node whose devices have all lost their carrier. Such a node takes nothing over
  * (`isTooCutOffFor` in carrier-view.ts) until `initdead` after the carrier returns, so this rule also arms a timer for
- * that moment. Both modes call it after each event.
+ * that moment. It is called after each event, in haresources and in crm mode.
  *
  * The carrier is the link signal of a network device.
  */
@@ -23,7 +23,8 @@ export function settleCutOff(state: NodeState): void {
     return;
   }
   endAlarm(state, 'no-carrier');
-  // `cutOffUs` is when the carrier returned. Clearing it permits takeovers again.
+  // `cutOffUs` is when the carrier returned. Clearing it permits takeovers again. The timer only wakes the daemon, so
+  // that this rule runs again and a waiting takeover begins.
   if (carrier.cutOffUs === undefined) return;
   const overUs = carrier.cutOffUs + options.initdeadMs * usPerMs;
   if (state.nowUs < overUs) arm(state.timers, 'carrier back', overUs);

@@ -2,7 +2,8 @@
  * Computes how long a change of connectivity must last before resources move because of it. The rules for ipfail, lost
  * carriers and failback use these delays, so that an unstable network does not move resources back and forth.
  *
- * The carrier is the link signal of a network device.
+ * The carrier is the link signal of a network device. A ping node is an address outside the cluster, and deadping is
+ * the ha.cf setting for how long it may be silent before it counts as dead.
  */
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
@@ -30,7 +31,7 @@ export function failbackDelayUs(state: NodeState): Microseconds {
  * is never shorter than the wait after a lost carrier.
  */
 export function carrierStableUs(state: NodeState): Microseconds {
-  const isAsking = state.reach.nodes.some(({ options }) => options.listed);
-  const waitUs = isAsking ? failbackDelayUs(state) : state.options.deadtimeMs * usPerMs + delayUs(state);
+  const hasPingNodes = state.reach.nodes.some(({ options }) => options.listed);
+  const waitUs = hasPingNodes ? failbackDelayUs(state) : state.options.deadtimeMs * usPerMs + delayUs(state);
   return Math.max(waitUs, lostForUs);
 }

@@ -29,6 +29,7 @@ export function ipfailMessage(state: NodeState, message: Message): void {
       reach.heartbeat3Count = Number(text);
       if (reach.heartbeat3Count === ours) sendIpfailMessage(state, 'abort_giveup');
       else if (reach.heartbeat3Count < ours) sendIpfailMessage(state, 'you_are_dead');
+      // The peer reaches more. Our count is sent again, to which it replies `you_are_dead`.
       else reach.heartbeat3CountSent = undefined;
       return;
     }
@@ -47,7 +48,10 @@ export function ipfailMessage(state: NodeState, message: Message): void {
   }
 }
 
-/** Sends this node's count if it has changed or the peer has not received it. Called in every full step. */
+/**
+ * Sends this node's count if it has changed or the peer has not received it. Called whenever the daemon has applied its
+ * rules after an event.
+ */
 export function publishIpfailCount(state: NodeState): void {
   const { reach } = state;
   if (!isWanted(state) || state.peer.presence !== 'up') {
@@ -60,6 +64,7 @@ export function publishIpfailCount(state: NodeState): void {
   sendIpfailMessage(state, 'num_ping_nodes', { num_ping: String(ours) });
 }
 
+/** The protocol is spoken only if ipfail is configured here and the peer runs Heartbeat 3. */
 function isWanted({ options, peer }: NodeState): boolean {
   return options.reach.ipfail && peer.product === 'heartbeat';
 }

@@ -22,7 +22,9 @@ export function reportPingChange(state: NodeState, { node, former }: PingChange)
   state.effects.push({ type: 'log', level: up ? 'notice' : 'warning', message: { code, fields } });
   // A host that only pingd watches is not a ping node of ha.cf, and the hooks do not learn of it.
   if (!listed) return;
-  // Heartbeat runs the status hook only when a ping node dies, and passes its own status as the former one.
+  // Heartbeat runs the status hook only when a ping node dies, and passes its own status as the former one. So this
+  // node's status (`up`, `active` or `dead`) is the last argument of `emitClusterEvent`, which passes the message to
+  // the hook scripts.
   const own = ownStatus(state);
   if (!up) emitClusterEvent(state, { t: 'status', st: 'dead', info: 'ping', src: name }, own);
   emitClusterEvent(state, { t: 'ifstat', node: name, ifname: name, st: up ? 'up' : 'dead' }, own);

@@ -1,6 +1,7 @@
 /**
  * The built-in replacement of the pingd daemon. It sets a node attribute to the number of live ping nodes times a
- * multiplier, for use in location rules. Changes are dampened, so that one lost reply moves no resource.
+ * multiplier, for use in location rules. Changes are dampened: the scheduler sees a new value only after `dampenMs`, so
+ * that one lost reply moves no resource.
  */
 
 import { usPerMs } from '../../base/types.ts';
@@ -10,8 +11,8 @@ import type { NodeState } from '../state.ts';
 import type { PingNode } from './ping-nodes.ts';
 
 /**
- * Updates the attributes. Called in every full step. That is after each event. A ping node's status is `ping` (alive),
- * `dead`, or `init` before its first result.
+ * Updates the attributes. It is called whenever the daemon applies its rules after an event. A ping node's status is
+ * `ping` (alive), `dead`, or `init` before its first result.
  */
 export function settlePingd(state: NodeState): void {
   for (const pingd of state.options.reach.pingd) {

@@ -2,7 +2,8 @@
  * Derives the node machine's ping settings from the parsed configuration: which addresses to ping and how often, and
  * whether ipfail and pingd are enabled. The daemon calls `reachOptions` at startup and on a reload.
  *
- * The node machine is the daemon's pure state machine, which takes events and returns effects.
+ * The node machine is the daemon's pure state machine, which takes events and returns effects. Deadping is the ha.cf
+ * setting for how long a ping node may be silent before it counts as dead.
  */
 
 import { usPerMs } from '../../base/types.ts';
@@ -36,7 +37,8 @@ export function reachOptions({
   );
   return {
     pingNodes: [...listed, ...pingd.flatMap(hostsOf)],
-    // Legacy failback has no standby handover, and Heartbeat's ipfail exits in that mode too.
+    // ipfail moves groups as `hb_standby` does, which `auto_failback legacy` does not support. Heartbeat's ipfail exits
+    // in that mode too.
     ipfail: autoFailback !== 'legacy' && programs.some((helper) => helper.kind === 'ipfail'),
     pingd,
   };

@@ -15,6 +15,7 @@ export interface ReachOptions {
   readonly pingd: readonly PingdConfiguration[];
 }
 
+/** The settings of a node without ping nodes, ipfail or pingd. */
 export const noReach: ReachOptions = { pingNodes: [], ipfail: false, pingd: [] };
 
 export interface ReachState {
@@ -34,7 +35,7 @@ export interface ReachState {
    */
   disputed: number | undefined;
   disputedAtVersion: number;
-  /** The count last received from the ipfail of a Heartbeat 3 peer. */
+  /** The count of a Heartbeat 3 peer, as its ipfail last sent it or implied it in a reply. */
   heartbeat3Count: number | undefined;
   /** The count last sent to the ipfail of a Heartbeat 3 peer. */
   heartbeat3CountSent: number | undefined;

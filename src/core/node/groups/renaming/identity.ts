@@ -25,8 +25,8 @@ export {
   resetAgentName,
 } from './agent-names.ts';
 
-// Incoming names: those in a new configuration, a command, or a report of the peer or its guardian are resolved to our
-// groups.
+// Incoming names: those in a new configuration, a command, or a report of the peer or its guardian are mapped to the
+// key under which this node knows the same resource, which may be its former or its new name.
 export {
   isSameResourceAs,
   peerHoldOfSameResource,

@@ -47,7 +47,9 @@ export function resumeStandby(state: NodeState, ask: (request: StandbyRequest) =
  */
 export function takeRequest(state: NodeState): StandbyRequest | undefined {
   const { handover } = state;
+  // A handover with another reason, such as a failback or ipfail, was not requested by an administrator.
   if (handover?.reason !== 'standby') return undefined;
   state.handover = { ...handover, requestId: undefined };
+  // `only` would limit the request to named groups, which is pointless here: Heartbeat 3 hands over only whole scopes.
   return { scope: handover.scope, requestId: handover.requestId, only: undefined };
 }

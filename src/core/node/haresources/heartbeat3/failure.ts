@@ -30,10 +30,13 @@ export function settleFailedClass(state: NodeState): void {
   if (group === undefined) return;
   // The scope `local` is the class that haresources assigns to this node, and `foreign` the peer's.
   const scope = classOf(state, group) === 'ours' ? 'local' : 'foreign';
+  // The handover may be impossible for now, for example if a group of the class is unmanaged or has failed to stop.
+  // That does not use up the one try.
   if (cannotGive(state, scope) !== undefined) return;
   peer.heartbeat3.triedToGive = new Set([...peer.heartbeat3.triedToGive, group.configuration.key]);
   const fields = { group: group.configuration.key, scope, peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'class-follows-failed-group', fields } });
+  // This begins the handover as `hb_standby` would. The last argument is the command to reply to, and there is none.
   askStandby(state, scope, 'standby', undefined);
 }
 

@@ -1,7 +1,8 @@
 /**
  * Recovers the groups of a Heartbeat 3 peer when they run nowhere. That happens if the peer had handed them to this
  * node, which then restarted before the peer noticed. Heartbeat takes its own groups only when it joins, and this node
- * may not start them without its `done`. So this node asks for them, as `hb_takeover` does.
+ * may not start them without its `done`, the message by which the giver of a handover confirms that it has stopped
+ * them. So this node asks for them, as `hb_takeover` does.
  *
  * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
  * claim is the `resource` message in which a node names the classes that it holds. The daemon settles after each event:
@@ -30,9 +31,11 @@ export function settleOrphanedClass(state: NodeState): void {
   heartbeat3.orphanedSinceUs ??= state.nowUs;
   const dueUs = heartbeat3.orphanedSinceUs + orphanDelayUs;
   if (state.nowUs < dueUs) {
+    // The timer only wakes the daemon, so that this rule runs again. `classic` in its name stands for Heartbeat 3.
     arm(state.timers, 'classic orphan', dueUs);
     return;
   }
+  // The delay starts anew, so the request is repeated at that interval for as long as the groups run nowhere.
   heartbeat3.orphanedSinceUs = state.nowUs;
   arm(state.timers, 'classic orphan', state.nowUs + orphanDelayUs);
   const message = { code: 'class-orphaned', fields: { peer: state.options.peer } };

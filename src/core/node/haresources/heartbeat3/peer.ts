@@ -9,10 +9,14 @@ import type { GroupState } from '../../groups/group-state.ts';
 import type { ClassFlags, ResourceClass } from '../../heartbeat3-state.ts';
 import { isOwnerOf, type NodeState } from '../../state.ts';
 
+/** Returns `ours` if the group's line in haresources names this node, wherever the group runs now. */
 export const classOf = (state: NodeState, group: GroupState): ResourceClass =>
   isOwnerOf(state, group) ? 'ours' : 'theirs';
 
-/** Returns the classes of a handover scope. `local` means the giver's own groups. */
+/**
+ * Returns the classes of a handover scope. `local` means the giver's own groups. `foreign` means those of the taker, so
+ * both depend on which node gives.
+ */
 export function classesInScope(scope: StandbyScope, giver: 'us' | 'peer'): ClassFlags {
   const local = giver === 'us' ? 'ours' : 'theirs';
   return {

@@ -6,7 +6,7 @@
  *  - Both declared the other dead: the peer restarts and we keep everything. If it does not begin in time, it does
  *    not receive our packets, and we yield.
  *  - Only the peer did: we yield at once and rejoin as a new incarnation, which it treats as a restart.
- *  - Only we did: we yield the groups that we took, by the ordinary rules.
+ *  - Only we did: we yield the groups that we took. The per-group rules do that, not this file.
  *
  * The daemon settles after each event: it applies its rules in rounds until nothing changes. An incarnation is one run
  * of a daemon, and its generation is the increasing number of that run.
@@ -35,12 +35,14 @@ export function settleHeartbeat3Split(state: NodeState): boolean {
   if (peer.returnedUs !== undefined && declaredUsDeadUs - peer.returnedUs <= declarationGraceMs * usPerMs) {
     const untilUs = peer.returnedUs + restartBeginsMs * usPerMs;
     if (nowUs < untilUs) {
+      // The timer only wakes the daemon, so that this rule runs again. `classic` in its name stands for Heartbeat 3.
       arm(state.timers, 'classic restart', untilUs);
       return true;
     }
   }
   peer.heartbeat3.declaredUsDeadUs = undefined;
-  // Releases all groups and rejoins.
+  // This is the second case, or the first if the peer has not begun to restart in time. `declaredDead` releases all
+  // groups here and rejoins.
   declaredDead(state);
   return true;
 }

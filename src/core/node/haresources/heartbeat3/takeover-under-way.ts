@@ -7,7 +7,9 @@
  * `mach_down`. That is sent only once, so a node that may have missed it waits for a fixed time.
  *
  * Heartbeat handles groups by class: `ours` are those that haresources assigns to this node, `theirs` the peer's. A
- * claim is the `resource` message in which a node names the classes that it holds.
+ * claim is the `resource` message in which a node names the classes that it holds. A claim also says whether its sender
+ * is stable, that is, not starting or stopping anything. Heartbeat ends a takeover with a claim whose `info` field is
+ * `mach_down`.
  */
 
 import { arm } from '../../../base/timers.ts';
@@ -34,6 +36,7 @@ export function isTakingOver(state: NodeState): boolean {
   if (!state.groups.some((group) => classOf(state, group) === 'ours')) return false;
   const untilUs = heartbeat3.metUs + unheardUs;
   if (state.nowUs >= untilUs) return false;
+  // This timer and `classic home` only wake the daemon, so that it reports its stability anew at the right time.
   arm(state.timers, 'classic takeover', untilUs);
   return true;
 }
@@ -69,6 +72,7 @@ export function noteTakeover(state: NodeState, info: string | undefined, holdsOu
   if (!holdsOurs || heartbeat3.metUs !== undefined) return;
   heartbeat3.metUs = state.nowUs;
   // If the peer made an earlier claim, it got our groups by an ordinary handover, which reports its own end.
+  // `claimSequence` is the sequence number of that claim, or 0 without one.
   if (heartbeat3.claimSequence > 0) heartbeat3.takenOver = true;
   if (heartbeat3.takenOver) return;
   const fields = { peer: state.options.peer, waitMs: unheardUs / usPerMs };

@@ -41,14 +41,19 @@ export function sendUnblockingDone(state: NodeState): void {
     (resourceClass) => isFree(state, resourceClass) && (heartbeat3.waitsForDone || heartbeat3.held[resourceClass]),
   );
   if (free === undefined) return;
+  // On the wire, `local` names the sender's class and `foreign` the receiver's.
   const scope = free === 'theirs' ? 'foreign' : 'local';
-  // If the peer has not claimed the class yet, only the peer may start it from now on.
+  // If the peer has not claimed the class yet, only the peer may start it from now on. `noteHanded` records the class
+  // as handed over, which keeps this node from starting it.
   if (!heartbeat3.held[free]) noteHanded(state, scope);
   heartbeat3.waitsForDone = false;
   state.effects.push({ type: 'send', message: messageOf('ask_resources', { rsc_hold: scope, info: 'done' }) });
 }
 
-/** Returns whether every group of the class is stopped here. */
+/**
+ * Returns whether every group of the class is stopped here. An `offered` group is stopped too, and the peer may start
+ * it.
+ */
 function isFree(state: NodeState, wanted: ResourceClass): boolean {
   const groups = state.groups.filter((group) => classOf(state, group) === wanted);
   return groups.every((group) => group.ownership === 'stopped' || group.ownership === 'offered');
