@@ -2,6 +2,8 @@
  * Writes the daemon's pid files, and finds the running daemon from them. `heartbeat -s` and `heartbeat -k` use this
  * instead of the control sockets, because they must also work when the daemon hangs. A pid file counts only if its
  * process exists and is a heartbeat daemon.
+ *
+ * The file also determines the node name that `heartbeat -s` prints beside the pid.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -12,6 +14,10 @@ import type { Log } from '../ports/log.ts';
 
 const smallBytes = 4096;
 
+/**
+ * `startTicks` is the start time of the process, in clock ticks since the boot. `stopped` means that no pid file names
+ * a process.
+ */
 export type DaemonProcess =
   | { readonly state: 'running'; readonly pid: number; readonly startTicks: string }
   /** A pid file exists, but its daemon does not. */
@@ -74,6 +80,7 @@ export function nodeNameIn(haDir: string): string {
 function readPid(path: string): number | undefined {
   try {
     const pid = Number.parseInt(readPlainFile(path, smallBytes)?.toString() ?? '', 10);
+    // The pid may be sent a signal. Pid 1 is init, and kill(2) takes lower numbers to mean many processes.
     return Number.isSafeInteger(pid) && pid > 1 ? pid : undefined;
   } catch {
     return undefined;
@@ -86,6 +93,7 @@ function startTicksOf(pid: number): string | undefined {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
     // The command name may contain spaces and parentheses, so the fields are counted from its end.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+    // `fields` begins with field 3, the process state, so field 22 has the index 19.
     return fields[0] === 'Z' ? undefined : fields[19];
   } catch {
     return undefined;

@@ -5,8 +5,8 @@
  * stopping.
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
- * resources if the daemon dies or hangs. Its greeting lists the resources that already run. The node machine is the
- * daemon's pure state machine for membership, fencing and resources.
+ * resources if the daemon dies or hangs. Its greeting (`hello`) lists the resources that already run. The node machine
+ * is the daemon's pure state machine for membership, fencing and resources.
  */
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { AgentHostHandlers } from '../../ports/agents.ts';
@@ -41,7 +41,7 @@ export function createAgentHostEvents(feed: (event: NodeEvent) => void, clock: P
       ready: (hello) => deliver(() => ({ type: 'hostReady', nowUs: clock.nowUs(), hello })),
       // Another machine on the network answers for an address that runs here.
       conflict: (conflict) => deliver(() => ({ type: 'addressConflict', nowUs: clock.nowUs(), conflict })),
-      // The result of `drbdadm outdate`.
+      // The result of `drbdadm outdate`, which this node runs for the peer to mark its own DRBD data as out of date.
       outdated: (id, exitCode) => deliver(() => ({ type: 'outdateDone', nowUs: clock.nowUs(), id, exitCode })),
       // The guardian has taken this daemon for hung, and stops the resources. `inventory` is the host's list of them.
       guardianActed: (inventory) => deliver(() => ({ type: 'guardianActed', nowUs: clock.nowUs(), inventory })),

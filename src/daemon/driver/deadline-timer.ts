@@ -16,7 +16,7 @@ import { cancel, type WakeUp } from './wake-up.ts';
 export interface DeadlineHandlers {
   /** Called when the deadline has been reached. */
   readonly expired: () => void;
-  /** Called shortly before an urgent deadline. The handler must call `arm` again. */
+  /** Called shortly before an urgent deadline. The handler must call `arm` again; that repetition is the polling. */
   readonly wokeEarly: () => void;
 }
 
@@ -48,6 +48,7 @@ export class DeadlineTimer {
     if (deadlineUs !== undefined) this.#wakeUp = this.#schedule(deadlineUs);
   }
 
+  /** Cancels the pending wake-up, which is either a timeout or an immediate. */
   disarm(): void {
     cancel(this.#wakeUp);
     this.#wakeUp = undefined;
@@ -57,6 +58,7 @@ export class DeadlineTimer {
     const remainingMs = (deadlineUs - this.#clock.nowUs()) / 1000;
     if (!isUrgent(this.#engine, deadlineUs))
       return { timeout: setTimeout(this.#onExpired, clampDelay(Math.ceil(remainingMs))) };
+    // The timeout is set at least one millisecond short, so that it comes before the deadline even if it fires late.
     if (remainingMs >= pollBelowMs)
       return { timeout: setTimeout(this.#onEarlyWakeUp, clampDelay(Math.floor(remainingMs) - 1)) };
     return { immediate: setImmediate(remainingMs <= 0 ? this.#onExpired : this.#onEarlyWakeUp) };

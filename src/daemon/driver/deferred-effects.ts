@@ -14,7 +14,10 @@ import { cancel, type WakeUp } from './wake-up.ts';
 
 export const deferrableEffectTypes: ReadonlySet<EngineEffect['type']> = new Set(['log', 'clusterEvent', 'ping']);
 
-/** If more effects than this are waiting, the oldest are overdue, and the driver executes them at once. */
+/**
+ * If more effects than this are waiting, the oldest are overdue, and the driver executes them at once. This bounds the
+ * queue of a driver that is never idle.
+ */
 const defaultWaitingMax = 256;
 /**
  * How long effects are held back after a failover has made progress, for example when the peer is declared dead. It is
@@ -40,7 +43,10 @@ export class DeferredEffects {
     this.#waiting.push(effect);
   }
 
-  /** Holds the effects back from the time `us`, so that the agent host has the CPUs while it moves an address. */
+  /**
+   * Holds the effects back from the time `us`, so that the agent host has the CPUs while it moves an address. The
+   * driver calls it at each milestone of a failover.
+   */
   holdBackFrom(us: Microseconds): void {
     this.#movingUntilUs = us + moveUs;
   }

@@ -19,13 +19,17 @@ export interface CommandProgress {
 
 type Reply = Extract<EngineEffect, { type: 'reply' }>;
 
-/** If this many commands are pending, the oldest is abandoned. */
+/**
+ * If this many commands are pending, the oldest is abandoned, so that commands that never finish cannot fill the
+ * memory.
+ */
 const requestsMax = 256;
 
 export class PendingCommands {
   readonly #open = new Map<number, (reply: Reply) => void>();
   #nextId = 1;
 
+  /** Registers a command. The driver passes `requestId` to the core, which repeats it in each reply. */
   begin(): { readonly requestId: number; readonly progress: CommandProgress } {
     const requestId = this.#nextId++;
     if (this.#open.size >= requestsMax) this.#forgetOldest();
@@ -38,6 +42,7 @@ export class PendingCommands {
       finish = resolve;
     });
     this.#open.set(requestId, (reply) => {
+      // Only the first reply decides `accepted`, because a promise ignores later attempts to resolve it.
       accept(reply.ok ? undefined : reply.problem);
       if (!reply.final) return;
       this.#open.delete(requestId);
@@ -46,6 +51,7 @@ export class PendingCommands {
     return { requestId, progress: { accepted, finished } };
   }
 
+  /** Passes a reply to its command. A reply to a command that has been abandoned is ignored. */
   answer(reply: Reply): void {
     this.#open.get(reply.requestId)?.(reply);
   }

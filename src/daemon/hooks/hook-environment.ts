@@ -22,6 +22,7 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
   const { configuration, alone } = context;
   const { directory, localNode, autoFailback, logging, parameters } = configuration;
   const variables: Record<string, string> = {};
+  // `parameters` holds the directives of ha.cf by name. A message field of the same name overrides a directive.
   for (const [name, value] of Object.entries(parameters)) variables[`HA_${name}`] = printable(value);
   for (const [name, value] of Object.entries(fields).slice(0, fieldsMax)) {
     // All protocol fields are in lower case. Upper-case names are dropped, because variables such as HA_BIN and HA_DIR
@@ -31,7 +32,7 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
   }
   return {
     ...variables,
-    // HA_OSTATUS is the node's status before this event.
+    // HA_OSTATUS is the node's status before this event. It is left out if the event gives none.
     ...(formerStatus === '' ? {} : { HA_OSTATUS: printable(formerStatus) }),
     HA_CURHOST: localNode,
     // Heartbeat set this for both `auto_failback on` and `off`, which replaced its older `nice_failback` directive.
@@ -43,6 +44,7 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
     HA_LOGFILE: logging.logfile ?? '/dev/null',
     HA_DEBUGLOG: logging.debugfile ?? logging.logfile ?? '/dev/null',
     HA_LOGFACILITY: logging.facility ?? 'none',
+    // The logging functions in `shellfuncs` then write to the destinations above, and not through `ha_logd`.
     HA_LOGD: 'no',
     HA_DATEFMT: '%Y/%m/%d_%T\t',
     HA_debug: String(logging.debug),
@@ -50,8 +52,8 @@ export function hookEnvironment({ fields, formerStatus }: ClusterEvent, context:
 }
 
 /**
- * Replaces control characters and limits the length. A variable cannot contain NUL, and no valid field contains the
- * others.
+ * Replaces control characters other than tab and newline, and limits the length. A variable cannot contain NUL, and no
+ * valid field contains the others.
  */
 function printable(value: string): string {
   const clean = value.replace(/[\u0000-\u0008\u000b-\u001f\u007f]/g, ' ');

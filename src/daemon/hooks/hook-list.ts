@@ -2,9 +2,9 @@
  * Finds the hooks in /etc/ha.d/rc.d. For a cluster message of type TYPE, these are `rc.d/TYPE` and then the executables
  * in `rc.d/TYPE.d` in name order. A file that other users could modify is reported and not run.
  *
- * Five names, such as `status`, are never run, because Heartbeat installs scripts of its resource manager under them,
- * which would start and stop resources on their own. An administrator's hooks for those types go into `rc.d/status.d`
- * and so on.
+ * The five names in `builtInHooks`, such as `status`, are never run, because Heartbeat installs scripts of its resource
+ * manager under them, which would start and stop resources on their own. An administrator's hooks for those types go
+ * into `rc.d/status.d` and so on.
  */
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -32,6 +32,7 @@ export function readHookList(haDir: string): HookList {
   };
   for (const name of entriesOf(directory)) {
     if (name.endsWith('.d')) continue;
+    // `local_giveip` is skipped here only because it is added last, below.
     if (builtInHooks.includes(name) || name === 'local_giveip') continue;
     add(name.toLowerCase(), join(directory, name));
   }

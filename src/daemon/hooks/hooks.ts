@@ -45,6 +45,8 @@ export function createHooks(options: HookOptions): Hooks {
       const files = list.files.get(type);
       if (files === undefined) return;
       const configuration = options.configuration();
+      // `local_giveip` is no real message type. The daemon emits it just before it stops resources to hand them to the
+      // peer.
       const isGiveIp = type === 'local_giveip';
       const hookEvent = isGiveIp
         ? { ...event, fields: { ...event.fields, t: 'ip-request' } }
@@ -64,6 +66,7 @@ export function createHooks(options: HookOptions): Hooks {
 
 /** Replaces the link ID in an event by the link's device, which is how Heartbeat names links. */
 function withDeviceName(event: ClusterEvent, { links }: Configuration): ClusterEvent {
+  // Only a change of a link's status has `ifname`. It holds an ID such as `bcast/eth0`, whose device is `eth0`.
   const id = event.fields['ifname'];
   const link = links.find((candidate) => candidate.id === id);
   return link === undefined ? event : { ...event, fields: { ...event.fields, ifname: link.device } };

@@ -16,7 +16,7 @@ export type StartStopPhase = 'pre-start' | 'post-start' | 'pre-stop' | 'post-sto
 export interface StartStop {
   /**
    * Resolves when the script has ended, or at once if there is none. `code` is the exit code of the finished start or
-   * stop.
+   * stop, which the script gets as its second argument in the two `post-` phases.
    */
   run(phase: StartStopPhase, code?: number): Promise<void>;
 }
@@ -25,6 +25,7 @@ export function createStartStop(directory: string, host: Pick<AgentHost, 'runHoo
   const file = join(directory, 'resource.d', 'startstop');
   return {
     run(phase, code) {
+      // `whyNotRun` returns undefined for an executable that is safe to run as root, and otherwise a reason.
       const fault = whyNotRun(file);
       if (fault !== undefined) {
         // An empty reason means that there is no such executable, which is normal.

@@ -15,6 +15,7 @@ const detailLimit = 500;
 
 export function withDebugTrace(journal: DriverJournal, log: Logger): DriverJournal {
   return {
+    // These two are passed on without a trace: a step of a failover's timeline, and the notice that the driver is idle.
     milestone: (record) => journal.milestone(record),
     settled: (nowUs) => journal.settled(nowUs),
     event(nowUs, event) {
@@ -28,14 +29,17 @@ export function withDebugTrace(journal: DriverJournal, log: Logger): DriverJourn
   };
 }
 
+/** `to` names the state machine of the core that receives the event. */
 function traceEvent({ to, event }: EngineEvent, log: Logger): void {
   if (event.type === 'datagram') {
     if (log.debugLevel() < packetsLevel) return;
     const { link, source, bytes } = event;
     return log.write('debug', { code: 'debug-received', fields: { link, source, bytes: bytes.length } });
   }
+  // These routine events would only clutter the log. `environment` brings the wall clock and the load average every
+  // second, and `socketsDrained` confirms that no packet waits unread.
   if (event.type === 'environment' || event.type === 'socketsDrained') return;
-  // These events hold keys, or parts of the CIB, which may contain passwords.
+  // `keysChanged` holds keys. `send` is an outgoing message, which may hold parts of the CIB with passwords.
   const detail = event.type === 'keysChanged' || event.type === 'send' ? '' : brief(event);
   log.write('debug', { code: 'debug-event', fields: { to, type: event.type, detail } });
 }

@@ -16,20 +16,24 @@ import { runsUntilPeerReloads } from '../../core/node/groups/renaming/identity.t
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { GroupPlanReport } from '../../protocol/schemas.ts';
 
+/** `wanted` lists the groups of the new configuration. Groups that would stay as they are get no entry. */
 export function groupPlan({ node }: Engine, wanted: readonly GroupConfiguration[]): GroupPlanReport[] {
   const plans: GroupPlanReport[] = [];
   for (const group of node.groups) {
     const { key } = group.configuration;
+    // The list is empty for a group that must still wait because its resources may run in another group.
     const resources = activeResources(group);
     const next = wanted.find((candidate) => candidate.key === key);
     // A group is held if it runs, or may be running, on this node.
     const runs = isHeld(group.ownership);
+    // `planChange` returns undefined if no resource is added or removed.
     const plan = next === undefined ? undefined : planChange(resources, next.resources);
     if (next === undefined) {
       // While the peer is up, a group whose resources continue under another key keeps running. Without a peer, it
       // changes at once.
       if (node.peer.presence === 'up' && runsUntilPeerReloads(node, group, wanted))
         plans.push({ ...empty(key, true), change: 'removed', goesOn: true });
+      // A group that an earlier reload has removed, and that does not run here, is not reported again.
       else if (runs || group.wanted !== undefined)
         plans.push({ ...empty(key, runs), change: 'removed', stops: runs ? resources.map(written).reverse() : [] });
     } else if (plan !== undefined) plans.push({ ...changeOf(key, plan), runsHere: runs, change: 'changed' });
@@ -45,6 +49,8 @@ function changeOf(
   plan: NonNullable<ReturnType<typeof planChange>>,
 ): Omit<GroupPlanReport, 'change' | 'runsHere'> {
   const resourceAt = (at: number): string => plan.merged[at]!.written;
+  // A resource that is both stopped and started is a restart. Stops run in reverse, so the restarts are turned back
+  // into start order below.
   const restarts = plan.stops.filter((at) => plan.starts.includes(at));
   return {
     group,
@@ -62,4 +68,5 @@ const empty = (group: string, runsHere: boolean): Omit<GroupPlanReport, 'change'
   starts: [],
 });
 
+/** Returns the resource as the configuration spells it, such as `IPaddr::10.0.0.1`. */
 const written = (resource: ResourceConfiguration): string => resource.written;

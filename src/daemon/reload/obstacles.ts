@@ -9,6 +9,9 @@ import { sameResource } from '../../core/node/groups/change.ts';
 import { resourceId } from '../../core/node/groups/resource-lists.ts';
 import type { NodeState } from '../../core/node/state.ts';
 
+/**
+ * A resource that could not start. `resource` is its text in the configuration, and `group` is the name of its group.
+ */
 export interface Obstacle {
   readonly group: string;
   readonly resource: string;
@@ -21,6 +24,7 @@ export interface Obstacle {
  */
 export type StartCheck = (resource: ResourceConfiguration, isHeldHere: boolean) => Promise<string | undefined>;
 
+/** Returns the first obstacle in `wanted`, the groups of the new configuration. `groups` are the present ones. */
 export async function findObstacle(
   { groups }: Pick<NodeState, 'groups'>,
   wanted: readonly GroupConfiguration[],

@@ -5,6 +5,9 @@
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs. `rehearsal` in the log code means the warm-up.
+ *
+ * The warm-up plays failovers on scratch copies of the cluster logic, so that the first real one runs compiled code.
+ * The guardian's deadline is the time at which it would stop the resources that the previous daemon left running.
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -14,6 +17,7 @@ import { warmUp } from './warm-up.ts';
 
 export interface BackgroundWarmUp {
   readonly done: Promise<void>;
+  /** Called when the daemon goes ahead without waiting. The warm-up then pauses longer, to leave it the CPU. */
   continueInBackground(): void;
 }
 

@@ -18,6 +18,7 @@ const retryMs = 1000;
 
 const reserveOf = (stateDir: string): string => join(stateDir, 'reserve');
 
+/** Repeats `attempt`, a step of the start that writes to disk, until it succeeds or fails for another reason. */
 export async function retryWhileDiskFull<Value>(
   stateDir: string,
   log: Pick<Logger, 'write'>,
@@ -28,6 +29,7 @@ export async function retryWhileDiskFull<Value>(
     if (result.ok || result.problem.code !== 'disk-full') return result;
     if (releaseReserve(stateDir)) continue;
     if (!isWaiting) log.write('critical', { code: 'start-waits-for-disk', fields: result.problem.fields });
+    // This asks systemd for ten more retry intervals, in microseconds, so that its start timeout does not end the wait.
     notifyServiceManager(`EXTEND_TIMEOUT_USEC=${retryMs * 10_000}\nSTATUS=waiting for free disk space`);
     await delay(retryMs);
   }
@@ -52,6 +54,7 @@ export function keepReserve(stateDir: string): void {
   }
 }
 
+/** Deletes the reserve file. Returns false if there was none, so that no space has been freed. */
 function releaseReserve(stateDir: string): boolean {
   const path = reserveOf(stateDir);
   if (statSync(path, { throwIfNoEntry: false }) === undefined) return false;

@@ -30,6 +30,7 @@ export async function loadForStart(
 ): Promise<LoadedConfiguration> {
   const loaded = await loadConfiguration(directories, { awaitedDevices: 'any' });
   const links = loaded.configuration?.links;
+  // The second load omits `awaitedDevices`, and so produces those errors.
   return links === undefined || isSupervised || links.some(isDeviceReady) ? loaded : loadConfiguration(directories);
 }
 
@@ -44,8 +45,9 @@ export async function waitForLinkDevice(
 function isDeviceReady({ kind, device }: LinkConfiguration): boolean {
   if (kind === 'serial') return existsSync(device);
   const native = libc();
-  // Without native calls no link opens, and waiting does not help.
+  // Native calls go directly into the C library. Without them no network link opens, and waiting does not help.
   if (native === undefined) return true;
   const found = lookUpDevice(native, device);
+  // A broadcast link also needs the device's broadcast address, which may be assigned after the device appears.
   return found.ok && (kind !== 'bcast' || found.value.broadcast !== undefined);
 }

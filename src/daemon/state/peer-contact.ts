@@ -6,6 +6,9 @@
  * The kind `known` means that the peer was up or confirmed off. `lost` means that it was silent and not fenced yet, and
  * `atUs` is then the time of the last fencing activity. `writerUs` is the start time of the daemon that wrote the
  * record. `generation` is the increasing number of one run (incarnation) of the peer's daemon.
+ *
+ * `writerUs` lets the caller reject a record that the previous daemon failed to replace. `deadtimeMs` is the peer's own
+ * deadtime, which may differ from this node's. The times count from the boot, so they mean nothing in another boot.
  */
 
 import { jsonParser } from '../../core/base/json.ts';
@@ -46,6 +49,7 @@ export function peerContactIn(
   const record = parsePeerContact(new TextDecoder().decode(read.value));
   if (!record.ok || record.value.bootId !== thisBoot) return undefined;
   const { kind, writerUs, generation, deadtimeMs, atUs } = record.value.contact;
+  // `peers` comes from a separate file, in which the daemon stores the generation that it has accepted from the peer.
   if (generation < (peers.at(-1)?.generation ?? 0)) return undefined;
   if (kind === 'known') return { kind, writerUs, generation, deadtimeMs };
   return atUs === undefined ? undefined : { kind, writerUs, generation, deadtimeMs, atUs };

@@ -22,6 +22,7 @@ export function conditionReport(
   alarms: readonly Problem[],
   nowUs: Microseconds,
 ): ConditionReport {
+  // `conditionProblems` returns the core's troubles with the worst first.
   const known = [
     ...conditionProblems(node),
     ...rejectedPacketTroubles(node, transport, nowUs),
@@ -47,10 +48,12 @@ function rejectedPacketTroubles(
 ): ConditionProblem[] {
   // `notReceivingSinceUs` is set while the peer's packets arrive here, but this node's packets do not reach the peer.
   if (peer.presence === 'up' && peer.notReceivingSinceUs === undefined) return [];
+  // "Recently" means two deadtimes, and at least two seconds. `obstaclesSince` returns the rejections in that time.
   const sinceUs = nowUs - Math.max(2 * options.deadtimeMs, 2000) * usPerMs;
   return obstaclesSince(transport, sinceUs).map((problem) => ({ state: 'degraded', problem }));
 }
 
+/** Reports the peer's dead links only while the peer is up. Otherwise they would only repeat that it is absent. */
 function deadLinks({ peer, options }: NodeState, nodes: readonly NodeReport[]) {
   const dead = nodes.filter(({ self }) => !self).flatMap(({ links }) => links.filter(({ up }) => !up));
   if (peer.presence !== 'up' || dead.length === 0) return [];

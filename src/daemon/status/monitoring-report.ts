@@ -19,16 +19,19 @@ export function monitoringReport(node: NodeState, group: GroupState, nowUs: numb
   const { watches, failures, restarts } = group.monitor;
   const { failuresMax, failureWindowMs } = node.options.monitoring;
   const recent = failures.filter((us) => nowUs - us < failureWindowMs * usPerMs);
+  // The watches are in the order of the group's resources. `written` is a resource's text in the configuration.
   const resources = watches.map((watch, index) => ({
     resource: group.configuration.resources[index]!.written,
     status: statusOf(watch),
     ...(watch.lastResult === undefined ? {} : { ageMs: Math.round((nowUs - watch.lastResultUs) / usPerMs) }),
   }));
+  // `restarts` counts how often this node has restarted a part of the group.
   return { monitoring: { failures: recent.length, failuresMax, restarts, resources } };
 }
 
 export function unmanagedReport(node: NodeState, group: GroupState): Pick<GroupReport, 'unmanaged'> {
   const { self, peer } = node.options;
+  // `group.unmanaged` says who ran `pairbeat unmanage` on this node, and when. Of the peer, only the fact is shown.
   if (group.unmanaged !== undefined) return { unmanaged: { node: self, ...group.unmanaged } };
   // The peer's statement about the group counts only while its last report is up to date (`fresh`).
   const current = node.peer.presence === 'up' && node.peer.fresh;

@@ -18,6 +18,8 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
   // Only a node that is joining or has joined (`member`) waits. One that is shutting down does not.
   if (!isWaiting || (stage !== 'joining' && stage !== 'member')) return {};
   const next = nextStep(node);
+  // `waitsUntilUs` is the end of the time that the peer is given to appear. After it, the takeover or the fencing is
+  // due and the section disappears. Only the step `wait` has no end.
   const remainingMs = Math.round((waitsUntilUs(node) - nowUs) / usPerMs);
   if (next !== 'wait' && remainingMs <= 0) return {};
   const waitedMs = Math.round((nowUs - node.waitingSinceUs) / usPerMs);

@@ -10,10 +10,12 @@ import type { QuorumReport } from '../../protocol/status.ts';
 
 export function quorumReport(node: NodeState): QuorumReport {
   const { self, peer, crm } = node.options;
+  // `code` identifies the message that explains why this node has quorum or lacks it.
   const { isQuorate, code, isPeerHere, isTwoNode, waitsForAll } = quorumOf(node);
   return {
     quorate: isQuorate,
     votes: isPeerHere ? 2 : 1,
+    // This is always 2, the votes of the whole pair.
     expected: votes.expected,
     reason: describeLine({ code, fields: { self, peer } }),
     nodes: [
@@ -22,6 +24,7 @@ export function quorumReport(node: NodeState): QuorumReport {
     ],
     twoNode: isTwoNode,
     waitForAll: waitsForAll,
+    // `crm` is set only in crm mode, where the policy is Pacemaker's cluster option `no-quorum-policy`.
     ...(crm?.noQuorumPolicy === undefined ? {} : { noQuorumPolicy: crm.noQuorumPolicy }),
   };
 }

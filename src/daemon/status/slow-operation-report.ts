@@ -25,6 +25,7 @@ export function slowOperationReport(
   nowUs: number,
   processGroupOf: ProcessGroupOf,
 ): Pick<GroupReport, 'underWay'> {
+  // `inFlight` is the group's operation that has been sent to the agent host and has no result yet.
   const { inFlight, inFlightSinceUs } = group;
   const isChanging = group.ownership === 'starting' || group.ownership === 'stopping';
   if (inFlight === undefined || inFlightSinceUs === undefined || !isChanging) return {};
@@ -50,6 +51,8 @@ export function slowOperationReport(
 export function processGroupsIn(runDir: string | undefined): ProcessGroupOf {
   return (operation) => {
     if (runDir === undefined) return undefined;
+    // The file is a log, and `currentRecords` keeps the last record of each resource that is held or being operated on.
+    // Each script leads its own process group, so its pid is also the ID of that group.
     const records = currentRecords(readInventoryFile(hostFiles(runDir).inventory)?.records ?? []);
     return records.find(({ key }) => key === inventoryKey(operation))?.process?.pid;
   };

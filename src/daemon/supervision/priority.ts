@@ -19,7 +19,10 @@ export interface PriorityParts {
   readonly log: Log;
 }
 
-/** Called once, at the end of the start. The daemon starts with a raised nice priority, which `restoreNice` undoes. */
+/**
+ * Called once, at the end of the start. The daemon starts with a raised nice priority, which `restoreNice` undoes if
+ * the daemon stays under normal scheduling. The nice value has no effect on a real-time process.
+ */
 export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPid: () => number): void {
   const { configuration, clock, log } = parts;
   if (!configuration.realtime.enabled) return restoreNice();
@@ -28,6 +31,7 @@ export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPi
     log.write('warning', done.problem);
     return restoreNice();
   }
+  // Each `check` measures the CPU use of both processes, and takes real-time priority away or gives it back.
   const guard = createRealtimeGuard({
     nowUs: () => clock.nowUs(),
     pids: () => ({ daemon: process.pid, 'agent host': hostPid() }),
@@ -36,6 +40,7 @@ export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPi
   });
   const check = (): void => {
     guard.check();
+    // The alarm is raised for each process that has lost the priority at present, and cleared for the others.
     alarms.set('realtime-dropped', guard.suspended());
   };
   check();

@@ -5,6 +5,8 @@
  *
  * The agent host is the separate process that runs resource agents. A view is the state of one program. `reboot-failed`
  * means that a `failfast` program has died and the machine could not be rebooted.
+ *
+ * The host gives a program up, which means that it no longer restarts it, when it has exited too often in a short time.
  */
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';
@@ -12,7 +14,10 @@ import type { AgentHost } from '../../ports/agents.ts';
 import type { DaemonAlarms } from '../daemon-alarms.ts';
 
 export interface RespawnPrograms {
-  /** Starts the programs once the peer has been seen or declared dead. Repeated calls with the same list do nothing. */
+  /**
+   * Starts the programs. The daemon calls it after each keepalive, once the peer has been seen or declared dead.
+   * Repeated calls with the same list do nothing.
+   */
   begin(programs: readonly RespawnConfiguration[]): void;
   /** Receives the state of all programs from the agent host, after each change. */
   onViews(views: readonly RespawnView[]): void;
@@ -29,6 +34,7 @@ export function createRespawnPrograms(
 ): RespawnPrograms {
   let views: readonly RespawnView[] = [];
   let wanted: readonly RespawnConfiguration[] | undefined;
+  // This is set by `stopAll`, so that a keepalive during the shutdown does not start the programs again.
   let ending = false;
   let allStopped: (() => void) | undefined;
   return {
@@ -48,6 +54,7 @@ export function createRespawnPrograms(
         'service-reboot-failed',
         present.filter(({ phase }) => phase === 'reboot-failed').map(({ program }) => program),
       );
+      // After `stopAll`, the host reports an empty list when the last program has ended.
       if (present.length === 0) allStopped?.();
     },
     retry: () => host.retryRespawnPrograms(),

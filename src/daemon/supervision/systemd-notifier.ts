@@ -19,7 +19,10 @@ export interface SystemdNotifierOptions {
   /** Returns the status line. It is called at most once per second. */
   readonly status: () => string;
   readonly notify?: (state: string) => void;
-  /** Half of systemd's watchdog timeout, or undefined if that watchdog is off. */
+  /**
+   * Half of systemd's watchdog timeout, or undefined if that watchdog is off. If the property is absent altogether, the
+   * value comes from the environment that systemd has set.
+   */
   readonly intervalMs?: number | undefined;
 }
 
@@ -32,7 +35,7 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
   let lastWatchdogUs = Number.NEGATIVE_INFINITY;
   let statusUs = Number.NEGATIVE_INFINITY;
   let lastStatus = '';
-  // If keepalives are too rare for systemd's timeout, systemd is asked to extend it.
+  // If keepalives are too rare for systemd's timeout, systemd is asked to extend it to four keepalive intervals.
   const neededMs = 2 * keepaliveMs;
   const intervalMs = requestedMs === undefined ? undefined : Math.max(requestedMs, neededMs);
   if (requestedMs !== undefined && intervalMs !== requestedMs) notify(`WATCHDOG_USEC=${neededMs * 2 * 1000}`);

@@ -28,7 +28,9 @@ export interface FenceDispatcherOptions {
   /** Returns undefined if no host is connected, or if the host cannot run fence devices. */
   readonly connection: () => Pick<HostConnection, 'send' | 'canQueryPower'> | undefined;
   readonly localFencer: Pick<Fencer, 'fence' | 'end' | 'probe'>;
+  /** Receives the result of each attempt, wherever it ran. */
   readonly fenced: (result: FenceResult) => void;
+  /** Receives the results of probes that ran in the daemon. Those from the host do not pass through this file. */
   readonly probed: (result: FenceProbeResult) => void;
 }
 
@@ -61,6 +63,7 @@ export function createFenceDispatcher({
       });
     },
     answered(result) {
+      // An attempt that is not listed already has its result, for example from `hostLost`, or is not this daemon's.
       if (attemptsAtHost.delete(result.attempt)) fenced(result);
     },
     hostLost(reason) {

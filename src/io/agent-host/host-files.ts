@@ -27,6 +27,7 @@ export interface HostFiles {
   readonly services: string;
   /** The ID of the last daemon run that the guardian reported as over. No host starts a resource for that run. */
   readonly ended: string;
+  /** The host's own log file. */
   readonly log: string;
 }
 
@@ -51,7 +52,7 @@ let lockDescriptor: number | undefined;
 
 /**
  * Returns whether this process's lock still excludes other hosts. It does not if the lock file has been deleted or
- * replaced.
+ * replaced, because another host could then lock the new file. Without native calls no lock was ever taken.
  */
 export function isLockIntact(path: string): boolean {
   try {

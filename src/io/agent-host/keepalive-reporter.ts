@@ -8,6 +8,9 @@
  *  - for every keepalive if there is no shared timestamp, as with a host of an older release.
  *
  * The agent host is the separate process that runs resource agents and outlives the daemon.
+ *
+ * The watchdog is the device that resets the machine unless it is fed. The hello is the host's first message on a
+ * connection.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import type { GuardianSettings } from '../../ports/agents.ts';
@@ -41,6 +44,7 @@ export class KeepaliveReporter {
     this.#lateUs = lateAfterUs(settings);
   }
 
+  /** Called after each keepalive, with the time at which it was sent. */
   sent(sentUs: Microseconds): void {
     const isStored = this.#timestamp?.write(sentUs) === true;
     const isLate = sentUs - this.#lastUs >= this.#lateUs;

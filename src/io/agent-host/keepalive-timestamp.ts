@@ -59,6 +59,7 @@ function anonymousFile(): number | undefined {
   const system = libc();
   const number = memfdCreateNumbers[process.arch];
   if (system === undefined || number === undefined) return undefined;
+  // The name is only a label in /proc. `syscall` takes three arguments after the number, so the last is a filler.
   const name = new TextEncoder().encode('pairbeat-keepalive\0');
   const fd = Number(system.syscall(number, system.addressOf(name), BigInt(MFD_CLOEXEC), 0n));
   return fd < 0 ? undefined : fd;
@@ -68,6 +69,7 @@ function anonymousFile(): number | undefined {
  * Opens the timestamp in the daemon. Returns undefined if it cannot be reached, for example from another PID namespace.
  */
 export function openKeepaliveTimestamp({ path, inode }: TimestampLocation): TimestampWriter | undefined {
+  // The path comes from a message and is opened for writing, so only the form that the host produces is accepted.
   if (!/^\/proc\/\d+\/fd\/\d+$/.test(path)) return undefined;
   let fd: number;
   try {

@@ -3,6 +3,9 @@
  * one result for each operation, even if the host dies, or if both the host and the daemon release an address.
  *
  * The agent host is the separate process that runs resource agents. An operation is one agent action, such as a start.
+ *
+ * When an urgent release of an address gets no prompt answer, the daemon removes the address itself. The host may still
+ * answer later, and only the first result counts.
  */
 
 import type { Operation, OperationOutcome, OperationResult } from '../../ports/agents.ts';

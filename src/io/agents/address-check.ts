@@ -13,13 +13,16 @@ import { libc } from '../system/libc.ts';
  * succeed, or if the kernel cannot be queried.
  */
 export function addressRefusal(args: readonly string[]): string | undefined {
+  // The arguments become the agent's named parameters, and those become a `request` with the parsed address.
   const parameters = parametersFromArguments(args);
   const request = parameters.ok ? requestFromParameters(parameters.value) : parameters;
+  // `libc()` gives direct access to the C library, which the netlink socket needs. Some platforms do not have it.
   const system = libc();
   // Malformed arguments are reported by the configuration parser, not here.
   if (!request.ok || system === undefined) return undefined;
   const socket = openRouteSocket(system);
   if (!socket.ok) return undefined;
+  // `links` are the machine's network devices, as in `ip link`, and not heartbeat links.
   const [links, routes] = [socket.value.links(), socket.value.routes(request.value.family)];
   socket.value.close();
   if (!links.ok || !routes.ok) return undefined;

@@ -4,7 +4,6 @@
  * address agents (`builtInAgent`), and others that stand in for agents that are not installed (`fallbackAgent`).
  */
 
-// `meta-data` is run with `node:child_process` and not with execa, whose loading would slow down every such command.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -55,6 +54,7 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
     }
     case 'lsb':
       return namesIn('/etc/init.d');
+    // This class is Heartbeat's own resource scripts. It is unrelated to the OCF provider of the same name.
     case 'heartbeat':
       return namesIn('/etc/ha.d/resource.d');
     case 'stonith':
@@ -63,6 +63,7 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
       );
     case 'systemd':
       return installedUnits();
+    // As in Pacemaker, this class stands for an init script or a systemd unit, whichever exists.
     case 'service':
       return [...new Set([...namesIn('/etc/init.d'), ...installedUnits()])].sort();
     default:

@@ -16,6 +16,7 @@ import type { HostSettings } from './host-settings.ts';
 const searchPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 export const operationMarker = 'PAIRBEAT_OPERATION';
+/** The variable that names the action. A caller that runs a start as `promote`, for example, overrides it. */
 export const actionVariable = 'OCF_RESKEY_CRM_meta_name';
 
 export function agentEnvironment(
@@ -49,6 +50,7 @@ export function ocfEnvironment(
   parameters: Readonly<Record<string, string>>,
   call?: AgentCall,
 ): Record<string, string> {
+  // Pairbeat uses Heartbeat's name `status` for the action that OCF calls `monitor`.
   const name = operation.action === 'status' ? 'monitor' : operation.action;
   const intervalMs = operation.intervalMs ?? 0;
   // In crm mode (`call`), one operation can have parameters of its own, stored under a key such as `monitor 10000`.
@@ -70,6 +72,8 @@ export function ocfEnvironment(
     OCF_OUTPUT_FORMAT: 'text',
     // Below this version agents would call `crm_master`, which exists only in crm mode.
     OCF_RESKEY_crm_feature_set: '3.10.0',
+    // `timeoutForAgents` reports 60 s in place of the default timeout, because some agents wait for most of their
+    // timeout before they kill a process. Any other timeout is passed as it is.
     OCF_RESKEY_CRM_meta_timeout: String(timeoutForAgents(operation.timeoutMs)),
     // An interval of 0 marks a probe. Many agents check less thoroughly then.
     OCF_RESKEY_CRM_meta_interval: String(intervalMs),

@@ -17,7 +17,9 @@ import type { AgentCall } from '../../ports/planner.ts';
  * replaces the previous one.
  */
 export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
+  /** Heartbeat's configuration directory, normally /etc/ha.d. */
   readonly haDir: string;
+  /** The directory of the init scripts that can serve as resources, normally /etc/init.d. */
   readonly initDir: string;
   readonly ocfRoot: string;
   /** The directory for the agents' state files (HA_RSCTMP). */
@@ -28,6 +30,7 @@ export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly conflictCheck: boolean;
   /** The guardian's timeout for one stop of one resource. */
   readonly stopTimeoutMs: number;
+  /** The watchdog device, which resets the machine if the host stops feeding it. */
   readonly watchdog?: WatchdogSettings;
   /** These include passwords. They travel only over the host's socket, which only root can open. */
   readonly fenceDevices?: readonly FenceDevice[];

@@ -36,6 +36,7 @@ const programDirectories = ['/usr/sbin', '/usr/bin', '/sbin', '/bin', '/usr/loca
 
 /** Returns the name of the program that an installed agent needs, if that program is missing. */
 export function missingProgram(ocfRoot: string, type: string, directories = programDirectories): string | undefined {
+  // For an agent that is not listed or not installed, the list is empty and the result is therefore undefined.
   const names = Object.hasOwn(programsOfAgents, type) && isAgentInstalled(ocfRoot, type) ? programsOfAgents[type]! : [];
   const isInstalled = names.some((name) => directories.some((directory) => existsSync(join(directory, name))));
   return isInstalled ? undefined : names[0];
@@ -65,6 +66,7 @@ function isExecutable(path: string): boolean {
 
 const existsOrIsMasked = (path: string): boolean => existsSync(path) || isMask(path);
 
+/** `systemctl mask` links a unit to /dev/null. Such a link also hides the unit files of lower precedence. */
 function isMask(path: string): boolean {
   try {
     return readlinkSync(path) === '/dev/null';

@@ -33,6 +33,8 @@ export function readOcfParameters(haDir: string, type: string, instance: string)
       const found = statSync(file);
       if (!found.isFile()) continue;
       bytes += found.size;
+      // An oversized file is not read, and the next line refuses it. `readText` decodes the bytes and drops a
+      // byte-order mark.
       const text = found.size > maximumBytes ? '' : readText(readFileSync(file));
       if (bytes > maximumBytes) return failure('ocf-parameters-too-long', { file, limit: maximumBytes });
       const parsed = parseParameters(text, file);
@@ -54,6 +56,7 @@ export function parseParameters(text: string, file: string): Result<Record<strin
     const trimmed = line.trim();
     if (trimmed === '' || trimmed.startsWith('#')) continue;
     const separator = trimmed.indexOf('=');
+    // A line may also be written as a shell would set the agent's variable: `export OCF_RESKEY_name=value`.
     const name = trimmed
       .slice(0, Math.max(0, separator))
       .replace(/^export\s+/, '')

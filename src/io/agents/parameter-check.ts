@@ -19,11 +19,13 @@ import { readOcfParameters } from './ocf-parameters.ts';
 export function parameterFaults(haDir: string, type: string, instance: string): readonly ParameterFault[] {
   const agent = builtInAgent(type);
   const read = agent === undefined ? undefined : readOcfParameters(haDir, type, instance);
+  // Nothing can be compared without a built-in agent of this type, or without a parameter file that can be parsed.
   if (agent === undefined || read?.ok !== true) return [];
   const { parameters } = agent.description;
   const faults = Object.keys(read.value).flatMap((name): ParameterFault[] => {
     const known = parameters.find((parameter) => parameter.name === name);
     if (known === undefined) {
+      // The most similar known name is offered as a correction of a typing mistake.
       const nearest = nearestWord(
         name,
         parameters.map((parameter) => parameter.name),
@@ -52,6 +54,7 @@ export function installedFallbackFor(
     const valid = parameters.ok ? builtIn.validate(parameters.value) : parameters;
     return valid.ok ? { runs } : { runs, refusal: builtIn.explain(valid.problem) };
   }
+  // This looks for an installed OCF agent or systemd unit that can do the work of the script.
   const found = fallbackAgentFor(resource, installedSoftware(ocfRoot));
   if (found !== undefined) return { runs: fallbackAgentText(found) };
   // An OCF agent of this name may be installed without the program that it needs. An entry with arguments cannot mean a

@@ -3,6 +3,9 @@
  * start` and `stop` return when the job has finished, with the job's result as the exit code. States are read with
  * `systemctl show`, whose output is meant for programs. No shell is involved, and `--` keeps a unit name from being
  * read as an option.
+ *
+ * The file also has helpers for checks before a start. They complete a unit's name, and tell from its load state
+ * whether systemd could start it.
  */
 import { isUnitName } from '../../core/config/parse/resource.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
@@ -17,6 +20,7 @@ export function createSystemctl(run: (args: readonly string[]) => Promise<Proces
   const job = async (verb: 'start' | 'stop', unit: string, options: readonly string[] = []): Promise<JobResult> => {
     const end = await run([...nonInteractive, verb, ...options, '--', unit]);
     if (end.kind === 'not-started') return { ok: false, message: end.reason };
+    // `summarizeOutput` picks the one line of the output that best explains the result.
     const summary = summarizeOutput(end.output, end.errorOutput);
     const withMessage = summary === undefined ? {} : { message: summary };
     if (end.kind === 'timeout') return { ok: false, timedOut: true, ...withMessage };
@@ -60,6 +64,7 @@ function parseUnitState(output: string): UnitState | UnitUnknown {
     active,
     sub: values.get('SubState') ?? '',
     result: values.get('Result') ?? '',
+    // The control process runs a command such as `ExecStop=`. Either process may exist in any active state.
     hasProcess: ['MainPID', 'ControlPID'].some((name) => Number(values.get(name) ?? 0) > 0),
   };
 }

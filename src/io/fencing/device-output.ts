@@ -48,6 +48,7 @@ export function withoutSecrets({ parameters, pair }: FenceDevice, text: string):
     parameters.form === 'named'
       ? Object.entries(parameters.values).flatMap(([name, value]) => (isSecretName(name) ? [value] : []))
       : parameters.text.split(/\s+/).filter((parameter) => !isHarmless(parameter, [pair?.self, pair?.peer]));
+  // Longer secrets are masked first. Otherwise one that contains a shorter secret would stay partly visible.
   return values
     .filter((value) => value.length >= minimumSecretLength)
     .sort((left, right) => right.length - left.length)
@@ -75,6 +76,7 @@ function clean(line: string): string {
 function shorten(text: string): string {
   const bytes = Buffer.from(text);
   if (bytes.length <= maximumBytes) return text;
+  // The cut leaves room for the dots. A character that it splits decodes as U+FFFD, which is removed.
   return `${bytes.toString('utf8', 0, maximumBytes - 4).replace(/\ufffd+$/, '')}...`;
 }
 

@@ -15,6 +15,8 @@ export function createFenceLevel(
 ): FenceAdapter {
   async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
     const restoreSteps: NonNullable<FenceReport['restorePower']>[] = [];
+    // A failure carries these steps too, so that devices that are already off are switched on again. `later` is the run
+    // that the caller provides for that.
     const withRestoreSteps = (report: Omit<FenceReport, 'restorePower'>): FenceReport =>
       restoreSteps.length === 0 ? report : { ...report, restorePower: (later) => restoreAll(later, restoreSteps) };
     let verified = true;
@@ -51,6 +53,7 @@ export function createFenceLevel(
 
   return {
     fence,
+    // This and `switchOn` return the first failure. If all devices succeed, the first report stands for the level.
     async probe(run, target) {
       const reports = await queryAll((adapter) => adapter.probe(run, target));
       return reports.find(({ ok }) => !ok) ?? reports[0]!;
@@ -60,6 +63,7 @@ export function createFenceLevel(
       return reports.find(({ ok }) => !ok) ?? reports[0]!;
     },
     async power(run, target) {
+      // A device that cannot report power is only probed. Its report has no `power`, so it never counts as OFF.
       const reports = await queryAll((adapter) => adapter.power?.(run, target) ?? adapter.probe(run, target));
       // The target has power if any device is ON. It is off only if all of them report OFF.
       const on = reports.find(({ power }) => power === 'on');

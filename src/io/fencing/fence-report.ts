@@ -24,6 +24,7 @@ export interface FenceReport {
 export interface ProbeReport {
   readonly ok: boolean;
   readonly detail: string;
+  /** The target's power state, as the answer to a `power` query. */
   readonly power?: FencePower;
 }
 
@@ -33,6 +34,7 @@ export interface FenceAdapter {
   probe(run: FenceRun, target: string): Promise<ProbeReport>;
   /** Queries whether the target has power. Absent if this kind of device cannot report that. */
   power?(run: FenceRun, target: string): Promise<ProbeReport>;
+  /** Powers the target on as a request of its own. `restorePower`, by contrast, completes a reset. */
   switchOn(run: FenceRun, target: string): Promise<ProbeReport>;
 }
 
@@ -41,6 +43,7 @@ export function exitCodeOf(end: ProcessResult): number | undefined {
   return end.kind === 'exited' ? end.exitCode : undefined;
 }
 
+/** Returns one line about how the program ended. If it exited, that is a line of its output with passwords masked. */
 export function describeResult(device: FenceDevice, action: string, end: ProcessResult): string {
   switch (end.kind) {
     case 'not-started':

@@ -2,6 +2,8 @@
  * Runs the programs of one fencing attempt or probe, one after the other, within one shared timeout. Each program gets
  * a fresh environment and its own process group, and no shell is involved. Secrets are passed on standard input or in
  * the environment, never as arguments. A program is terminated when the time is up, or when the run is cancelled.
+ *
+ * The file also installs `ha_log.sh`, the logging helper that cluster-glue scripts call (`installTools`).
  */
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,6 +39,7 @@ export interface FenceEnvironment {
 }
 
 export const fenceMarker = 'PAIRBEAT_FENCING';
+/** The time between SIGTERM and SIGKILL for a program that has run out of time. */
 const killAfterMs = 1000;
 const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/share/cluster-glue';
 
@@ -49,6 +52,7 @@ export function createFenceRun(fenceEnvironment: FenceEnvironment, timeoutMs: nu
     remainingMs,
     isEnded: () => ended,
     async call({ file, args, environment, input }) {
+      // Nothing is started any more. To the caller, the program looks like one that was killed for its timeout.
       if (ended || remainingMs() === 0) return { kind: 'timeout', output: '', errorOutput: '' };
       const running = runAgentProcess({
         file,
@@ -57,6 +61,7 @@ export function createFenceRun(fenceEnvironment: FenceEnvironment, timeoutMs: nu
         timeoutMs: remainingMs(),
         killAfterMs,
         ...(input === undefined ? {} : { input }),
+        // The program must not inherit this process's protection from the kernel's out-of-memory killer.
         started: resetOutOfMemoryScore,
       });
       kill = running.kill;

@@ -16,6 +16,7 @@ export const stonithCommand = '/usr/sbin/stonith';
 export function findFenceProgram(type: string, haDir: string): string | undefined {
   const kind = fenceKindOf(type);
   if (kind === undefined) return undefined;
+  // The `stonith` command loads the plugin's library as root, so that file must exist and be trusted as well.
   if (kind === 'plugin' && !candidatePaths(kind, type, haDir).some(isTrusted)) return undefined;
   const places = kind === 'plugin' ? [stonithCommand] : candidatePaths(kind, type, haDir);
   return places.find((file) => isTrusted(file) && isExecutable(file));
@@ -33,6 +34,7 @@ export function missingFenceProgram(
   if (kind === undefined || findFenceProgram(type, haDir) !== undefined) return undefined;
   const command = kind === 'plugin' ? [`${stonithCommand} with`] : [];
   return {
+    // Only the first two places are named, to keep the message short.
     places: [...command, candidatePaths(kind, type, haDir).slice(0, 2).join(' or ')].join(' '),
     agent: kind === 'agent',
   };
@@ -40,6 +42,7 @@ export function missingFenceProgram(
 
 /** `agent`: a `fence_*` program. `external`: an `external/NAME` script. `plugin`: a compiled plugin of cluster-glue. */
 function candidatePaths(kind: FenceDeviceKind, type: string, haDir: string): string[] {
+  // This is the type without a prefix such as `external/`. The type `rhcs/NAME` means the program `fence_NAME`.
   const name = fenceProgramOf(type);
   switch (kind) {
     case 'agent':

@@ -16,8 +16,13 @@ import type { ProcessResult } from '../process/agent-process.ts';
 import { describeResult, exitCodeOf, type FenceAdapter, unconfirmedReport } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
 
+/**
+ * `command` is the path of `stonith`. The temporary file is created below `secretsDir`, or below the system's temporary
+ * directory if that is empty.
+ */
 export function createStonithPlugin(device: FenceDevice, command: string, secretsDir: string): FenceAdapter {
   const callStonith = (run: FenceRun, ...args: string[]): Promise<ProcessResult> => {
+    // `-t` selects the plugin, and `-F` names the parameter file. The callers add `-T` with the action.
     const { parameters, type } = device;
     if (parameters.form === 'named')
       return run.call({ file: command, args: ['-t', type, '-E', ...args], environment: parameters.values });

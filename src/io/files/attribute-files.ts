@@ -19,7 +19,10 @@ export interface InheritedAttribute {
 }
 
 export interface AttributeFiles {
-  /** This node's attributes, as an earlier daemon of this boot left them. */
+  /**
+   * This node's attributes, as an earlier daemon of this boot left them. The new daemon starts with them, so that they
+   * survive its restart.
+   */
   readonly inherited: readonly InheritedAttribute[];
   /** Writes an attribute's file, or removes it if there is no value. */
   write(attribute: {
@@ -65,6 +68,7 @@ export function createAttributeFiles(
     inherited = attributesIn(join(directory, 'reboot', self));
     rmSync(join(directory, 'reboot'), { recursive: true, force: true });
     for (const node of [self, peer]) mkdirSync(join(directory, 'reboot', node), { recursive: true, mode: 0o755 });
+    // The script learns the names of the two nodes from these files.
     writeFileSync(join(directory, 'self'), `${self}\n`);
     writeFileSync(join(directory, 'peer'), `${peer}\n`);
   });
@@ -83,6 +87,7 @@ export function createAttributeFiles(
       else attempt(() => replace(file, value, isHidden ? hiddenMode : undefined));
     },
     writeReceipt(receipt) {
+      // The receipt comes from a script's message. Anything but a short ID could corrupt the space-separated list.
       if (!/^[\d.-]{1,40}$/.test(receipt)) return;
       receipts = [...receipts, receipt].slice(-receiptsMax);
       attempt(() => replace(join(directory, 'reboot', '.receipts'), receipts.join(' ')));

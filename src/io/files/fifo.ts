@@ -29,7 +29,10 @@ const pauseMs = 1000;
 export function openFifo(path: string, handlers: FifoHandlers): Result<Fifo> {
   const descriptor = openDescriptor(path);
   if (!descriptor.ok) return descriptor;
+  // A `Socket` waits for data in the event loop, whereas a file stream would occupy a worker thread.
   const socket = new Socket({ fd: descriptor.value, readable: true, writable: false });
+  // `budget` is the number of bytes that may still be read in this second, and `fill` renews it. When it is used up,
+  // reading pauses for a second.
   let budget = bytesPerSecond;
   let filledAtMs = performance.now();
   let pausing: NodeJS.Timeout | undefined;

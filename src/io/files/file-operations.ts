@@ -48,6 +48,7 @@ export const realFileOperations: FileOperations = {
   },
   writeSynced: async (path, bytes) => {
     await makeDirectory(dirname(path));
+    // `O_NOFOLLOW` refuses a symbolic link at the path, and `O_NONBLOCK` keeps a FIFO there from blocking the open.
     const file = await open(
       path,
       constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC | constants.O_NOFOLLOW | constants.O_NONBLOCK,
@@ -78,6 +79,8 @@ export function fileProblem(error: unknown, file: string): Problem {
     EROFS: 'disk-read-only',
     EACCES: 'file-permission',
     EPERM: 'file-permission',
+    // `requireRegularFile` throws EFTYPE. With the flags used here, a symbolic link gives ELOOP, and a FIFO without a
+    // reader gives ENXIO.
     EFTYPE: 'file-wrong-type',
     EISDIR: 'file-wrong-type',
     ELOOP: 'file-wrong-type',
@@ -97,6 +100,7 @@ async function openUnlessMissing(path: string): Promise<Awaited<ReturnType<typeo
 
 async function makeDirectory(path: string): Promise<void> {
   const firstMade = await mkdir(path, { recursive: true, mode: 0o755 });
+  // `mkdir` returns the topmost directory that it has created. Syncing its parent makes that name durable.
   if (firstMade !== undefined) await syncDirectory(dirname(firstMade));
 }
 

@@ -5,6 +5,10 @@
  */
 import type { FileOperations } from './file-operations.ts';
 
+/**
+ * Each step calls the method of `FileOperations` with the same name. `writeSynced` makes a file's content durable, and
+ * `syncDirectory` makes the creations, renames and removals in a directory durable.
+ */
 export type FileStep =
   | { readonly do: 'read'; readonly path: string; readonly limitBytes: number }
   | { readonly do: 'writeSynced'; readonly path: string; readonly bytes: Uint8Array }

@@ -7,6 +7,8 @@
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. A node attribute is stored as
  * `forever/NODE/NAME`, and a cluster option as `crm_config/NAME`. The first line of the file names the attribute set,
  * and the rest is the value.
+ *
+ * The attribute set is the CIB element that holds the attribute. The line is empty if the change names no set.
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -52,7 +54,7 @@ export class PendingAttributes {
 
   /**
    * Removes the changes that have been committed or finally rejected. A newer change of the same attribute stays
-   * pending.
+   * pending, because it has a new ID. The IDs are those in `list`.
    */
   settle(ids: readonly number[]): void {
     for (const [key, pending] of this.#pending) {
@@ -93,6 +95,7 @@ const keyOf = ({ node, set, name }: PermanentChange): string => JSON.stringify([
 function readChanges(directory: string): PermanentChange[] {
   const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((file) => file.isFile());
   return files.flatMap(({ parentPath, name: file }) => {
+    // This is the temporary file of an `add` that was interrupted, so that change was never accepted.
     if (file === '.new') return [];
     const [set = '', ...lines] = readFileSync(join(parentPath, file), 'utf8').replace(/\n$/, '').split('\n');
     const isOption = parentPath === join(directory, 'crm_config');

@@ -25,7 +25,8 @@ export function readPlainFile(path: string, limitBytes: number): Buffer | undefi
   try {
     const status = fstatSync(file);
     requireRegularFile(status);
-    // Files in /proc have content but report a size of zero.
+    // Files in /proc have content but report a size of zero, so the buffer has 4096 bytes even then, unless the limit
+    // is lower.
     const buffer = Buffer.alloc(Math.min(limitBytes, Math.max(status.size, 4096)));
     let length = 0;
     while (length < buffer.length) {
@@ -42,6 +43,7 @@ export function readPlainFile(path: string, limitBytes: number): Buffer | undefi
 /** Replaces the file atomically by a rename, without syncing. Throws if a directory is at the path. */
 export function replacePlainFile(path: string, text: string, mode: number): void {
   const temporary = `${path}.new`;
+  // A leftover is removed, and `wx` creates the file exclusively, so the write cannot follow a link or open a FIFO.
   rmSync(temporary, { force: true });
   writeFileSync(temporary, text, { mode, flag: 'wx' });
   renameSync(temporary, path);

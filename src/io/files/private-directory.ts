@@ -8,7 +8,10 @@ import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { findUserId, findUserName } from '../system/users.ts';
 
-/** Heartbeat 2 and Pacemaker write their configuration as this user. Its files are adopted. */
+/**
+ * Heartbeat 2 and Pacemaker write their configuration as this user. Its files stay in use, and get the user of this
+ * process as their owner.
+ */
 const formerOwner = 'hacluster';
 
 /** Returns one problem for each renamed file, for the log. */
@@ -33,6 +36,7 @@ function renameForeignFiles(directory: string, self: number): readonly Problem[]
   return readdirSync(directory).flatMap((name) => {
     const path = join(directory, name);
     const { uid } = lstatSync(path);
+    // A name with `.foreign-` has been set aside by an earlier call, and is not renamed a second time.
     if (uid === self || uid === 0 || name.includes('.foreign-')) return [];
     if (uid === former) {
       lchownSync(path, self, process.getegid?.() ?? 0);

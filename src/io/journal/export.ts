@@ -23,6 +23,7 @@ export async function exportJournal(path: string, file: string, sinceSeconds: nu
     const out = await open(file, 'wx', 0o640);
     try {
       let written = 0;
+      // `head` holds the header (the record of the kind `segment`) and the checkpoint until they have been written.
       let head: JournalRecord[] = [];
       let segment: SegmentRecord | undefined;
       for await (const entry of opened.value) {
@@ -35,7 +36,8 @@ export async function exportJournal(path: string, file: string, sinceSeconds: nu
         const isHead = record.kind === 'segment' || record.kind === 'checkpoint';
         if (isHead) head.push(record);
         else if (segment !== undefined && wallSecondsOf(segment, record.us) >= sinceSeconds) {
-          // The header and checkpoint are written once, before the first exported record of their segment.
+          // The header and checkpoint are written once, before the first exported record of their segment. `encodeLine`
+          // returns undefined for an overlong record, which is left out.
           for (const exported of [...head.splice(0), record]) await out.appendFile(encodeLine(exported) ?? '');
           written += 1;
         }

@@ -12,7 +12,10 @@ import { translateRecord } from '../../core/journal/recorded-names.ts';
 import type { JournalRecord } from '../../core/journal/records.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 
-/** The checkpoint of a large configuration fits. A longer record is dropped and counted as lost. */
+/**
+ * The checkpoint of a large configuration fits. A longer record is not encoded, and the journal's writer counts it as
+ * lost.
+ */
 export const lineLimitBytes = 4 * 1024 * 1024;
 
 /** Returns undefined if the record is too long. */
@@ -29,6 +32,7 @@ const parseRecord: JsonParser<JournalRecord> = jsonParser(
 
 /** Decodes a line without its newline. Returns undefined if it is damaged. */
 export function decodeLine(line: string): JournalRecord | undefined {
+  // The checksum is the line's last property, `crc`. `verifiedJson` checks it and returns the JSON without it.
   const json = verifiedJson(line);
   if (json === undefined) return undefined;
   const record = parseRecord(json);

@@ -6,6 +6,9 @@
  *
  * The journal records the daemon's events and decisions in numbered files, the segments. A last line without its
  * newline is `torn`, and a line that is too long or fails its checksum is `changed`.
+ *
+ * A checkpoint is a copy of the daemon's state, so a segment can be understood without the earlier ones. In a `damage`
+ * entry, line 0 means a whole segment, and segment 0 means a single file that was opened directly.
  */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';

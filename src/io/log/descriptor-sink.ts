@@ -2,6 +2,9 @@
  * Writes log lines to a file or to standard error without blocking the event loop, so that a slow disk cannot delay a
  * keepalive. Lines wait in a bounded queue, and one asynchronous write is in progress at a time. Lines that do not fit
  * are counted, and the count is logged later.
+ *
+ * Lines whose write fails are lost without being counted. The file also has `isJournalStream`, which tells whether a
+ * descriptor leads to journald.
  */
 import { fdatasync, fstatSync, openSync, write, writeSync } from 'node:fs';
 import { createLogFile, openFlags, openMode } from './log-file.ts';
@@ -24,6 +27,7 @@ const retryDelayMs = 20;
  * rotated file.
  */
 export function createDescriptorSink(target: string | number, nowMs: () => number = () => performance.now()): Sink {
+  // `file.descriptor()` opens the path when needed, and opens it anew after the log has been rotated.
   const file = typeof target === 'string' ? createLogFile(target, nowMs) : undefined;
   let queue: string[] = [];
   /** The text of the write that is in progress. */
@@ -62,6 +66,7 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
     },
     async save() {
       await written;
+      // A target that was given as a descriptor, such as standard error, is not synced.
       const fd = await file?.descriptor();
       if (fd !== undefined) await new Promise((resolve) => fdatasync(fd, resolve));
     },

@@ -26,6 +26,7 @@ export interface LogDestination extends Destination {
 
 type Format = (line: LogLine, json: string) => string;
 
+/** `origin` is the host name, program name and pid with which the lines are labelled. */
 export function chooseDestinations(
   configuration: LoggingConfiguration,
   origin: LineOrigin,
@@ -37,9 +38,11 @@ export function chooseDestinations(
   // `syslogmsgfmt` in ha.cf chooses between Heartbeat's two formats for log files.
   const fileFormat = formatOf(configuration, origin, configuration.syslogFormat ? fileLine : oldFileLine);
   if (logfile !== undefined) destinations.push(queuedDestination(logfile, 'info', fileFormat));
+  // If both directives name one file, it is written only as `logfile`, so that no line appears twice.
   if (debugfile !== undefined && debugfile !== logfile)
     destinations.push(queuedDestination(debugfile, 'debug', fileFormat));
 
+  // `createSyslogSink` also returns undefined for the facility `none`, or if this platform cannot send to syslog.
   const syslog = facility === undefined ? undefined : createSyslogSink(facility, origin, options.syslogSocket);
   if (syslog !== undefined) destinations.push({ level: 'debug', write: syslog.put });
 

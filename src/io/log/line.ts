@@ -2,6 +2,8 @@
  * The text formats of a log line: Heartbeat's two log file formats, the format for journald, and the syslog datagram.
  * `destinations.ts` picks one for each destination. Scripts and administrators grep for these formats, so they must
  * stay as they are.
+ *
+ * The file also has `singleLine`, which makes untrusted text safe to log.
  */
 import type { LogLevel } from '../../ports/log.ts';
 
@@ -13,6 +15,7 @@ export interface LogLine {
 
 export interface LineOrigin {
   readonly host: string;
+  /** The name of the program, such as `heartbeat`. */
   readonly identifier: string;
   readonly pid: number;
 }

@@ -31,7 +31,10 @@ const levels: Readonly<Record<LogLevel, number>> = {
   debug: 20,
 };
 
-/** No message is meant to have these fields. If one does, its value must not reach a log. */
+/**
+ * No message is meant to have these fields. If one does, its value must not reach a log. `community` is the password of
+ * SNMP.
+ */
 const secretFields: readonly string[] = ['password', 'passwd', 'secret', 'community'];
 const mask = '***';
 
@@ -50,6 +53,7 @@ export function createPinoLogger(
       base: { host: origin.host, program: origin.identifier, pid: origin.pid },
       customLevels: levels,
       useOnlyCustomLevels: true,
+      // This is only the initial level. `logger.ts` lowers it to `debug` while debugging is on.
       level: 'info',
       messageKey: 'text',
       timestamp: () => `,"time":"${now().toISOString()}"`,
@@ -94,6 +98,7 @@ let loadedPino: typeof import('pino') | undefined;
 
 /** Loads pino once, when the first logger is created. An installed Pairbeat has its own copy in `dist/native`. */
 function loadPino(): typeof import('pino') {
+  // `productFile` resolves the path within Pairbeat's package. Without that copy, pino comes from node_modules.
   const packed = productFile('dist/native/pino.cjs');
   loadedPino ??= createRequire(import.meta.url)(existsSync(packed) ? packed : 'pino') as typeof import('pino');
   return loadedPino;

@@ -29,7 +29,10 @@ const facilities: Readonly<Record<string, number>> = {
   local7: 23,
 };
 
-/** Returns undefined for the facility `none`, for an unknown facility, or if native calls are unavailable. */
+/**
+ * Returns undefined for the facility `none`, for an unknown facility, or if native calls are unavailable. Those are
+ * direct calls into the C library, needed because Node.js has no Unix datagram sockets.
+ */
 export function createSyslogSink(
   facility: string,
   origin: LineOrigin,

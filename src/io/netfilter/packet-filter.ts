@@ -3,6 +3,8 @@
  * share. Rules are loaded through libnftables, or through the `nft` command if the library is missing. They are passed
  * as input and never as arguments, and no shell is involved. Additional hardware addresses are set with `ip` and
  * `bridge`.
+ *
+ * The file also counts the open TCP connections of an address, from which an agent learns whether it is still in use.
  */
 import { readFileSync } from 'node:fs';
 import type { PacketFilter } from '../../../resource-agents/context.ts';
@@ -36,6 +38,7 @@ export function createPacketFilter(
     async setReceiveAddress(link, hardware, isReceiving) {
       // The lowest bit of the first byte marks a multicast address.
       const isGroup = (Number.parseInt(hardware.slice(0, 2), 16) & 1) === 1;
+      // A unicast address goes into the device's own address filter (`self`), where it does not expire (`permanent`).
       const answer = isGroup
         ? await run('ip', ['maddress', isReceiving ? 'add' : 'delete', hardware, 'dev', link.name])
         : await run('bridge', [
@@ -60,6 +63,7 @@ export function createPacketFilter(
 /** Counts the open TCP connections with this local address, from /proc/net/tcp and tcp6. */
 function countConnections(address: Uint8Array): number {
   const wanted = kernelText(address);
+  // An IPv4 connection to an IPv6 socket is listed in tcp6, under the address `::ffff:a.b.c.d`.
   const mapped = address.length === 4 ? `0000000000000000FFFF0000${wanted}` : undefined;
   let count = 0;
   for (const file of ['/proc/self/net/tcp', '/proc/self/net/tcp6']) {

@@ -14,12 +14,15 @@ import { type AgentLookupSettings, builtInAgentFor, parametersOf } from './looku
 type Resource = Pick<Operation, 'group' | 'resource'>;
 
 export interface SharedAgentState {
-  /** Runs work under the one lock that all agents share. `withLock` has a separate lock for each name. */
+  /**
+   * Runs work under the one lock that all agents share. `withLock` has a separate lock for each name. The shared lock
+   * protects address changes, because the kernel can remove one address together with another.
+   */
   readonly exclusive: AgentContext['exclusive'];
   readonly withLock: AgentContext['withLock'];
   /**
    * The resources whose stop has begun, by `inventoryKey`. They no longer count as held, so that a late background task
-   * does not restore them.
+   * does not restore them. `runner.ts` adds a key at a stop, and removes it at the next start.
    */
   readonly released: Set<string>;
   isHeld(operation: Resource): boolean;
@@ -52,6 +55,7 @@ export function createSharedAgentState(system: {
     isHeld: (operation) => held().some((entry) => inventoryKey(entry) === inventoryKey(operation)),
     heldParametersOfType: (type) =>
       held().flatMap(({ resource }) => {
+        // A resource is left out if no built-in agent runs it, or if its parameters cannot be read.
         const agent = resource.type === type ? builtInAgentFor(resource, system.lookupSettings()) : undefined;
         const parameters = agent === undefined ? undefined : parametersOf(resource, agent, system.lookupSettings());
         return parameters?.ok === true ? [parameters.value] : [];
