@@ -12,6 +12,9 @@
  *
  * If two service addresses share a device, as after a takeover, the first one keeps the routes. The second one starts
  * with a warning, and gets the routes when the first one stops.
+ *
+ * `context.exclusive` holds a lock that all built-in agents share, so that none of them changes an address between the
+ * reading and the writing of the routes.
  */
 import { type Problem, type Result, success } from '../src/core/base/result.ts';
 import { type AgentContext, type AgentResult, type BuiltInAgent, type NetworkRoute, ocf } from './context.ts';
@@ -35,6 +38,7 @@ export const IPsrcaddr: BuiltInAgent = {
   start,
   stop,
   monitor,
+  // This agent adds no address, so it has nothing to announce to the network.
   announce: async () => ({ exitCode: ocf.success }),
   async refresh(context) {
     const request = requestFromParameters(context.parameters);
@@ -105,7 +109,8 @@ async function monitor(context: AgentContext): Promise<AgentResult> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
   return context.exclusive(async () => {
-    // The routes may lag behind a change of the network. That is not a failure, so update them.
+    // `isStartedHere` means that this process started the resource and has not stopped it. Its routes may lag behind a
+    // change of the network. That is not a failure, so update them. Any other monitor only looks, and changes nothing.
     if (context.isStartedHere) {
       const followed = await updateRoutes(context, request.value);
       if (followed.ok) return { exitCode: ocf.success };
@@ -134,6 +139,10 @@ async function updateRoutes(context: AgentContext, request: SourceRequest): Prom
   return plan.problem.code === 'source-route-missing' ? success(undefined) : plan;
 }
 
+/**
+ * Returns whether the address is not on this node, or its device has no base route: an existing route from which source
+ * routes can be derived.
+ */
 const isAbsence = ({ code }: Problem): boolean => code === 'source-address-missing' || code === 'source-route-missing';
 
 async function planRoutes(context: AgentContext, request: SourceRequest): Promise<Result<RoutePlan>> {
@@ -150,6 +159,7 @@ async function planRoutes(context: AgentContext, request: SourceRequest): Promis
   if (!planned.ok) return planned;
   const present = await context.net.sourceRoutes(request.family);
   if (!present.ok) return present;
+  // `sourceRoutes` lists the routes that this agent has added, for all service addresses. `routes` omits those.
   const others = present.value.filter((route) => !isOf(route, request));
   const first = others.find((other) => planned.value.some((route) => hasSameDestination(route, other)));
   return success({

@@ -39,14 +39,18 @@ export const Route = defineAgent<Name>({
     const found = await findRoute(values, net);
     if (typeof found === 'string') return failed(found);
     if (found.there !== undefined) {
+      // Any note makes the monitor look at the route. An existing note is kept, so that a repeated start does not
+      // forget that the agent added the route.
       if (note.read() === undefined) note.write('found');
       return done;
     }
+    // The note is written first, so that a stop still deletes the route if this process dies right after adding it.
     note.write(addedNote);
     const added = await net.addRoute(found.wanted);
     if (added.ok && added.value === 'added') return done;
     note.erase();
     if (!added.ok) return failed(refusalOf(added.problem, values));
+    // `addRoute` never replaces a route. It has answered `present`, although no route matched the parameters.
     return failed(`Another route to ${values.destination} already exists. See "ip route show ${values.destination}".`);
   },
   async stop(values, { net, machine: { note } }) {
@@ -86,6 +90,7 @@ async function findRoute(values: ParameterValues<Name>, net: NetworkTools): Prom
   if (links.ok && link === undefined && values.device !== '') return noDevice(values);
   const routes = await net.routes(route.family, route.table);
   if (!links.ok || !routes.ok) return 'The devices and routes of this node cannot be read.';
+  // `index` is the kernel's number of the device. With 0, the kernel chooses the device.
   const wanted = { ...route, index: link?.index ?? 0 };
   const there = routes.value.find(
     (other) =>

@@ -63,6 +63,7 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
     const reason = errors.find((error) => error !== undefined) ?? definition.check?.(values);
     return reason === undefined ? success(undefined) : failure('parameter-wrong', { reason });
   };
+  // Wraps an action so that it runs only with valid parameters. Otherwise even a stop fails as "not configured".
   const checked =
     (action: Action<Name>) =>
     async (context: AgentContext): Promise<AgentResult> => {
@@ -103,6 +104,7 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
     start: checked(definition.start),
     stop: checked(definition.stop),
     monitor: checked(definition.monitor),
+    // `announce` tells the network again where an address is. These agents have no address, so it just succeeds.
     announce: async () => done,
     extraActions: Object.fromEntries(
       Object.entries(definition.extraActions ?? {}).map(([name, action]) => [name, checked(action)]),
@@ -110,6 +112,7 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
   };
 }
 
+/** Returns the sentence for the administrator, which the problems of this file carry in their field `reason`. */
 const explain = ({ code, fields }: Problem): string => String(fields['reason'] ?? code);
 
 function parameterError(

@@ -104,13 +104,16 @@ async function launch(
       ...(values.user === '' ? {} : { user: values.user }),
       ...(values.log === '' ? {} : { logFile: values.log }),
     },
-    (name) => {
+    // This is called when the program exits. Beyond the limit of restarts it stays down, and the next monitor reports
+    // that.
+    (handle) => {
       const recentUs = [...exitTimesUs, nowUs()].filter((atUs) => nowUs() - atUs < minuteUs);
       if (recentUs.length > Number(values.restarts)) return;
+      // The restart runs without delay. It is cancelled if a start or stop of the resource begins first.
       background(0, () =>
         withLock(values.command, async () => {
           // The note has another handle, or none, if the resource was stopped or started again meanwhile.
-          if (machine.note.read() === name) await launch(values, context, recentUs);
+          if (machine.note.read() === handle) await launch(values, context, recentUs);
         }),
       );
     },

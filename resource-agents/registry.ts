@@ -19,6 +19,7 @@ import { Route } from './Route.ts';
 import { SendArp } from './SendArp.ts';
 import { Stateful } from './Stateful.ts';
 
+/** The agents that are used even if a script or stock agent of that name is installed. */
 const agents: Readonly<Record<string, BuiltInAgent>> = {
   IPaddr,
   IPaddr2: IPaddr,

@@ -64,6 +64,10 @@ export function withoutRules(rules: Pick<ClusterRules, 'family' | 'ip'>): string
 export const tablesOf = (rules: Pick<ClusterRules, 'family' | 'ip'>): string[] =>
   kindsOf(rules).map((kind) => `${kind} ${tableName(rules)}`);
 
+/**
+ * Returns the nftables families in which the address may have a table. Shared hardware addresses, which need `netdev`,
+ * have rules for IPv4 only.
+ */
 const kindsOf = ({ family }: Pick<ClusterRules, 'family'>): readonly (keyof Tables)[] =>
   family === 'ipv6' ? ['ip6'] : ['ip', 'arp', 'netdev'];
 
@@ -91,6 +95,7 @@ function directorTables(rules: ClusterRules): Tables {
     ...acceptKnownConnections.map((line) => `  ${line}`),
     ...forward.map((line) => `  ${line}`),
     '}',
+    // This forwards a packet: `dup to` sends a copy to the peer, and the original is dropped.
     ...(peer === undefined ? [] : ['chain peer {', `  dup to ${peer.ip} device "${device}" drop`, '}']),
   ];
   if (family === 'ipv6') return { ip6: chains };
@@ -138,6 +143,7 @@ function sharedTables(rules: ClusterRules, mac: string): Tables {
       ...entry(rules),
       'chain address {',
       ...acceptKnownConnections.map((line) => `  ${line}`),
+      // An ICMP error about a connection of this node was accepted above as `related`, so this one is not ours.
       `  ${errorMessages('ipv4')} drop`,
       // The packet may belong to a connection of the peer, and a reset from this node would end it.
       ...(peer === undefined ? [] : [`  ${notSyn} drop`]),
@@ -174,4 +180,5 @@ function hashOf({ family, hash, shares }: ClusterRules): string {
 
 const sharesOf = ({ shares }: ClusterRules): number[] => Array.from({ length: shares }, (_, at) => at + 1);
 
+/** Converts share numbers, which count from 1, to the results of `jhash ... mod`, which count from 0. */
 const indexes = (shares: readonly number[]): string => shares.map((share) => share - 1).join(', ');

@@ -2,6 +2,10 @@
  * Describes the parameters and actions of the built-in IPaddr agent (`../IPaddr.ts`). The OCF meta-data and
  * docs/reference/agents.md are generated from this description. It also lists the parameters of the stock IPaddr2 agent
  * that are accepted but have no effect, so that existing configurations load.
+ *
+ * `unique` means that no two resources of this type may have the same value. `noEffect` marks an ignored parameter, and
+ * completes the sentence "The parameter x has no effect: ...". CLUSTERIP is the agent for an address that both nodes
+ * answer, each for its share of the clients.
  */
 import type { AgentDescription } from '../context.ts';
 

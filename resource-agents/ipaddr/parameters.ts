@@ -45,6 +45,7 @@ const namePattern = /^[A-Za-z0-9_.@-]+$/;
 export function parametersFromArguments(args: readonly string[]): Result<Parameters> {
   // haresources separates arguments with `::`, which also occurs inside IPv6 addresses, so join them again.
   const parts = addressParts(args.join('::'));
+  // `addressParts` has split at the slashes, and inserted an empty netmask if a device follows the address directly.
   const [ip = '', netmask = '', third = '', fourth = ''] = parts;
   if (ip === '') return failure('address-missing', {});
   if (parts.length > 4) return failure('address-argument-invalid', { argument: args.join('::') });
@@ -96,6 +97,7 @@ export function announcementOptionsOf(parameters: Parameters): AnnouncementOptio
   const count = countOf(parameters['arp_count']);
   const intervalMs = countOf(parameters['arp_interval']) ?? defaultIntervalMs;
   return {
+    // `arp_count` includes the announcement of the start itself, so one fewer is repeated.
     ...(count === undefined && parameters['arp_interval'] === undefined
       ? {}
       : { announceAgainMs: Array.from({ length: (count ?? defaultCount) - 1 }, (_, at) => (at + 1) * intervalMs) }),
@@ -107,6 +109,7 @@ export function announcementOptionsOf(parameters: Parameters): AnnouncementOptio
 /** The defaults of IPaddr2. */
 const defaultIntervalMs = 200;
 const defaultCount = 5;
+/** The upper limit for the counts, and also for `arp_interval` in milliseconds. */
 const countMax = 1000;
 
 function countOf(text: string | undefined): number | undefined {

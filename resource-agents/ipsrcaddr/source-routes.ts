@@ -5,6 +5,9 @@
  * For each route through the address's device, it plans two routes that cover the two halves of the destination and
  * have the address as their source. For example, 10.0.0.0/24 gives 10.0.0.0/25 and 10.0.0.128/25. The longer prefix
  * wins, so the original routes need not be changed.
+ *
+ * In links, addresses and routes, `index` is the kernel's number of the network device. The exempt machines are the
+ * peer and the ping nodes, whose traffic must not depend on where the service address runs.
  */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import type { NetworkAddress, NetworkLink, NetworkRoute } from '../context.ts';
@@ -118,6 +121,7 @@ function bestRoutes({ family, protocol, metric }: SourceRequest, routes: readonl
   const best = new Map<string, NetworkRoute>();
   for (const route of routes) {
     if (route.family !== family || neverRouted.some((each) => contains(each, destinationOf(route)))) continue;
+    // The resource's parameters can restrict the agent to routes of one origin, such as DHCP, or of one metric.
     if (protocol !== undefined && route.protocol !== protocol) continue;
     if (metric !== undefined && route.metric !== metric) continue;
     const key = `${textOfAddress(route.destination)}/${route.prefixLength}`;
@@ -188,6 +192,7 @@ export function isSame(left: Uint8Array | undefined, right: Uint8Array | undefin
 export const hasSameDestination = (left: NetworkRoute, right: NetworkRoute): boolean =>
   left.table === right.table && left.prefixLength === right.prefixLength && isSame(left.destination, right.destination);
 
+/** Also compares the device, next hop and source. `via` is a next hop of the other address family. */
 export const isSameRoute = (left: NetworkRoute, right: NetworkRoute): boolean =>
   hasSameDestination(left, right) &&
   left.index === right.index &&

@@ -1,5 +1,6 @@
 /**
- * Changes node attributes and cluster options, for `crm node`, `crm_attribute` and the commands built on it.
+ * Reads, checks and changes node attributes, cluster options and defaults, for `crm node`, `crm_attribute` and the
+ * commands built on it.
  *
  * A permanent attribute is part of the configuration, and is changed by a commit. A transient attribute (scope
  * `status`) lasts until its node leaves the cluster. A running cluster keeps those in the daemons, so a change is a
@@ -17,6 +18,7 @@ import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import { checkValue, type ValueScope } from './value-checks.ts';
 
 export interface AttributeChange {
+  /** The section of the CIB (`scope`) and, where they apply, the node and the set in it. */
   readonly location: PairLocation;
   readonly name: string;
   /** `undefined` deletes the attribute. */
@@ -105,6 +107,7 @@ export async function setTransientAttribute(
   name: string,
   value: string | undefined,
 ): Promise<Result<unknown>> {
+  // The attribute will appear in the status section, so it must not contain characters that XML cannot hold.
   const characters = checkAttributeCharacters(name, value);
   if (!characters.ok) return characters;
   return ask(runDir, 'attribute', { node, name, ...(value === undefined ? {} : { value }) });

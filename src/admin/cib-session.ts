@@ -5,6 +5,9 @@
  *
  * Most operations edit the typed model (`commitCib`). Commands that address XML elements, such as `cibadmin`, edit a
  * mutable tree instead (`commitTree`).
+ *
+ * A `CibSource` is the running cluster, or a CIB in a file. With the option `confirmWithinMs`, the cluster rolls a
+ * commit back after that time unless it is confirmed.
  */
 import type { CibCommitted, CibReading, CibSource, CommitRequestOptions } from '../client/cib-source.ts';
 import { type Result, success } from '../core/base/result.ts';
@@ -76,6 +79,7 @@ export async function commitTree(
   { root, base, source }: { readonly root: RawElement; readonly base: string; readonly source: CibSource },
   { tool, kind = 'configuration', confirmWithinMs }: CommitRequest,
 ): Promise<Result<CommittedDocument>> {
+  // Characters that XML cannot hold are refused, because the document could not be read again.
   const characters = checkCharacters(root);
   if (!characters.ok) return characters;
   const next = (counter: string): string => String((Number.parseInt(root.attributes[counter] ?? '0', 10) || 0) + 1);

@@ -40,6 +40,7 @@ export async function requestCleanup(
   return success(undefined);
 }
 
+/** Has the daemons set the fail count of a resource on a node. */
 export const requestFailCount = (
   runDir: string,
   resource: string,
@@ -79,6 +80,7 @@ export function readFailCount(cib: Cib, resource: string, node: CibNode, operati
   return Math.min(sum, infinity);
 }
 
+/** Removes the selected failure attributes and failed operations. Successful operations stay in the history. */
 export function withoutFailures(cib: Cib, { resource, node }: FailureSelection): Cib {
   const belongsToResource = matcherFor(cib, resource);
   const isFailureAttribute = (name: string | undefined): boolean => {

@@ -90,11 +90,13 @@ export interface NodeRemoved {
 /**
  * Removes a node from the configuration and the status section.
  *
- * @param members - must not be removed. It is `undefined` for a CIB in a file, to which this machine's ha.cf does not apply.
+ * @param members - must not be removed. It is `undefined` for a CIB in a file, to which this machine's ha.cf does not
+ * apply.
  */
 export function removeFormerNode(cib: Cib, nameOrId: string, members: MemberNames | undefined): Result<NodeRemoved> {
   const found = requireNode(cib, nameOrId);
   const node = found.ok ? found.value.uname : nameOrId;
+  // A cluster always has two members, so a current one cannot be removed, even if the CIB does not contain it.
   if (members !== undefined && isNamedMember(members, node)) return failure('crm-pair-has-two', { node });
   if (!found.ok) return found;
   const isOtherNode = ({ id, uname }: { readonly id: string; readonly uname?: string }): boolean =>

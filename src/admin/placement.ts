@@ -2,6 +2,8 @@
  * Move, ban and clear, for `crm resource` and `crm_resource`. They add and remove location constraints with the IDs
  * that Pacemaker's tools use: `cli-prefer-RESOURCE` for a move, and `cli-ban-RESOURCE-on-NODE` for a ban. A resource
  * has at most one move constraint, and at most one ban per node.
+ *
+ * The file also parses the lifetime of a move or ban. The functions return a changed CIB, which the caller commits.
  */
 
 import { failure, type Result, success } from '../core/base/result.ts';
@@ -31,6 +33,7 @@ export function moveResource(cib: Cib, request: PlacementRequest): Cib {
   const { resource, node } = request;
   const id = moveConstraintId(resource);
   const cleared = removeById(clearResource(cib, { resource, node }).cib, id);
+  // `clearResource` has removed the constraints for this node, and `removeById` a move to any other node.
   return withLocation(cleared, request, 'INFINITY', {
     constraint: id,
     rule: `cli-prefer-rule-${resource}`,

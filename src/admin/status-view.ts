@@ -127,10 +127,13 @@ function nodeView(cluster: ClusterState, node: Node): NodeView {
     name: node.name,
     id: node.id,
     online: node.online,
+    // A pending node is also shown as in standby. A node without an entry in the status section (not `seen`) is shown
+    // neither as in standby nor as in maintenance.
     standby: showsStandby(node),
     standbyOnFail: node.standbyOnFail === true,
     maintenance: node.maintenance && node.seen,
     pending: node.pending,
+    // A node that is fenced only because of a lost ticket is not shown as unclean.
     unclean: isLost(node),
     health: nodeHealth(cluster, node),
     // Pacemaker has recorded `#feature-set` since 3.15.1, and shows this text for a node without it.
@@ -158,11 +161,11 @@ function resourceView(resource: Resource, nodes: Nodes): ResourceView {
 function common(resource: Resource): Common {
   const { id, options } = resource;
   const { targetRole, unmanaged, meta } = options;
-  const isClone = resource.kind === 'clone' ? resource.promotable : enclosingClone(resource)?.promotable === true;
+  const isPromotable = resource.kind === 'clone' ? resource.promotable : enclosingClone(resource)?.promotable === true;
   // Roles are numbers in ascending order, and 0 is Stopped. A promotable clone that may not be promoted also counts.
   const disabled =
     targetRole === 0 ||
-    (targetRole === started && isClone && /^(slave|unpromoted)$/i.test(meta.get('target-role') ?? ''));
+    (targetRole === started && isPromotable && /^(slave|unpromoted)$/i.test(meta.get('target-role') ?? ''));
   return { id, managed: unmanaged === undefined, disabled, targetRole: meta.get('target-role') };
 }
 
@@ -216,6 +219,7 @@ function cloneView(resource: Clone, nodes: Nodes): CloneView {
     child: resource.instances[0]?.name ?? '',
     promotable: resource.promotable,
     unique: resource.unique,
+    // These two are never set for a clone as a whole. Its primitives carry their own flags.
     failed: false,
     failureIgnored: false,
     instances,

@@ -12,7 +12,7 @@ import type { LogLevel } from '../ports/log.ts';
 
 export interface FaultSystem {
   log(level: LogLevel, message: Problem): void;
-  /** Releases the addresses, stops the other resources, and then calls `done`. */
+  /** Removes the service IP addresses from this node, stops the other resources, and then calls `done`. */
   releaseAll(done: () => void): void;
   /** Returns how long to wait for `releaseAll`, which a broken host may never finish. */
   releaseTimeoutMs(): number;

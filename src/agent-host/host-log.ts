@@ -28,6 +28,7 @@ export function createHostLog(path: string): HostLog {
     });
     try {
       if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > maximumBytes) renameSync(path, `${path}.1`);
+      // These flags create or append, and neither follow a symbolic link nor block on a FIFO at the path.
       const file = openSync(path, appendingFlags, 0o600);
       try {
         writeSync(file, `${line}\n`);

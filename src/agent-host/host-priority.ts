@@ -4,7 +4,8 @@
  * A new host first rehearses an address start to warm up its code. That takes longer than an operation, so the host
  * stays at the daemon's level until `warmedUp` resolves.
  *
- * The host also takes real-time priority away from a daemon that stays busy (`realtime-guard.ts`).
+ * The host also takes real-time priority away from the daemon or from itself while that process stays busy, because it
+ * would starve every ordinary program (`realtime-guard.ts`).
  *
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs.
@@ -41,6 +42,7 @@ export function createHostPriority(
       if (!realtime) return restoreNice();
       const done = setRealtime(realtimePriority);
       if (!done.ok) return log('warning', done.problem);
+      // `apply` may be called again with new settings, and only one timer must run the guard.
       clearInterval(checks);
       checks = setInterval(guard.check, checkIntervalMs).unref();
       // If this user may not exceed the daemon's priority, the call fails and the host stays at that level.

@@ -109,13 +109,16 @@ const environment: SystemAccess = {
   directories,
   localNode: hostname(),
   hasSystemd: existsSync('/run/systemd/system'),
+  // The default devices for the heartbeat links when crm sets up a new cluster.
   interfaces: () =>
     Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) => {
       // Only devices with an IPv4 address count, and not those of containers, bridges for guests, or tunnels.
       const isOutside = addresses.some(({ family, internal }) => family === 'IPv4' && !internal);
       return isOutside && !/^(docker|veth|virbr|br-|tun|tap|wg)/.test(name) ? [name] : [];
     }),
+  // Without a file, this opens `$CIB_file`, or else the running cluster, or else the CIB stored on this node.
   openCib: (file) => openCib({ environment: process.env, file }),
+  // Returns the parameters and actions that an installed agent declares, for validation and completion.
   askAgent: (standard, provider, type) => {
     const agent = [standard, provider, type].join(':');
     if (!agentCache.has(agent)) agentCache.set(agent, installedAgent(standard, provider, type, directories.haDir));
@@ -131,7 +134,7 @@ const environment: SystemAccess = {
 
 // Exit if the output cannot be written, as after a closed pipe.
 handleOutputErrors('end');
-/** cached-bundle.ts awaits this when it runs the bundle. */
+/** Resolves when the shell has ended. cached-bundle.ts, which runs the bundle with V8's code cache, awaits it. */
 export const finished = runCrm(process.argv.slice(2), environment).then((code) => {
   process.exitCode = code;
 });

@@ -18,11 +18,14 @@ handleOutputErrors('end');
 await runAsProcess((argv, terminal) =>
   runPairbeat(argv, terminal, {
     version: productVersion,
+    // `pairbeat observe` verifies and decrypts captured packets with these functions.
     hashes: nodeHashes,
     async check(options, write) {
       const { runCheck } = await import('../cli/common/check/check-command.ts');
       return runCheck(options, write);
     },
+    // Returns why a new resource, written as in haresources, could not start on this machine. It is parsed without any
+    // configured groups (`[]`), and its address is not expected to be on this machine already (`false`).
     async whyCannotStart(haDir, word) {
       const { resourceNamed } = await import('../agent-host/standalone/resource-probe.ts');
       const { createStartCheck } = await import('../daemon/reload/start-check.ts');
@@ -52,6 +55,7 @@ await runAsProcess((argv, terminal) =>
       const { readHaresourcesCluster } = await import('../admin/local/haresources-source.ts');
       return readHaresourcesCluster(haDir);
     },
+    // Loads the configuration, for the links that `pairbeat observe` listens on and for the comparison with the peer.
     async loadLinks(haDir) {
       const { loadConfiguration } = await import('../daemon/configuration/load-configuration.ts');
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
@@ -92,14 +96,17 @@ await runAsProcess((argv, terminal) =>
       const { collectReport } = await import('../admin/local/report-archive.ts');
       return collectReport(options);
     },
+    // `pairbeat unit`: returns a systemd unit with the paths of this installation.
     async unitFile(name) {
       const { unitFile } = await import('../admin/local/unit-file.ts');
       return unitFile(name);
     },
+    // `pairbeat serve`: offers metrics and health over HTTP.
     async serve(options) {
       const { serve } = await import('../serve/server.ts');
       return serve(options);
     },
+    // `pairbeat prove`: tries failures on a simulated pair with the configuration in `directory`.
     async prove(directory, question) {
       const { proveDirectory } = await import('../prove/prove-directory.ts');
       return proveDirectory(directory, question);
@@ -108,6 +115,7 @@ await runAsProcess((argv, terminal) =>
       const { sendToGanglia } = await import('../serve/ganglia.ts');
       return sendToGanglia(options);
     },
+    // `pairbeat observe`: calls `see` with each datagram that is captured for the port on the device.
     async capture(device, port, see) {
       const { openCapture } = await import('../io/capture/capture.ts');
       return openCapture(device, port, see);

@@ -24,11 +24,13 @@ import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
 
 export interface HaresourcesSource {
   readonly cluster: HaresourcesCluster;
+  /** Queries for the scripts and agents of this machine, which decide how each resource is translated. */
   readonly places: InstalledScripts;
 }
 
 /** Problem codes: import-file-missing, import-nodes, import-haresources-invalid. */
 export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource> {
+  // The parsers write their errors and warnings to a reporter. Those in this one are discarded.
   const reporter = createReporter();
   const read = (file: ConfigurationFile): string | undefined => {
     try {
@@ -64,9 +66,12 @@ export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource>
     cluster: {
       nodes,
       groups,
+      // The `effective...` functions fill in the defaults of directives that are absent. `tuning` has the settings of
+      // pairbeat.conf, such as the timeouts of operations.
       autoFailback: effectiveFailback(parsedHaCf),
       tuning: effectiveTuning(tuning),
       fenceLines,
+      // The names of the programs in `respawn` lines that Pairbeat has built in, such as ipfail.
       helpers: parsedHaCf.builtInPrograms.map(({ helper }) => helper.kind),
     },
     places: placesOf(haDir),
@@ -90,6 +95,7 @@ function placesOf(haDir: string): InstalledScripts {
       return readFileSync(file, 'latin1').includes('OCF_RESKEY_') ? 'wrapper' : 'script';
     },
     initScript: (name) => isExecutable(join('/etc/init.d', name)),
+    // Reads the parameters of an OCF resource from `conf/OCF/TYPE/INSTANCE` in the configuration directory.
     parameters(type, instance) {
       const read = readOcfParameters(haDir, type, instance);
       return read.ok ? read.value : undefined;

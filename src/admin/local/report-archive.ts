@@ -79,11 +79,13 @@ export async function collectReport({
     const { logfile, debugfile } = configuration?.logging ?? {};
     for (const path of new Set([logfile, debugfile, join(directories.runDir, 'guardian.log')]))
       if (path !== undefined) put(`${path.slice(path.lastIndexOf('/') + 1)}.txt`, readTail(path));
+    // The journal is the daemon's record of events. Its last `hours` are exported as one JSON object per line.
     const journal = join(inside, 'journal.ndjson');
     const since = Date.now() / 1000 - hours * 3600;
     const exported = await exportJournal(join(directories.stateDir, 'journal'), journal, since);
     if (exported.ok && isClean(journal, secrets)) files.push('journal.ndjson');
     else rmSync(journal, { force: true });
+    // The peer's archive is compressed, and is included without further masking.
     if (peer !== undefined) {
       writeFileSync(join(inside, 'other-node.tar.gz'), peer);
       files.push('other-node.tar.gz');
@@ -138,8 +140,8 @@ const isClean = (path: string, secrets: readonly string[]): boolean => {
 };
 
 /**
- * Masks values whose names suggest a secret, and all parameters of fence devices. If the configuration does not load,
- * this is the only protection.
+ * Masks values whose names suggest a secret, and the parameters in `stonith` lines. If the configuration does not load,
+ * this is the only protection. It is not applied to the journal.
  */
 function maskLikelySecrets(text: string): string {
   // In order: the URL of `alert_webhook`, the value of `env` (also as `pairbeat check` quotes it, after `12 |`), the
@@ -162,6 +164,7 @@ function machineText(): string {
   ].join('\n');
 }
 
+/** Returns the end of a file, or undefined if it cannot be read. The report then goes without it. */
 function readTail(path: string): string | undefined {
   try {
     const file = openSync(path, 'r');

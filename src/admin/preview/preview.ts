@@ -32,12 +32,15 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
     ? cib.configuration.nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const)
     : [];
   const quorum = assumesNodesUp ? [{ kind: 'quorum', have: true } as const] : [];
+  // A saved scheduler input has the time of its run in `execution-date`. Date rules are evaluated for that time.
   const recordedS = Number(cib.attributes['execution-date'] ?? '');
   const atS = recordedS > 0 ? recordedS : nowS();
+  // `inject` writes the events into a copy of the CIB. `withCibNodeNames` corrects the case of their node names.
   const injected = inject(cib, [...nodesUp, ...quorum, ...withCibNodeNames(cib, injections)], atS);
   if (!injected.ok) return injected;
   try {
     return success({
+      // The scheduler compares digests of resource parameters, and gets the hash function for them from its caller.
       simulation: simulate(injected.value, { nowS: atS, md5 }, failures),
       assumesNodesUp,
     });
@@ -90,6 +93,7 @@ export function actionText(entry: ActionEntry): string {
   return `${sentences[action] ?? `${name}: ${action}`}${roles}${blocked ? ': BLOCKED' : ''}${reasonText}`;
 }
 
+/** Identifies an action without its reason, so that an action whose reason has changed does not count as new. */
 const keyOf = (entry: ActionEntry): string => JSON.stringify({ ...entry, reason: '' });
 
 /** Returns the actions that a change causes: those planned after it that were not already planned before it. */

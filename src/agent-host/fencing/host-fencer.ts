@@ -40,6 +40,8 @@ export function createHostFencer(
   return {
     ...fencer,
     daemonDisconnected() {
+      // `endAll` ends the attempts that this host runs. The daemon's own programs are found by their marker, and can
+      // exist only if a fence device is configured.
       fencer.endAll();
       if (devices().length > 0) killMarkedPrograms(daemonMarker(files.identity), log);
     },

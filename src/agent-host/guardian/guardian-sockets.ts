@@ -24,6 +24,7 @@ export function openGuardianSockets({
   const ports = new Map<SerialLink, SerialPort>();
 
   const portOf = (link: SerialLink): SerialPort | undefined => {
+    // Serial ports are driven through the C library. If it cannot be loaded, no report is sent over them.
     const native = libc();
     const openPort = ports.get(link);
     if (openPort !== undefined || native === undefined) return openPort;
@@ -34,6 +35,7 @@ export function openGuardianSockets({
   };
 
   return {
+    // Both arguments hold the same report. Serial links use a line-based format, which is encoded only if needed.
     send(datagrams, encodeForSerial) {
       for (const datagram of datagrams) senders.send(datagram);
       if (serial.length === 0) return;

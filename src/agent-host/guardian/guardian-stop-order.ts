@@ -25,6 +25,8 @@ export function stopInOrder(
   const held = new Set(groups.keys());
   /** The groups that have not begun, each with the groups that it waits for. */
   const waiting = new Map<string, readonly string[]>();
+  // `inStopOrder` lists every group after those that must stop before it, as far as cycles allow. `heldStoppingBefore`
+  // returns those groups, also if the dependency leads through a group that does not run here.
   for (const key of inStopOrder(held, table)) {
     // In a cycle a group waits only for the groups before it, so that one of them begins.
     const before = heldStoppingBefore(key, held, table).filter((earlier) => waiting.has(earlier));

@@ -12,6 +12,7 @@ export interface GuardianTiming {
   /** When the daemon sent its latest keepalive. Before the first keepalive, when the latest start began. */
   readonly lastKeepaliveUs: Microseconds;
   readonly deadtimeMs: number;
+  /** How long before the end of the deadtime the guardian acts, so that the stops have a head start on the takeover. */
   readonly marginMs: number;
   /**
    * The deadline under the previous deadtime. It still applies until a keepalive has announced the new deadtime to the
@@ -46,6 +47,7 @@ export function withNewDeadtime(
  */
 export function acceptKeepalive(timing: GuardianTiming, sentUs: Microseconds, nowUs: Microseconds): GuardianTiming {
   if (!(Math.min(sentUs, nowUs) > timing.lastKeepaliveUs)) return timing;
+  // The new keepalive carries the current deadtime to the peer, so the former deadline no longer applies.
   const { formerDeadlineUs: _, ...present } = timing;
   return { ...present, lastKeepaliveUs: Math.min(sentUs, nowUs) };
 }

@@ -5,6 +5,8 @@
  * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
  * daemon dies or hangs. The inventory lists the resources that the host has started. `table` comes from the daemon, and
  * has the stop order and the unmanaged flag of each resource.
+ *
+ * S9 and S21 are numbers in the project's list of safety invariants.
  */
 import type { GroupKey } from '../../core/base/types.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';

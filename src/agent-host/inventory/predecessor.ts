@@ -23,12 +23,14 @@ export async function takeOverFromPredecessor(
   files: HostFiles,
   log: (level: LogLevel, message: Problem) => void,
 ): Promise<InheritedInventory> {
+  // This is undefined if no host has written the file since the machine booted.
   const earlier = readInventoryFile(files.inventory);
   const lost = earlier?.complete === false;
   if (lost) log('error', { code: 'host-inventory-damaged', fields: { file: files.inventory } });
   // The file is a log of changes, and the last record of each resource counts. A record without an `entry` only
   // describes an operation in progress.
   const records = currentRecords(earlier?.records ?? []);
+  // `reap` sends SIGKILL to the processes of those operations. `waitUntilEnded` gives them up to a second to exit.
   const reaped = reap(records);
   for (const { token, pids } of reaped) {
     log('warning', { code: 'operation-reaped', fields: { token, processes: pids.join(' ') } });

@@ -52,6 +52,8 @@ export async function waitUntilEnded(reaped: readonly Reaped[], timeoutMs = 1000
 
 function belongsTo(process: ProcessRecord, { process: leader }: InventoryRecord, token: string): boolean {
   if (leader !== undefined && process.pid === leader.pid) return process.startTime === leader.startTime;
+  // An operation's process leads a session and a process group of its own, so both have its PID as their ID. A service
+  // that has detached into another session does not match.
   const inGroup = leader !== undefined && process.processGroup === leader.pid && process.session === leader.pid;
   if (inGroup && process.startTime >= leader.startTime) return true;
   // If the host died between the fork and the record, the process group is unknown and only the token identifies the

@@ -21,6 +21,7 @@ export interface FailfastSystem {
 export interface Failfast {
   /** Calls `failed` if the machine cannot be rebooted. */
   reboot(failed: (problem: Problem) => void): Promise<void>;
+  /** Called when the daemon reports that its log is on disk. It ends the wait, though not before the minimum. */
   logSaved(): void;
   /** Returns whether a reboot is imminent. No resource may be started then. */
   isPending(): boolean;
@@ -30,6 +31,7 @@ const delay = (waitMs: number): Promise<void> => new Promise((resolve) => setTim
 
 export function createFailfast(system: FailfastSystem): Failfast {
   let saved = (): void => undefined;
+  // The number of reboots under way, because several programs may die. A reboot that fails no longer counts.
   let pending = 0;
   return {
     async reboot(failed) {

@@ -46,6 +46,7 @@ const pollMs = 20;
 export function createRespawnRecord(path: string): RespawnRecord {
   return {
     write(pids) {
+      // The start time tells a process from a later one with the same PID. One that is already gone is stored with 0.
       const processes = pids.map((pid) => ({ pid, startTime: processRecord(pid)?.startTime ?? 0 }));
       try {
         replacePlainFile(path, JSON.stringify({ boot: bootId(), processes } satisfies Content), 0o600);
@@ -55,6 +56,7 @@ export function createRespawnRecord(path: string): RespawnRecord {
     },
     async endLeftovers() {
       const leftovers = read(path).filter(isStillRunning);
+      // A negative PID addresses the whole process group, so the program's children end too.
       for (const { pid } of leftovers) signal(-pid, 'SIGTERM');
       for (let waitedMs = 0; leftovers.some(isStillRunning) && waitedMs < killAfterMs; waitedMs += pollMs)
         await delay(pollMs);
@@ -67,6 +69,7 @@ export function createRespawnRecord(path: string): RespawnRecord {
 function read(path: string): readonly ProcessIdentity[] {
   try {
     const content = parseContent(readPlainFile(path, contentMaxBytes)?.toString() ?? '');
+    // No process survives a reboot, so a file from an earlier boot is ignored.
     if (!content.ok || content.value.boot !== bootId()) return [];
     // Signalling the process group -1 or 0 would hit unrelated processes.
     return content.value.processes.filter(({ pid }) => pid > 1);

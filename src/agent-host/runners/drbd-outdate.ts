@@ -23,6 +23,7 @@ export async function runOutdate({ resource }: OutdateCall, settings: HostSettin
     // `outdate` takes the place of the operation ID that marks an agent's processes.
     environment: agentEnvironment(settings, 'outdate'),
     timeoutMs,
+    // The command must not inherit the agent host's protection from the kernel's out-of-memory killer.
     started: resetOutOfMemoryScore,
   }).ended;
   return end.kind === 'exited' ? end.exitCode : undefined;

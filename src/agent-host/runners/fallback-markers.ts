@@ -28,6 +28,7 @@ export function checkFallbackOperation(
     mkdirSync(directory, { recursive: true });
     writeFileSync(marker, '');
   }
+  // Only a stop or status could wrongly report the service as stopped. A start runs even then, but leaves no marker.
   if (mayManage || (action !== 'stop' && action !== 'status')) return undefined;
   const reason = `The script that started ${resource.written} no longer exists. Restore it, or stop the service manually.`;
   return { outcome: action === 'stop' ? 'failed' : 'unknown', reason };

@@ -69,6 +69,7 @@ export function createNetworkRefresher(system: NetworkRefresherSystem): NetworkR
 
   return {
     setCredentials(newCredentials) {
+      // The agents' routes depend on these addresses, so new ones count as a change of the network.
       credentials = newCredentials;
       changed();
     },
@@ -91,6 +92,7 @@ const isRunning = ({ state, wasRunning }: InventoryEntry): boolean => state === 
 
 /** Returns the addresses that the peer has advertised, and those that the unicast links name. */
 function addressesOfPeer(credentials: GuardianCredentials | undefined): readonly string[] {
+  // They have the form `HOST:PORT` or `[IPV6]:PORT`, and only the host is kept.
   const advertised = (credentials?.addresses ?? []).map((address) => address.replace(/^\[?([^\]]+)\]?:\d+$/, '$1'));
   const configured = (credentials?.links ?? []).flatMap((link) => ('peerAddress' in link ? [link.peerAddress] : []));
   return [...new Set([...advertised, ...configured])];

@@ -25,9 +25,11 @@ export interface StatusAnswer {
 }
 
 export function verdictForScriptVersion(file: string, operation: Operation, answer: StatusAnswer): StatusVerdict {
+  // The key names the resource by its group and its entry as written in the configuration.
   const key = inventoryKey(operation);
   const identity = identityOf(file);
   if (answer.verdict === 'running') {
+    // Deleting first moves the entry to the end of the map, so the first entry is always the least recently confirmed.
     trustedScripts.delete(key);
     trustedScripts.set(key, identity);
     if (trustedScripts.size > trustedScriptsMax) trustedScripts.delete(trustedScripts.keys().next().value ?? '');

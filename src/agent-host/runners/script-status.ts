@@ -48,5 +48,6 @@ function judgeLsb(exitCode: number, output: string): StatusVerdict {
   // Debian's scripts pass the query on to systemctl, whose output includes arbitrary log lines. That text is not
   // interpreted.
   const textVerdict = /^\s*Active: /m.test(output) ? undefined : judgeText(output);
+  // Codes from 4 upwards mean "status unknown" or have no standard meaning, so only the text can decide then.
   return exitCode === 0 ? (textVerdict ?? 'running') : (textVerdict ?? 'unknown');
 }

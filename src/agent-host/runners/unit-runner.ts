@@ -1,7 +1,8 @@
 /**
  * Performs a start, stop or status operation on a systemd unit, for `script-runner.ts`. A start has succeeded if the
- * unit is active after its job, and a stop if no process of it is left. A unit in transition (`activating` or
- * `deactivating`) counts as neither running nor stopped (docs/configure/systemd-units.md).
+ * unit is active after its job, and a stop if it is inactive or failed, and has no main or control process left. A unit
+ * in transition (`activating` or `deactivating`) counts as neither running nor stopped
+ * (docs/configure/systemd-units.md).
  */
 import type { Operation } from '../../ports/agents.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
@@ -58,6 +59,7 @@ const isRunning = ({ active }: UnitState): boolean => ['active', 'reloading', 'r
 const isStopped = ({ active, hasProcess }: UnitState): boolean =>
   (active === 'inactive' || active === 'failed') && !hasProcess;
 
+/** Builds the result of a start or stop that failed. `summary` is followed by the message of the job, if it has one. */
 function failed({ timedOut, message, exitCode }: JobResult, summary: string): ScriptResult {
   const code = exitCode === undefined ? {} : { exitCode };
   const cause = timedOut ? 'systemctl did not answer in time' : message;

@@ -3,6 +3,8 @@
  * table, from which its help, shell completion and reference page are also generated. The parser understands `-Qn
  * name`, `-nname`, `--name=value` and `--`. `ParserRules` holds the differences between the programs that Pairbeat
  * imitates (Heartbeat's tools, Pacemaker's tools and crmsh).
+ *
+ * The file also words the warnings about options that have no effect, and has the common checks for option values.
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 

@@ -34,6 +34,7 @@ export interface CompletedCommand extends Choices {
 
 const plain = (text: string): Choice[] => text.split(' ').map((word) => ({ word }));
 
+/** `program` is the commander definition of `pairbeat`, from which its subcommands and options are read. */
 export function completedCommands(program: Command): readonly CompletedCommand[] {
   const simple = (command: string, words: string, ...names: NameKind[]): CompletedCommand => ({
     command,
@@ -71,6 +72,7 @@ export function completedCommands(program: Command): readonly CompletedCommand[]
   ];
 }
 
+/** The kind of name to offer for an option, by the placeholder that its value has in the help. */
 const valueNames: Readonly<Record<string, NameKind>> = { NODE: 'nodes', RESOURCE: 'resources' };
 
 const valuedIn = (optionTable: OptionTable): NonNullable<CompletedCommand['valued']> =>
@@ -81,6 +83,7 @@ const valuedIn = (optionTable: OptionTable): NonNullable<CompletedCommand['value
     return options.length === 0 ? [] : [{ options, names }];
   });
 
+/** The subcommands of `pairbeat` whose argument is a resource group. */
 const takesGroup: readonly string[] = ['cleanup', 'manage', 'unmanage'];
 
 function pairbeatCompletion(program: Command): CompletedCommand {

@@ -40,12 +40,14 @@ async function candidatesAfter(
   const [first = '', ...rest] = words;
   if (first === '') return firstWords(level);
   const command = commandIn(level, first);
+  // A level is a submenu of the shell, such as `resource`. After its name, the rest of the line is completed there.
   const other = command === undefined ? levelNamed(first) : undefined;
   if (other !== undefined) return candidatesAfter(context, other, preceding.replace(/^\s*\S+\s*/, ''), partial);
   if (first === 'help') return [...firstWords(level), ...levels.map(({ name }) => name)];
   if (first === 'cd') return levels.map(({ name }) => name);
   const workingCopy = await context.workingCopy();
   if (!workingCopy.ok) return [];
+  // A first word that is no command of the level is taken as a `configure` statement, and its parser is asked.
   const expected =
     command === undefined
       ? workingCopy.value.session.expectedAfter(preceding)
@@ -64,7 +66,7 @@ function firstWords(level: Level): readonly string[] {
  * placeholder becomes a kind such as `<resource>`. With `...`, the last argument repeats.
  */
 export function expectedByUsage(usage: string, at: number): readonly string[] {
-  if (usage.includes(' | ')) return usage.split(' | ').flatMap((translated) => expectedByUsage(translated, at));
+  if (usage.includes(' | ')) return usage.split(' | ').flatMap((form) => expectedByUsage(form, at));
   const places = usage
     .replace('[CLASS:[PROVIDER:]]TYPE', 'AGENT')
     .replace(/[[\]]/g, '')
@@ -126,8 +128,10 @@ function namesFor(
     case '<operation>':
       return factsOf()?.actions?.map(({ name }) => name) ?? ['monitor', 'start', 'stop'];
     case '<operation attribute>=':
+      // Pairbeat accepts `interval-origin` but ignores it, so it is not offered.
       return optionNames('operation').filter((name) => name !== 'interval-origin=');
     case '<meta attribute>=':
+      // The table of clone options includes the meta attributes of all resources.
       return partial.includes('=') ? valuesFor('clone', partial) : optionNames('clone');
     case '<property>=':
       return partial.includes('=') ? valuesFor('cluster', partial) : optionNames('cluster');

@@ -4,6 +4,8 @@
  * A script contains all levels and commands. It reads the names of resources and nodes from a small file that crm
  * updates whenever it reads the CIB, so pressing Tab starts no process, except for an agent's name. Completion at crm's
  * own prompt is in complete.ts.
+ *
+ * A level is a submenu of the shell, such as `resource`. The top level, `root`, has an empty name.
  */
 import { expectedByUsage } from './complete.ts';
 import { sessionCommands } from './configure/session.ts';
@@ -119,6 +121,8 @@ function __crm_at
     test (count $words) -eq (math (count $argv) + 1); and test "$words[2..]" = "$argv"
 end
 `;
+  // In the script, `__crm_at WORDS` tests that exactly these words precede the cursor, and `__crm_names KINDS` prints
+  // the names of these kinds.
   const first = [...root.commands, ...levels.map(({ name, summary }) => ({ keyword: name, summary }))];
   const lines = [
     `complete -c crm -f -n 'string match -qr -- "${agentPosition.replace('$', '\\$')}" (commandline -cp)' -a '(crm completion --agents=(commandline -ct))'`,
@@ -136,6 +140,7 @@ end
   return `# Completion of crm for fish: crm completion fish | source\n${names}${lines.join('\n')}\n`;
 }
 
+/** Removes single quotes, which would end the quoted description in the fish script. */
 const plain = (text: string): string => text.replaceAll("'", '');
 
 const scripts: Readonly<Record<ShellName, () => string>> = { bash, zsh, fish };

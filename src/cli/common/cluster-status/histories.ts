@@ -59,7 +59,9 @@ export interface Failure {
   readonly queueMs: string;
 }
 
+/** Returns the history of each online node. A resource with no operation to show is left out. */
 export function historiesIn(cib: Cib, cluster: ClusterState): NodeHistory[] {
+  // The fail counts above zero, per node and resource. `lastS` is the time of the last failure, or 0 if unknown.
   const counted = failcountsIn(cluster);
   return cib.status.nodes.flatMap((state) => {
     const node = cluster.nodes.find(({ id }) => id === state.id);

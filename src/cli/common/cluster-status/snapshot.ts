@@ -17,9 +17,11 @@ export interface Snapshot {
   readonly view: StatusView;
   /** The number of all nodes, even if `--node` has removed some from `view`. */
   readonly nodesConfigured: number;
+  /** The name of the cluster's messaging layer, such as `heartbeat`. */
   readonly stack: string;
   readonly dc: { readonly name: string; readonly id: string; readonly version: string | undefined } | undefined;
   readonly quorum: boolean;
+  /** The time at which this snapshot was made, formatted for output. */
   readonly updated: string;
   readonly lastChange: {
     readonly time: string;
@@ -40,6 +42,7 @@ export interface Ban {
   readonly id: string;
   readonly resource: string;
   readonly node: string;
+  /** The negative location score. */
   readonly weight: number;
   readonly promotedOnly: boolean;
 }

@@ -1,6 +1,9 @@
 /**
  * Renders the cluster status as the XML elements of Pacemaker's `crm_mon`. The JSON output is derived from the same
  * elements. Agents and scripts rely on the names, and some also on the order of the attributes.
+ *
+ * `sections` names the parts of the output that the command line has selected. Of the bans, which are the negative
+ * location scores, only those whose IDs begin with `bansPrefix` are shown.
  */
 
 import { type NodeView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
@@ -81,6 +84,7 @@ function summaryElement(snapshot: Snapshot, sections: ReadonlySet<string>): RawE
           name: dc.name,
           id: dc.id,
           with_quorum: quorum,
+          // Pacemaker sets this if the nodes have different feature sets. They are not compared here.
           mixed_version: false,
         };
   const parts: [string, RawElement[]][] = [
@@ -182,6 +186,8 @@ function failureElement(failure: Failure): RawElement {
           queued: queueMs,
           exec: execMs,
           interval: intervalMs,
+          // A `Failure` calls a monitor without an interval a probe, but this element has the name of the agent's
+          // action.
           task: task === 'probe' ? 'monitor' : task,
         }
       : {}),
@@ -189,5 +195,6 @@ function failureElement(failure: Failure): RawElement {
 }
 
 function banElement({ id, resource, node, weight, promotedOnly }: Snapshot['bans'][number]): RawElement {
+  // `master_only` is the older name of `promoted-only`.
   return element('ban', { id, resource, node, weight, 'promoted-only': promotedOnly, master_only: promotedOnly });
 }

@@ -1,6 +1,10 @@
 /**
  * Writes nodes and resources in the text layout of Pacemaker 2.1, for `crm_mon`, `crm_resource`, `crm_simulate` and the
  * crm shell. Scripts parse this output, so its wording and spacing must not change.
+ *
+ * An `Outline` collects the text as nested `* item` lists. Its `names` writes a line such as `Online: [ a b ]`, or
+ * nothing if there are no names. A `terse` outline has no headings and no bullets; `crm_simulate` uses it when it
+ * prints scores or utilization.
  */
 
 import type {
@@ -82,7 +86,6 @@ export function writeResource(
 }
 
 export function primitiveText(view: PrimitiveView, { withoutNodes = false }: ResourceTextOptions = {}): string {
-  const [provider, ...type] = view.agent.split(/:(?=[^:]*$)/);
   const several = view.nodes.length > 1;
   const where = view.active && !several ? view.nodes[0] : undefined;
   const stateText = [
@@ -93,7 +96,7 @@ export function primitiveText(view: PrimitiveView, { withoutNodes = false }: Res
   // A stopped resource shows why a probe failed, such as "not installed".
   const probe = where === undefined && !several ? Object.values(view.probeFailures)[0] : undefined;
   const labels = labelsOf(view, where);
-  const text = `${view.name}\t(${[provider, ...type].join(':')}):\t ${stateText}`;
+  const text = `${view.name}\t(${view.agent}):\t ${stateText}`;
   return [
     text,
     probe === undefined || view.active ? '' : ` (${probe}) `,

@@ -4,6 +4,10 @@
  * A role is a list of permissions, for example `role operator write meta:web:target-role read cib`. A target or group
  * assigns roles to a user or a group of users. Pairbeat stores and prints ACLs, but does not enforce them.
  * statements.ts registers these functions.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { descriptionText, lineBreak } from './attribute-sets.ts';
@@ -59,6 +63,7 @@ function readPermissions(cursor: Cursor, kind: string): RawElement[] {
     cursor.failAtPrevious('attribute is only valid in combination with tag/object-type', 'type:');
   if (head === 'xpath') return [permission({ xpath: rest })];
   if (head === 'ref') return [permission({ reference: rest })];
+  // `tag:` is the older spelling of `type:`.
   if (head === 'type' || head === 'tag') {
     const reference = cursor.match(/^ref:(.+)$/, 'ref:')?.[1];
     const attribute = before ?? readAttribute(cursor);
@@ -69,6 +74,7 @@ function readPermissions(cursor: Cursor, kind: string): RawElement[] {
   }
   const path = shortcuts[head];
   if (path === undefined) cursor.failAtPrevious(`Unknown access "${word}"`, ...prefixes);
+  // `length` is the number of parameters of the shortcut's function, which is how many names it accepts.
   if (word.split(':').length - 1 > path!.length) cursor.failAtPrevious(`Too many names in "${word}"`);
   return [permission({ xpath: path!(first, second) })];
 }

@@ -4,6 +4,10 @@
  *
  * The syntax of a set is `[$id=ID] [SCORE:] [rule ...] NAME=VALUE ...`, or `$id-ref=ID` for a reference to another set.
  * The other statement parsers of `crm configure` call these functions. Printing masks passwords unless `reveal` is set.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -40,6 +44,7 @@ const isPartKeyword = (word: string): boolean => keywords.has(word.toLowerCase()
  * Parses one set. The caller has consumed its keyword.
  * @param name - the name of the element to create.
  * @param names - the kind of names in the set, for hints and completion.
+ * @param id - the ID of the set, unless `$id=` gives one.
  */
 export function readSet(cursor: Cursor, name: string, names: Expected, id?: string): RawElement {
   const reference = cursor.match(/^\$id-ref=(.+)$/, '$id-ref=')?.[1];
@@ -51,6 +56,7 @@ export function readSet(cursor: Cursor, name: string, names: Expected, id?: stri
   // An agent's parameter may lack a value. `property` has its own message for a missing one.
   const needsValues = name !== 'instance_attributes' && name !== 'cluster_property_set';
   children.push(...readPairs(cursor, names, { needsValues }));
+  // `scoreOf` converts to the CIB's spelling, such as `inf` to INFINITY. A word that is no score is kept as typed.
   return element(name, { id: given, score: score === undefined ? undefined : (scoreOf(score) ?? score) }, children);
 }
 

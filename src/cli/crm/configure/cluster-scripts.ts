@@ -114,6 +114,8 @@ export const clusterScripts: readonly ClusterScript[] = [
     lines: (values) => {
       const id = values['id']!;
       return [
+        // An operation is identified by its name and interval, so the monitors of the two roles need different
+        // intervals.
         `primitive ${id} ocf:linbit:drbd${params({ drbd_resource: values['drbd_resource']! })} op start timeout=240s op stop timeout=100s op monitor interval=29s role=Promoted timeout=20s op monitor interval=31s role=Unpromoted timeout=20s`,
         `clone cl-${id} ${id} meta promotable=true promoted-max=1 promoted-node-max=1 clone-max=2 clone-node-max=1 notify=true`,
         mountLine(`fs-${id}`, values['device']!, values),

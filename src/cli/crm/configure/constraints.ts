@@ -4,6 +4,14 @@
  * Each `read...` function turns the words of a statement into a CIB element, and each `...Text` function does the
  * reverse for `show`. A constraint between two plain resources uses attributes (`rsc` and `with-rsc`, or `first` and
  * `then`). Any other list of resources becomes `<resource_set>` children, which resource-sets.ts handles.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
+ *
+ * `colocationText` and `orderText` return undefined if the sets cannot be written in a way that would be parsed back to
+ * the same constraint. `pairIn` returns the two resources of sets that need not be sets, and `endSets` fails if a word
+ * is left.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';

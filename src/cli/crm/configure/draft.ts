@@ -105,6 +105,7 @@ export class Draft {
     const found: RawElement[] = [];
     const add = (list: readonly RawElement[]): void => {
       for (const item of list) {
+        // XML comments are kept in the tree as elements with this name.
         if (item.name === '#comment') continue;
         found.push(item);
         add(item.children.filter(isResource));
@@ -120,6 +121,7 @@ export class Draft {
     return [...this.childrenOf('crm_config'), ...this.childrenOf('rsc_defaults'), ...this.childrenOf('op_defaults')];
   }
 
+  /** Finds an object by its ID, or else a node by its name. */
   find(id: string): RawElement | undefined {
     const objects = this.objects();
     const named = objects.find((item) => idOf(item) === id);
@@ -167,7 +169,10 @@ export class Draft {
     this.setChildren(section, visit(this.childrenOf(section)));
   }
 
+  /** Replaces the object with this ID, also inside a group or clone. It does nothing if there is no such object. */
   replace(id: string, replacement: RawElement): void {
+    // `crm_config` is skipped, because it holds no objects. A `resource_ref` has the ID of the resource that it refers
+    // to, and is not that resource.
     for (const section of sections.slice(1))
       if (this.objects().some((item) => idOf(item) === id))
         this.map(section, (item) => (idOf(item) === id && item.name !== 'resource_ref' ? replacement : item));

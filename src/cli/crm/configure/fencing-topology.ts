@@ -4,6 +4,10 @@
  * The topology lists, for each target node, the fencing levels that are tried in order. One word is one level, and
  * devices joined by commas must all succeed. For example, `fencing_topology alpha: ipmi-a pdu1,pdu2` tries ipmi-a first
  * and then both PDUs. The statement replaces the whole `<fencing-topology>` section.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import { lineBreak, type PrintOptions } from './attribute-sets.ts';
@@ -11,6 +15,10 @@ import { type Cursor, type Remark, StatementError } from './cursor.ts';
 import type { Draft } from './draft.ts';
 import { element } from './elements.ts';
 
+/**
+ * Applies the statement to the draft, the uncommitted configuration. An unknown device, or one that is no stonith
+ * resource, is accepted with a warning in `remarks`.
+ */
 export function changeFencingTopology(draft: Draft, cursor: Cursor, remarks: Remark[]): void {
   const nodes = draft.childrenOf('nodes').map(({ attributes }) => attributes['uname'] ?? '');
   const levels = readFencingTopology(cursor, nodes);
@@ -41,6 +49,7 @@ function readFencingTopology(cursor: Cursor, nodes: readonly string[]): RawEleme
     const named = targetOf(word);
     if (named !== undefined) {
       const hasDevice = !cursor.isAtEnd && targetOf(cursor.nextWord) === undefined;
+      // During tab completion the line is unfinished, so the device may still follow.
       if (!hasDevice && !cursor.isCompleting) cursor.fail(`Expected a fence device after ${word}`);
       target = named;
     } else if (target === undefined) shared.push(word);

@@ -42,6 +42,7 @@ export function load(
   if (text.trimStart().startsWith('<')) return { faults: loadXml(session, method, text), remarks: [] };
   const before = session.draft.root;
   // The statements run in a separate session, so that a failure leaves the caller's draft untouched.
+  // A statement may redefine an existing object, and takes its inner IDs and masked passwords from `previous`.
   const reader = new ConfigureSession(method === 'update' ? before : emptyConfiguration(), {
     replacesExisting: true,
     previous: before,
@@ -68,6 +69,7 @@ export function load(
         return true;
       }
       remarks.push(...answer.remarks);
+      // Attaches the comment lines to the object that the statement has just defined.
       reader.comment(line.text, comments);
       return false;
     });
@@ -85,6 +87,7 @@ function idsDefinedBy(line: string): readonly string[] {
     );
   const [keyword = '', id] = splitCommand(line);
   const statement = statementNamed(keyword.toLowerCase());
+  // A statement with `change`, such as `property`, changes a section of the configuration and defines no object.
   if (id === undefined || statement === undefined || 'change' in statement || statement.keyword === 'node') return [];
   return [id.replace(/:$/, '')];
 }
@@ -105,6 +108,7 @@ function inPreviousOrder(configuration: RawElement, before: RawElement): RawElem
       return index < 0 ? previousIds.length : index;
     };
     const children = [...section.children].sort((left, right) => indexOf(left) - indexOf(right));
+    // The fencing levels come from a single statement, and keep the order that it gives them.
     return section.name === 'fencing-topology' ? section : { ...section, children };
   });
   return { ...configuration, children: [...sections, ...empty] };

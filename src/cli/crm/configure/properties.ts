@@ -3,6 +3,10 @@
  *
  * Each statement merges name-value pairs into a set of its section: new names are added, and existing names get the new
  * value. `property night: ...` names a set; without a name, the section's default set is used.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { canonicalName, type OptionScope, optionNamed } from '../../../core/cib/options.ts';
@@ -57,6 +61,7 @@ export function changeProperties(draft: Draft, cursor: Cursor): void {
     const { name: word = '' } = bare.attributes;
     cursor.failAtPrevious(`Unknown arguments: ${word}${cursor.isAtEnd ? ` near <${word}>` : ''}`, names);
   }
+  // `readSet` accepts a score, but these statements have none.
   if (set.attributes['score'] !== undefined)
     cursor.failAtPrevious(`Unknown arguments: ${set.attributes['score']}:`, names);
   cursor.end();
@@ -68,6 +73,7 @@ export function changeProperties(draft: Draft, cursor: Cursor): void {
   const known = sets[at];
   if (known === undefined) {
     const created = { ...set, attributes: { ...set.attributes, id: wanted } };
+    // While `load` replaces the configuration, the pairs take their IDs and masked passwords from the previous set.
     draft.setChildren(section, [...sets, draft.withPreviousIds(created)]);
     return;
   }
@@ -103,6 +109,7 @@ export function propertiesText(
     const parts = entries.map((child) => lineBreak + pairOrRule(child, printOptions));
     const isPrintable = entries.every(hasStatementSyntax) && set.attributes['score'] === undefined;
     const { section } = sectionsByKeyword[keyword]!;
+    // A set that the statement cannot express is printed as an `xml` statement, so that nothing is lost.
     return isPrintable
       ? `${comments.join('')}${keyword} ${idOf(set)}:${parts.join('')}`
       : xmlText(element(section, {}, [set]));
@@ -120,6 +127,10 @@ const hasStatementSyntax = ({ name, attributes, children }: RawElement, at: numb
 
 const byId = (left: RawElement, right: RawElement): number => (idOf(left) < idOf(right) ? -1 : 1);
 
+/**
+ * Implements `get_property`: returns a cluster property of the draft, the uncommitted configuration, or else its
+ * default. Either name of a renamed property finds it.
+ */
 export function propertyValue(draft: Draft, name: string): string {
   const pairs = draft.childrenOf('crm_config').flatMap(({ children }) => children);
   const value =

@@ -51,7 +51,7 @@ export function rename(draft: Draft, from: string, to: string): string[] {
 const titleOf = (constraint: RawElement): string => `${constraint.name.replace(/^rsc_/, '')}:${idOf(constraint)}`;
 
 /**
- * Removes the references to a deleted object.
+ * Removes the references to a deleted object from constraints and tags. Fencing levels and ACLs are not changed.
  * @param successor - the resource that takes its place, such as the first member of a deleted group.
  * @returns a message for each constraint that was changed or deleted.
  */
@@ -60,6 +60,7 @@ export function dropReferences(draft: Draft, id: string, successor: string | und
   const constraints = draft.childrenOf('constraints').flatMap((constraint) => {
     const changed =
       successor === undefined ? withoutResource(draft, constraint, id) : [withSuccessor(constraint, id, successor)];
+    // "Hanging" is crmsh's word for a constraint that has lost a resource that it needs.
     if (changed.length === 0) changes.push(`hanging ${titleOf(constraint)} deleted`);
     else if (JSON.stringify(changed) !== JSON.stringify([constraint]))
       changes.push(
@@ -104,6 +105,7 @@ function withoutResource(draft: Draft, constraint: RawElement, id: string): read
   if (emptied < 0 || !isAntiColocation) return simplified({ ...constraint, children });
   // Two sets that both avoid the deleted resource need not avoid each other, so they must not become neighbours.
   const [first] = simplified({ ...constraint, children: children.slice(0, emptied) });
+  // If both halves remain, the second needs an ID of its own. `newId` appends a number to the original one.
   const secondId = first === undefined ? idOf(constraint) : newId(new Set(draft.objects().map(idOf)), idOf(constraint));
   const second = simplified(
     element(constraint.name, { ...constraint.attributes, id: secondId }, children.slice(emptied)),

@@ -4,6 +4,10 @@
  * The list becomes `<resource_set>` elements. Plain names form a sequential set, `( a b )` is a set with
  * `sequential=false`, and `[ a b ]` also has `require-all=false`. A name can have a role or an action after a colon, as
  * in `drbd:Promoted` or `drbd:promote`.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import type { Cursor } from './cursor.ts';
@@ -42,6 +46,7 @@ export function readSets(cursor: Cursor, qualifier: Qualifier): RawElement[] {
   };
   for (;;) {
     cursor.expect('<resource>', ...(open === undefined || open.bracket === '' ? ['(', '['] : []));
+    // A closing brace ends the list in a `location` statement. The caller consumes it.
     if (cursor.isAtEnd || cursor.nextWord === '}') break;
     const word = cursor.nextWord;
     if (word === '(' || word === '[') {
@@ -59,6 +64,8 @@ export function readSets(cursor: Cursor, qualifier: Qualifier): RawElement[] {
       cursor.take('set');
       close();
     } else {
+      // Only these two options belong to a set. Any other `NAME=VALUE`, or a word that is no ID after the first
+      // resource, ends the list and is left to the caller.
       const option = /^(sequential|require-all)=(true|false|yes|no)$/.exec(word);
       if (option !== null) {
         if (open === undefined) cursor.fail('Expected resource');

@@ -4,6 +4,10 @@
  * The syntax is `rule [$id=ID] [$role=ROLE] [SCORE:] EXPRESSION { and|or EXPRESSION }`. An expression tests a node
  * attribute (`pingd lte 0`, `not_defined pingd`) or the date (`date spec hours=1-4`). A score that is not a number
  * names the node attribute that holds the score.
+ *
+ * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only
+ * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
+ * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { Cursor } from './cursor.ts';
@@ -14,6 +18,10 @@ const comparisons = ['lt', 'gt', 'lte', 'gte', 'eq', 'ne'] as const;
 const valueTypes = ['string', 'integer', 'number', 'version'] as const;
 const comparison = new RegExp(`^(?:(${valueTypes.join('|')}):)?(${comparisons.join('|')})$`, 'i');
 
+/**
+ * The field names of both `<duration>` and `<date_spec>`. `yearsdays` is a variant spelling of `yeardays` that the CIB
+ * schema has.
+ */
 const durations = [
   'seconds',
   'minutes',
@@ -106,6 +114,7 @@ function readDurations(cursor: Cursor): Record<string, string> {
   return found;
 }
 
+/** Prints a rule. Its ID is printed only if it is in `references`, the IDs to which other elements refer. */
 export function ruleText({ attributes, children }: RawElement, references?: ReadonlySet<string>): string {
   const { role, score, 'score-attribute': attribute, 'boolean-op': operator = 'and' } = attributes;
   if (attributes['id-ref'] !== undefined) return `rule $id-ref=${attributes['id-ref']}`;

@@ -66,6 +66,8 @@ export class WorkingCopy {
    */
   validate({ askAgent, agents }: InstalledAgents, isWhole = false): ValidationResult {
     const { draft, committed } = this.session;
+    // `committed` is the configuration without the draft's changes. The `comparableText` of an element contains those
+    // of its descendants, so `includes` finds an unchanged object.
     const before = isWhole ? '' : comparableText(committed);
     const isChanged = (object?: RawElement): boolean =>
       object !== undefined && !before.includes(comparableText(object));
@@ -85,6 +87,8 @@ export class WorkingCopy {
     const agentCheck = checkAgainstAgents(draft, askAgent, agents.list, shouldCheck);
     const validationWarnings = warningsOf(findings, agentCheck.warnings).filter((text) => !known.includes(text));
     return {
+      // `failedContainers` reports groups, clones and bundles whose statements failed, since their members would run
+      // separately. `ticketErrors` reports ticket constraints that need fencing while it is disabled.
       errors: [...new Set([...this.session.failedContainers, ...errors, ...agentCheck.errors, ...ticketErrors(draft)])],
       remarks: [...new Set([...agentCheck.warnings, ...validationWarnings])].map((text) => ({
         level: 'WARNING',
