@@ -2,6 +2,9 @@
  * Creates the daemon's `Network` port for all links of ha.cf, the paths over which keepalives reach the peer. UDP links
  * and serial lines have separate adapters. If both kinds are needed, they are combined into one port that routes each
  * call to the right adapter.
+ *
+ * "Port" means an interface between the daemon and the operating system here, except in `detourPort`, which is a UDP
+ * port.
  */
 
 import { failure, success } from '../core/base/result.ts';
@@ -34,6 +37,7 @@ function combineNetworks(sockets: Network, lines: Network, serial: readonly Seri
     async open(handlers) {
       const [first, second] = [await sockets.open(handlers), await lines.open(handlers)];
       if (first.ok || second.ok) return success([...(first.ok ? first.value : []), ...(second.ok ? second.value : [])]);
+      // Nothing can carry a keepalive, so the retries of both adapters are stopped, and the UDP problem is reported.
       close();
       return failure('no-link-opens', { ...first.problem.fields, links: linkCount });
     },

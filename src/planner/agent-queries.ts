@@ -29,11 +29,13 @@ export interface AgentQueryOptions {
   readonly runDir: string;
   readonly read: ReadCib;
   readonly answer: AnswerCommand;
+  /** Called if the folder or the FIFO cannot be used. The scripts then run the real commands. */
   readonly failed: (problem: Problem) => void;
 }
 
 /** A query consists of the script's process ID and the command line. */
 const queryPattern = /^(\d{1,10}) ((?:crm_mon|cibadmin)(?: [\w=-]+)*)$/;
+/** At most this much of an unfinished line is kept, so that input without line ends cannot fill the memory. */
 const lineMax = 512;
 /** After this time, the script has read the reply or has fallen back to the real command. */
 const replyLifetimeMs = 10_000;
@@ -47,6 +49,7 @@ export function serveAgentQueries({ runDir, read, answer, failed }: AgentQueryOp
     mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
+    // The problem code is shared with the attribute files, from which the same script answers other commands.
     failed({ code: 'attribute-files-unwritable', fields: { directory: folder, error: code ?? message } });
     return () => undefined;
   }
@@ -56,6 +59,7 @@ export function serveAgentQueries({ runDir, read, answer, failed }: AgentQueryOp
     setTimeout(() => [file, cibFile].map((path) => rmSync(path, { force: true })), replyLifetimeMs).unref();
     const text = await answer(words, read, existsSync(cibFile) ? cibFile : undefined);
     if (text === undefined) return;
+    // The rename ensures that the waiting script never reads half a reply.
     writeFileSync(`${file}.new`, text, { mode: 0o600 });
     renameSync(`${file}.new`, file);
   };

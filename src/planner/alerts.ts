@@ -7,7 +7,10 @@ import type { Cib, RawElement } from '../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
 import type { AlertAgent } from '../core/config/configuration.ts';
 
-/** The limit on alert agents, each of which is a process at every event. More is probably a mistake. */
+/**
+ * The limit on alert agents, each of which is a process at every event. More is probably a mistake, and the rest are
+ * ignored.
+ */
 const agentsMax = 64;
 /** Pacemaker's default. */
 const defaultTimeoutMs = 30_000;
@@ -58,9 +61,11 @@ function eventFilter(select: RawElement): Pick<AlertAgent, 'eventKinds' | 'attri
   );
   if (attributes === undefined) return { eventKinds };
   const names = childrenOf(attributes, 'attribute').flatMap((child) => child.attributes['name'] ?? []);
+  // An empty `<select_attributes>` selects the changes of all attributes.
   return { eventKinds: [...eventKinds, 'attribute'], ...(names.length === 0 ? {} : { attributes: names }) };
 }
 
+/** Merges the element's child sets of the kind `set`. The first value for a name wins, and rules are not evaluated. */
 function pairsIn(element: RawElement | undefined, set: string): Record<string, string> {
   const pairs: Record<string, string> = {};
   for (const { attributes } of childrenOf(element, set).flatMap((child) => childrenOf(child, 'nvpair')))

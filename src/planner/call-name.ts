@@ -3,7 +3,7 @@
  * parameters; the daemon knows it only by this name. A name is a digest of an agent and its parameters, so it changes
  * when they do, and is the same on both nodes. Names appear in journals (the daemon's event recordings) and in packets,
  * where an attacker could try to guess a short password from them. So parameters that look like secrets first pass
- * through scrypt, which is slow.
+ * through scrypt, which is slow. `withoutSecrets` does the same for the digest of a whole configuration.
  */
 
 import { createHash, scryptSync } from 'node:crypto';
@@ -12,12 +12,14 @@ import { jsonParser } from '../core/base/json.ts';
 import type { RawElement } from '../core/cib/model.ts';
 import { isSecretName } from '../core/cib/secret.ts';
 
+/** The empty schema accepts any JSON. */
 const parseDefinition = jsonParser({});
 
 const scryptCost = { N: 4096, r: 8, p: 1 };
 const nameDigits = 24;
 
 export class CallNames {
+  /** The scrypt results by parameter name and value, so that each secret is hashed only once. */
   readonly #hashes = new Map<string, string>();
 
   /** @param definition - JSON in which each object with `name` and `value` is a parameter. */
@@ -36,6 +38,7 @@ export class CallNames {
     return { ...element, attributes, children: element.children.map((child) => this.withoutSecrets(child)) };
   }
 
+  /** Replaces the value of one JSON object by its hash, if the object is a parameter whose name suggests a secret. */
   #withoutSecret(part: unknown): unknown {
     if (typeof part !== 'object' || part === null) return part;
     const { name, value } = part as { readonly name?: unknown; readonly value?: unknown };
@@ -45,6 +48,7 @@ export class CallNames {
 
   #hashSecret(name: string, value: string): string {
     const key = JSON.stringify([name, value]);
+    // The salt cannot be random, because both nodes must compute the same hash.
     const known = this.#hashes.get(key) ?? scryptSync(value, `pairbeat call ${name}`, 16, scryptCost).toString('hex');
     this.#hashes.set(key, known);
     return known;

@@ -21,7 +21,10 @@ interface Ban {
 /** The limit on how often a list of bans is halved. Each split costs two runs of the scheduler. */
 const splitsMax = 16;
 
-/** Returns the question with only the bans that stop nothing. The others become `lost`, which is only reported. */
+/**
+ * Returns the question with only the bans that stop nothing. The others become `lost`, which is only reported. `decide`
+ * runs the scheduler.
+ */
 export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQuestion) => Decision): CrmQuestion {
   // Bans from a node on which the address does not run are tried first, because they move nothing. If a group has lost
   // a carrier on each node, those bans are then kept, and the group is not moved to a node that is no better.
@@ -36,6 +39,7 @@ export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQu
   // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
   const add = (kept: readonly Ban[], untried: readonly Ban[]): readonly Ban[] => {
     if (isHarmless([...kept, ...untried])) return [...kept, ...untried];
+    // A single harmful ban is dropped. Once the splits are used up, the whole list is dropped, which moves nothing.
     if (untried.length === 1 || --splitsLeft < 0) return kept;
     const half = Math.ceil(untried.length / 2);
     return add(add(kept, untried.slice(0, half)), untried.slice(half));
@@ -49,6 +53,7 @@ function bansOf({ name, noCarrier = {}, resources }: CrmNode): Ban[] {
     .map((address) => ({ node: name, address, runsThere: (resources[address] ?? 'stopped') !== 'stopped' }));
 }
 
+/** Returns the question in which exactly these bans are `avoided`, and all other addresses without a carrier `lost`. */
 function withOnly(question: CrmQuestion, bans: readonly Ban[]): CrmQuestion {
   const nodes = question.nodes.map((node): CrmNode => {
     const banned = new Set(bans.filter((ban) => ban.node === node.name).map(({ address }) => address));
@@ -66,6 +71,8 @@ function runningCounts(decision: Decision): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const count = (key: string): void => void counts.set(key, (counts.get(key) ?? 0) + 1);
   for (const primitive of decision.cluster.primitives) {
+    // `to` is the node on which the instance ends up, or undefined if it ends up stopped. `roleKey` gives the promoted
+    // role a count of its own.
     const { to, promoted } = outcomeOf(decision, primitive);
     if (to !== undefined) count(primitive.name);
     if (promoted) count(roleKey(primitive.name));

@@ -48,11 +48,13 @@ export function clonedAddress(
     const next = offsetAddress(ip, number);
     return next === undefined ? undefined : { address: withPrefixAndDevice(next).replace(/\/+$/, '') };
   }
+  // A single instance has nobody to share the clients with, so it is treated like an address that is not cloned.
   if (count < 2) return undefined;
   // Instance 0 of 2 of IPaddr2 gives `ADDRESS/PREFIX/DEVICE::2::sourceip-sourceport::share=1+director`. With `mac`, the
   // nodes share one MAC address and both answer ARP, so `+director` is not needed.
   const options = [
     String(count),
+    // The hash assigns clients to shares. The stock and the built-in agent have different defaults for it.
     clusterip_hash ?? (isStock ? 'sourceip-sourceport' : 'sourceip'),
     ...(mac === '' ? [] : [mac === 'auto' ? 'mac' : `mac=${mac}`]),
     `share=${number + 1}${number === 0 && mac === '' ? '+director' : ''}`,
@@ -60,6 +62,9 @@ export function clonedAddress(
   return { clusterAddress: [withPrefixAndDevice(ip), ...options].join('::') };
 }
 
+/**
+ * Returns the address that is `distance` higher, so that instance 2 of 10.0.0.5 gets 10.0.0.7. Only IPv4 is supported.
+ */
 function offsetAddress(address: string, distance: number): string | undefined {
   if (!isIPv4Address(address)) return undefined;
   const value = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) + distance;

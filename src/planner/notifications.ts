@@ -1,8 +1,9 @@
 /**
- * Collects the data for the notifications of clones with `notify=true`, as part of the plan that the scheduler's
- * process sends to the daemon: which instances are active or promoted on which nodes, and which are about to start,
- * stop, be promoted or be demoted. Agents receive it as `OCF_RESKEY_CRM_meta_notify_*`. Entries have the form
- * `db:0@node1`.
+ * Collects the data for the notifications of clones with `notify=true`, as part of the plan that the planner (the
+ * process that runs the scheduler) sends to the daemon: which instances are active or promoted on which nodes, and
+ * which are about to start, stop, be promoted or be demoted. Agents receive it as `OCF_RESKEY_CRM_meta_notify_*`.
+ * Entries have the form `db:0@node1`. `notifyOf` also tells which notification a single action of the transition
+ * delivers.
  */
 import type { CrmNotification, CrmNotify } from '../core/node/crm-plan.ts';
 import { type Action, type Clone, type Decision, type Primitive, promoted } from '../core/scheduler/model.ts';
@@ -22,6 +23,7 @@ export function notificationsOf({ cluster, transition }: Decision): Record<strin
     const primitives = primitivesOf(clone);
     for (const key of new Set(primitives.map(resourceKeyOf)))
       notifications[key] = notificationOf(
+        // In a unique clone each instance has its own key but must hear of all the others, so nothing is filtered out.
         primitives.filter((primitive) => resourceKeyOf(primitive) === key || clone.unique),
         transition,
         cluster.nodes.filter(({ online }) => online).map(({ name }) => name),
@@ -57,6 +59,7 @@ function notificationOf(
     // An inactive instance has no node (`db:1@`), and an available node has no instance (`@node1`).
     inactive: instances.filter(({ active }) => active.length === 0).map(({ id }) => `${id}@`),
     promoted: running((role) => role === promoted),
+    // Roles are ordered numbers, with `promoted` as the highest. A clone that is not promotable leaves this list empty.
     unpromoted: running((role) => hasRoles && role < promoted),
     available: nodes.map((name) => `@${name}`),
   };

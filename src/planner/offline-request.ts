@@ -32,6 +32,7 @@ async function answerOne(directory: string, node: string, line: string): Promise
   if (request === undefined) return failure('frame-malformed', { bytes: line.length });
   const prepared = preparePrivateDirectory(directory);
   if (!prepared.ok) return prepared;
+  // The lock is never released here. The kernel does that when this process exits after its one request.
   const lock = await lockDirectory(directory, lockTimeoutMs);
   if (lock === undefined) return failure('configuration-locked', { directory });
   // Without a daemon, nobody needs to hear of a new configuration or a problem, and there is no peer to send to.
@@ -41,6 +42,7 @@ async function answerOne(directory: string, node: string, line: string): Promise
     problem: ignore,
     send: ignore,
   });
+  // This loads the stored configuration. `store` stays undefined if the directory cannot be used.
   await manager.open({ node });
   if (manager.store === undefined) return failure('configuration-unreadable');
   const service = new CibService({
@@ -55,8 +57,9 @@ async function answerOne(directory: string, node: string, line: string): Promise
     now: () => new Date().toISOString(),
   });
   const uid = process.geteuid?.() ?? 0;
-  // Write access to the directory is already equivalent to root.
+  // Write access to the directory is already equivalent to root, so the caller is not limited as an operator would be.
   const answer = await service.answer(request, { name: findUserName(uid) ?? `uid ${uid}`, isRoot: true });
+  // This waits until the store has finished writing.
   await manager.close();
   return answer;
 }

@@ -34,12 +34,18 @@ export function prepareOperations(
   cibReader: CibReader,
   isMonitored: boolean,
 ): PreparedOperations {
+  // The primitive inherits the operations of its template, except those that it defines with the same name and
+  // interval.
   const written = mergedOperations(primitive.operations, template?.operations ?? []);
   const implicit = ['start', 'stop', 'promote', 'demote'].map(implicitOperation);
+  // `readOperations` applies `op_defaults` and keeps the order, so `settings[index]` belongs to `written[index]`. The
+  // implicit operations come last, and are found only if none of that name is written.
   const settings = readOperations([...written, ...implicit], cibReader);
   const timeoutOf = (name: string): number => settings.find((setting) => setting.name === name)!.timeoutMs;
   const monitorsFor = (wantedRole: Role): Pick<Times, 'monitors'> => {
     const monitors = written.flatMap((operation, index): CrmMonitor[] => {
+      // A monitor without a role, or for `Unpromoted`, has the role `started`. With the interval 0 it is a one-time
+      // probe.
       const { name, intervalMs, timeoutMs, enabled, role = started } = settings[index]!;
       if (name !== 'monitor' || !enabled || intervalMs === 0 || role !== wantedRole) return [];
       const startDelayMs = parseDurationMs(operation.attributes['start-delay']) || undefined;
@@ -57,6 +63,7 @@ export function prepareOperations(
     },
     operations: Object.fromEntries(
       written.flatMap((operation, index) => {
+        // `pairs` evaluates the operation's `instance_attributes`, with their rules, into names and values.
         const parameters = Object.fromEntries(cibReader.pairs(operation.params));
         const key = `${operation.name} ${settings[index]!.intervalMs}`;
         return Object.keys(parameters).length === 0 ? [] : [[key, parameters]];

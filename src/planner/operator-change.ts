@@ -14,6 +14,7 @@ const mask = '********';
 export function maskSecrets(cib: Cib): Cib {
   const hide = (element: RawElement): RawElement =>
     isSecret(element) ? { ...element, attributes: { ...element.attributes, value: mask } } : element;
+  // The second argument supplies the XML comments around the root element, which the tree does not contain.
   return cibFromTree(mapTree(cibToTree(cib), hide), cib);
 }
 
@@ -26,6 +27,7 @@ export function checkOperatorChange(current: Cib, submitted: Cib): Cib | undefin
     if (isSecret(element) && id !== undefined && value !== undefined) secrets.set(id, value);
     return element;
   });
+  // An operator submits what they have read, so the mask in place of a known password means "unchanged".
   const after = mapTree(cibToTree(submitted), (element) => {
     const secret = secrets.get(element.attributes['id'] ?? '');
     if (secret === undefined || element.attributes['value'] !== mask || !isSecret(element)) return element;
@@ -63,6 +65,7 @@ function fenceRequestsIn({ attributes, children }: RawElement, node: string | un
   return [...own, ...children.flatMap((child) => fenceRequestsIn(child, node))];
 }
 
+/** Removes the elements named `omittedName` at any depth, and all XML comments, which an operator may change too. */
 function without(element: RawElement, omittedName: string): RawElement {
   // The meta attributes of an operation can set `on-fail`, so they remain root's.
   const isOperation = element.name === 'op';

@@ -23,12 +23,17 @@ export function writePermanentFiles(runDir: string, { configuration }: Cib): voi
 /** Returns the first value for each name. Sets with a rule are left out, because only the scheduler evaluates rules. */
 function pairsOf(sets: readonly NvSet[]): ReadonlyMap<string, string> {
   const pairs = sets.filter(({ rule }) => rule === undefined).flatMap((set) => set.pairs);
+  // A Map keeps the last entry for a key, so the list is reversed to let the first one win.
   return new Map(pairs.toReversed().flatMap(({ name, value }) => (name === undefined ? [] : [[name, value ?? '']])));
 }
 
-/** Makes `folder` contain exactly these values. Each file is replaced atomically. */
+/**
+ * Makes `folder` contain these values and no others. Each file is replaced atomically. A value whose name is too long
+ * for a file name is left out.
+ */
 function syncFolder(folder: string, values: ReadonlyMap<string, string>): void {
   mkdirSync(folder, { recursive: true, mode: 0o755 });
+  // `fileNameOf` percent-encodes `%`, `/` and a leading dot, so no name can collide with `.new`.
   const files = new Map([...values].map(([name, value]) => [fileNameOf(name), value]));
   for (const [file, value] of files) {
     if (Buffer.byteLength(file) > fileNameMax) continue;

@@ -35,6 +35,7 @@ interface Prerequisites {
   readonly lostStops: readonly string[];
 }
 
+/** A fence device gets no tasks, because the daemon uses it directly, without starting it as a resource. */
 export const isFenceDevice = (resource: Resource): boolean => resource.kind === 'primitive' && resource.fenceDevice;
 
 export function tasksOf(decision: Decision): CrmTask[] {
@@ -53,6 +54,7 @@ export function tasksOf(decision: Decision): CrmTask[] {
       lostStops.add(taskKeyOf(resource, action.task));
 
     if (
+      // The action is no task for the daemon, so its own prerequisites are handed on to its successors.
       task === undefined ||
       action.implied ||
       node === undefined ||
@@ -69,6 +71,8 @@ export function tasksOf(decision: Decision): CrmTask[] {
       node: node.name,
       ...(notify === undefined ? {} : { notify }),
       after: [...after],
+      // The daemon holds such a task back until the lost node is confirmed to be off. `afterLostStops` tells it which
+      // resources on that node the task waits for.
       ...(fencing ? { afterFencing: true, afterLostStops: [...lostStops] } : {}),
     });
     // A notify task does not wait for the stops on the lost node, so its successors inherit them and wait instead.
@@ -78,7 +82,10 @@ export function tasksOf(decision: Decision): CrmTask[] {
   return tasks;
 }
 
-/** Returns the key of the resource on which the daemon performs `task`. */
+/**
+ * Returns the key of the resource on which the daemon performs `task`: the primitive's ID, with the instance number in
+ * a unique clone, and with a suffix for the promoted role.
+ */
 function taskKeyOf(resource: Resource, task: Task): string {
   if (resource.kind !== 'primitive') return resource.id;
   const key = resourceKeyOf(resource);
@@ -87,14 +94,14 @@ function taskKeyOf(resource: Resource, task: Task): string {
 
 /** Returns `indexes` in ascending order, without those that another of them already waits for. */
 function withoutTransitive(tasks: readonly CrmTask[], indexes: ReadonlySet<number>): Set<number> {
-  const implied = new Set<number>();
+  const awaited = new Set<number>();
   const visit = (index: number): void => {
     for (const earlier of tasks[index]!.after) {
-      if (implied.has(earlier)) continue;
-      implied.add(earlier);
+      if (awaited.has(earlier)) continue;
+      awaited.add(earlier);
       visit(earlier);
     }
   };
   for (const index of indexes) visit(index);
-  return new Set([...indexes].filter((index) => !implied.has(index)).sort((left, right) => left - right));
+  return new Set([...indexes].filter((index) => !awaited.has(index)).sort((left, right) => left - right));
 }

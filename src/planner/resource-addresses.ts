@@ -25,6 +25,8 @@ export function addressFieldsOf(
   parameters: Parameters,
   instance: CloneInstance | undefined,
 ): AddressFields {
+  // `clonedAddress` recognizes an instance of a globally unique clone, and gives it either an address of its own or a
+  // share. If it gives no `address`, the resource is tried as a plain address, so a share may have both fields.
   const { address = builtInAddress(agent, parameters), clusterAddress } =
     clonedAddress(agent, parameters, instance?.agentMeta) ?? {};
   if (clusterAddress !== undefined) return { ...(address === undefined ? {} : { address }), clusterAddress };
@@ -44,6 +46,7 @@ function builtInAddress(agent: AgentName, parameters: Parameters): string | unde
 /** An address in another network namespace is not watched, because the daemon cannot see its device. */
 function watchedAddress({ class: standard, type }: AgentName, parameters: Parameters): AddressFields {
   const { ipv6addr, ip = ipv6addr, cidr_netmask = '', nic = '', network_namespace = '' } = parameters;
+  // `addressTypes` are IPaddr, IPaddr2 and IPv6addr, of any provider. The last calls its parameter `ipv6addr`.
   if (standard !== 'ocf' || !addressTypes.includes(type) || ip === undefined || network_namespace !== '') return {};
   return { watchedAddress: addressText(ip, cidr_netmask, nic) };
 }

@@ -2,7 +2,8 @@
  * Maps the scheduler's primitives to the keys under which the daemon tracks resources. A plain primitive and an
  * anonymous clone instance use the primitive's ID, on either node. A unique instance adds its number (`web:1`). The
  * promoted role is a resource of its own for the daemon, with a suffix on the instance's key, because it may be limited
- * to one node while the instances run on both.
+ * to one node while the instances run on both. The file also describes the instances of a clone for the daemon: where
+ * they may run at once, and which meta attributes their agents get.
  */
 
 import { promotedSuffix } from '../core/config/crm-configuration.ts';
@@ -13,6 +14,9 @@ export const roleKey = (key: string): string => `${key}${promotedSuffix}`;
 
 export const isRole = (key: string): boolean => key.endsWith(promotedSuffix);
 
+/**
+ * In the scheduler, `id` includes the instance number (`web:1`), and `name` is the ID from the configuration (`web`).
+ */
 export function resourceKeyOf(primitive: Primitive): string {
   return enclosingClone(primitive)?.unique === true ? primitive.id : primitive.name;
 }
@@ -35,7 +39,7 @@ export interface CloneInstance {
 
 /**
  * Returns the instances that can run on a node. An anonymous clone has one, numbered by the node's position in name
- * order.
+ * order, which is `nodeIndex`.
  */
 export function cloneInstancesOf(clone: Clone, nodeIndex: number): readonly CloneInstance[] {
   // The default of clone-max is the number of nodes, which is 2 even while the CIB lists fewer.
@@ -54,6 +58,7 @@ export function cloneInstancesOf(clone: Clone, nodeIndex: number): readonly Clon
   return numbers.map((number) => {
     const exclusiveWith = (name: string): string[] =>
       numbers.filter((other) => other !== number).map((other) => roleKey(`${name}:${other}`));
+    // If not all instances may be promoted, the limit is taken to be one. `isUnsupportedClone` rejects other limits.
     const role = clone.promotedMax < instanceCount ? { isShared: false, exclusiveWith } : { isShared: false };
     return {
       key: (name) => `${name}:${number}`,

@@ -3,13 +3,19 @@
  * without a plan from the scheduler: by the guardian (part of the separate process that runs the agents) after the
  * daemon has died, or by a node that leaves while it is alone. Resources are identified by the daemon's keys
  * (`resource-keys.ts`); the promoted role of an instance has its own key, and stopping that is a demotion.
+ *
+ * The file also derives what a resource needs on its own node before it starts (`localPrerequisites`). The daemon uses
+ * that to hold a resource back while one that it depends on is missing.
  */
 import { infinity } from '../core/cib/values.ts';
 import type { ClusterState, Group, Primitive, Resource } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { resourceKeyOf, roleKey } from './resource-keys.ts';
 
-/** Returns, for each key, the keys that must stop before it. Keys that are not in `known` are left out. */
+/**
+ * Returns, for each key, the keys that must stop before it. Keys that are not in `known`, the resources that the daemon
+ * has, are left out.
+ */
 export function stopPrerequisites(
   cluster: ClusterState,
   known: ReadonlySet<string>,
@@ -47,9 +53,11 @@ export function localPrerequisites(
     if (resource.kind === 'group')
       addGroup(resource, (prerequisite, dependent) => add(resourceKeyOf(dependent), resourceKeyOf(prerequisite)));
   for (const { first, firstAction, then, thenAction, kind, reverse, anyOf } of orders) {
-    // With require-all=false and only one primitive, there is no alternative.
+    // `anyOf` is require-all=false: any one resource of `first` suffices, so none of them is a fixed prerequisite. The
+    // exception is a single primitive, to which there is no alternative.
     const hasChoice = anyOf && (first.length > 1 || first[0]?.kind !== 'primitive');
     if (reverse || hasChoice || kind !== 'mandatory' || thenAction !== 'start') continue;
+    // An order alone can be met on the other node. Only a mandatory colocation makes it a need on the same node.
     const isColocatedWith = (primary: Resource): boolean =>
       colocations.some(
         (colocation) => colocation.dependent === then && colocation.primary === primary && colocation.score >= infinity,
@@ -61,6 +69,7 @@ export function localPrerequisites(
           firstAction === 'promote' ? roleKey(resourceKeyOf(prerequisite)) : resourceKeyOf(prerequisite),
         );
   }
+  // An instance must run before it can be promoted.
   for (const primitive of primitives) add(roleKey(resourceKeyOf(primitive)), resourceKeyOf(primitive));
   return new Map([...prerequisites].map(([key, keys]) => [key, [...keys]]));
 }

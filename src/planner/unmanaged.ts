@@ -1,7 +1,8 @@
 /**
  * Marks primitives as unmanaged in the planner's copy of the CIB, before the scheduler runs. The daemon can report a
  * resource as unmanaged although the stored configuration does not say so, for example after `pairbeat unmanage`. The
- * scheduler then sees it with `is-managed=false`.
+ * scheduler then sees it with `is-managed=false`. If such a resource is no longer configured, it is hidden from the
+ * scheduler instead.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. A question is the daemon's
  * description of both nodes, with their resources by key: the primitive's ID, possibly with an instance number and a
@@ -18,6 +19,7 @@ const unmanagedMeta: NvSet = { id: 'by-hand', pairs: [{ id: 'by-hand-managed', n
 /** Returns the ID of the configured primitive for the key of an instance or its promoted role. */
 export const primitiveIdOfKey = (key: string): string => primitiveIdOf(instanceOf(key));
 
+/** `names` are the IDs of the primitives. The added set comes first, because the first value of an attribute wins. */
 export function withUnmanaged(cib: Cib, names: ReadonlySet<string>): Cib {
   if (names.size === 0) return cib;
   const unmanagePrimitive = (primitive: Primitive): Primitive =>

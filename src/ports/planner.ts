@@ -4,7 +4,8 @@
  * keepalive may be delayed. The daemon relies on nothing that the planner remembers, so a planner that dies or hangs is
  * simply replaced. The adapter is in `src/io/planner`.
  *
- * The data types here are sent between processes and stored as JSON, so their property names must not change.
+ * The data types here are sent between processes and stored as JSON, and two releases must be able to read them. So a
+ * renamed property needs its old name in `src/io/planner/message-names.ts`.
  *
  * A question (`CrmQuestion`) is the state of both nodes and their resources, and a plan is the scheduler's list of
  * actions for it. The configuration store is the part of the planner that keeps the CIB in step on both nodes.
@@ -43,13 +44,17 @@ export interface ConfiguredFencing {
    * The devices that this node can use against the peer, in the order in which they are tried. They include passwords.
    */
   readonly devices: readonly FenceDevice[];
+  /** Whether the peer has a device that it can use against this node. */
   readonly peerCanFence: boolean;
   readonly action?: FenceAction;
   readonly timeoutMs?: number;
-  /** How long the node with less to lose waits before it fences, so that the two nodes do not fence each other. */
+  /**
+   * How long the node that runs fewer resources waits before it fences, so that the two nodes do not fence each other.
+   */
   readonly delayMs?: number;
   /** A delay that this node always waits. The peer has a different one. */
   readonly fixedDelayMs?: number;
+  /** How often each device is tested. With 0, it is tested only at startup and when it is new. */
   readonly probeIntervalMs?: number;
 }
 
@@ -67,7 +72,10 @@ export interface PendingAttribute extends PermanentChange {
   readonly id: number;
 }
 
-/** The state of the pair, as far as the configuration store needs it. */
+/**
+ * The state of the pair, as far as the configuration store needs it. If the CIB was changed on both nodes while they
+ * were apart, `hasFenced` and then `held` help decide whose version wins.
+ */
 export interface PairState {
   /** Identifies the current run of the peer's daemon. It is empty if the peer is not reachable. */
   readonly peerIncarnation: string;

@@ -1,11 +1,13 @@
 /**
- * Defines the exit codes of all commands, and maps problem codes to them.
+ * Defines the exit codes of all commands, and maps problem codes to them. A problem is the error value of a failed
+ * operation, and its code selects the message in `src/messages`.
  *
  * There are three families, because existing scripts test for each of them: Pacemaker's codes for `pairbeat` and the
  * crm commands, the LSB init script codes for `heartbeat`, and the codes of Heartbeat 3.0.6 for `cl_status`.
  */
 import type { Problem } from '../core/base/result.ts';
 
+/** Pacemaker's exit codes (`CRM_EX_*`). `old` means that a newer configuration exists than the one that was changed. */
 export const exitCodes = {
   ok: 0,
   error: 1,
@@ -55,6 +57,7 @@ export type ExitName = keyof typeof exitCodes;
  * Script Actions").
  */
 export const lsbStatus = { running: 0, deadWithPidFile: 1, notRunning: 3, unknown: 4 } as const;
+/** The exit codes of an init script's other actions, such as `start` and `stop`. */
 export const lsb = {
   ok: 0,
   error: 1,
@@ -86,6 +89,11 @@ export function exitCodeOf(problem: Problem): number {
   return exitCodes[exitNames[problem.code] ?? 'error'];
 }
 
+/**
+ * The exit code for each problem code. The first word of a code usually names its command or area, such as `ra` for
+ * resource agents or `rotation` for the rotation of keys. A code that ends in `-there` says that something exists
+ * already, unless it ends in `-not-there`.
+ */
 const exitNames: Readonly<Record<string, ExitName>> = {
   'daemon-not-running': 'disconnected',
   'daemon-unreachable': 'disconnected',

@@ -32,7 +32,10 @@ const typicalDeadtimeMs = 10_000;
 /** The state of the simulated pair at the time of the failure. */
 export class FailureContext {
   readonly pair: UserPair;
-  /** The pair's setup, or the changed setup that is being tried. */
+  /**
+   * The pair's setup, or a variant of it with which `pairbeat prove` tests whether a change, such as another link,
+   * would help.
+   */
   readonly setup: Setup;
   readonly atMs: number;
   /** The node that runs the first group. */
@@ -67,12 +70,13 @@ export class FailureContext {
    */
   drawDurationMs(draw: Draw, low: number, high: number): number {
     const { deadtimeMs } = this.pair.setup;
+    // `logUniform` makes each order of magnitude equally likely. `roundMs` rounds to the simulator's microseconds.
     return roundMs(Math.round(draw.logUniform(low * deadtimeMs, high * Math.max(deadtimeMs, typicalDeadtimeMs))));
   }
 
   /**
    * Returns all network paths from these nodes, including the detour (the fallback over the client network while all
-   * links are down) and any link that is being tried.
+   * links are down) and any link that a variant of the setup adds.
    */
   everyPath(from: readonly string[] = bothNodes): string[] {
     return pathsOver([...this.setup.links.keys(), ...this.#detour], from);
@@ -87,6 +91,7 @@ export class FailureContext {
   /** The index of the detour, if there is one. The simulator numbers it after the configured links. */
   get #detour(): number[] {
     const { links, serviceNetwork } = this.setup;
+    // `serviceNetwork` means that the pair has a client network without heartbeat links, which the detour uses.
     return serviceNetwork === true ? [links.length] : [];
   }
 
@@ -105,5 +110,6 @@ export const bothNodes = [...nodeNames];
 
 export const pathsOf = ({ links }: Network): string[] => pathsOver(links, bothNodes);
 
+/** Formats a duration for the report: in tenths of a second below 10 s, but never as 0, and in whole seconds above. */
 export const seconds = (ms: number): string =>
   `${ms < 10_000 ? Math.max(0.1, Math.round(ms / 100) / 10) : Math.round(ms / 1000)} s`;

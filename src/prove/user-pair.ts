@@ -27,7 +27,10 @@ export interface UserPair {
   readonly setup: Setup;
   /** The networks that carry heartbeats. */
   readonly networks: readonly Network[];
-  /** The settings in which one node's copy of the files differs. */
+  /**
+   * The settings in which the peer's copy of the files differs, and the `index` of that node in `names`. They are added
+   * by `peer-copy.ts`.
+   */
   readonly peerOverrides?: { readonly index: number; readonly files: Partial<Setup> };
 }
 
@@ -42,6 +45,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
     links: links.flatMap((link, index) => (link.device === device ? [index] : [])),
     carriesClients: clientDevices.has(device),
   }));
+  // This is true if some service address is on a device that carries no heartbeat link.
   const hasOtherNetwork = [...clientDevices].some((device) => networks.every((network) => network.device !== device));
   return {
     names,
@@ -61,6 +65,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       serviceNetwork: tuning.detour && hasOtherNetwork,
       groups: groups.map((group) => simulatedGroup(group, names)),
       pingNodes: first.pingNodes.map(({ name }) => name),
+      // ipfail hands the resources to the peer if that reaches more ping nodes.
       ipfail: first.builtInPrograms.some(({ kind }) => kind === 'ipfail'),
       messageFormat: first.messageFormat,
       fencing: fencingOf(views),
@@ -69,6 +74,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
   };
 }
 
+/** Network and timer delays, and the ranges from which the durations of agent actions and disk operations are drawn. */
 const typicalMachines = {
   latencyUs: 200,
   latencyJitterUs: 300,
@@ -94,6 +100,7 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
     action: tuning.fenceAction,
     timeoutMs: tuning.fenceTimeoutMs,
     delayMs: tuning.fenceDelayMs,
+    // If set, a node that boots without hearing its peer waits for it instead of fencing it.
     waitForAll: tuning.waitForAll,
     probeIntervalMs: tuning.fenceProbeIntervalMs,
     ...(oneSided < 0 ? {} : { onlyOn: nodeNames[oneSided]! }),

@@ -9,6 +9,7 @@ import type { GroupReport, NodeReport, StatusReport } from '../protocol/status.t
 
 type Row = readonly [labels: Readonly<Record<string, string>>, value: number];
 
+/** One metric with all its series. Each row is one series. */
 export interface Family {
   readonly name: string;
   readonly help: string;
@@ -22,6 +23,7 @@ export async function metricsText(status: StatusReport | undefined, scrapeSecond
   for (const { name, help, rows } of families.filter((family) => family.rows.length > 0)) {
     const labelNames = [...new Set(rows.flatMap(([labels]) => Object.keys(labels)))];
     const options = { name, help, labelNames, registers: [registry] };
+    // By the convention of Prometheus, only counters have this suffix.
     if (name.endsWith('_total')) {
       const counter = new Counter(options);
       for (const [labels, value] of rows) counter.inc({ ...labels }, value);
@@ -178,8 +180,15 @@ function clusterFamilies(status: StatusReport): Family[] {
   ];
 }
 
+/**
+ * These are Heartbeat's statuses. `up` is a node that is joining or paused, and `active` one that takes full part. The
+ * others are `init` (not heard yet) and `dead`.
+ */
 const isMember = ({ status }: NodeReport): boolean => status === 'up' || status === 'active';
 
+/**
+ * The states that are always false are not derived from the report. They exist because dashboards expect the series.
+ */
 function statesOf(node: NodeReport): Record<string, boolean> {
   return {
     online: isMember(node),
@@ -224,6 +233,7 @@ function resourceRows(group: GroupReport, node: string): Row[] {
   );
 }
 
+/** Returns one row for each group that is monitored. The report has that data only for groups that run on this node. */
 function monitored(
   groups: readonly GroupReport[],
   node: string,

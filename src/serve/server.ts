@@ -45,9 +45,11 @@ export async function serve({ runDir, address, port }: ServeOptions): Promise<Re
 
 interface StatusSample {
   readonly status: Result<StatusReport>;
+  /** How long the daemon took to answer, which `/metrics` reports as the scrape duration. */
   readonly seconds: number;
 }
 
+/** Returns a function that asks the daemon for its status. Calls within `cacheMs` share one request and its result. */
 function sharedStatus(runDir: string): () => Promise<StatusSample> {
   let last: { readonly sinceMs: number; readonly reading: Promise<StatusSample> } | undefined;
   const read = async (): Promise<StatusSample> => {
@@ -68,6 +70,7 @@ async function handleRequest(
   read: () => Promise<StatusSample>,
 ): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://node');
+  // OPTIONS is answered like GET, because HAProxy's health checks use it by default.
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
     return sendJson(response, 405, { error: 'only GET, HEAD and OPTIONS are supported' });
   const page = pages[url.pathname];
@@ -76,6 +79,7 @@ async function handleRequest(
   await page(response, status.ok ? status.value : undefined, { seconds, group: url.searchParams.get('group') });
 }
 
+/** `seconds` is the time taken to read the status, and `group` is the query parameter of `/primary`. */
 interface PageRequest {
   readonly seconds: number;
   readonly group: string | null;
@@ -95,6 +99,7 @@ const pages: Readonly<Record<string, Page>> = {
         state: 'down',
         reasons: ['the heartbeat daemon on this node does not respond'],
       });
+    // `healthOf` condenses the status into `ok`, `degraded` or `down`, with the reasons.
     const health = healthOf(status);
     sendJson(response, health.state === 'down' ? 503 : 200, { node: status.node, ...health });
   },

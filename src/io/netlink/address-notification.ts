@@ -24,6 +24,8 @@ export function applyAddressNotification(
   // are handled here, for which byte 3 of the message is 0.
   if (announced?.family !== 'ipv4' || body[3] !== 0) return undefined;
   const position = addresses.findIndex((address) => isSame(address, announced));
+  // A known address that is announced again has changed a property, and the removal of an unknown one means that the
+  // list is out of date. In both cases the list is read again.
   if (type === messageType.newAddress) return position < 0 ? inserted(addresses, announced) : undefined;
   if (position < 0) return undefined;
   // Removing a primary address also removes its secondary addresses, or promotes one of them.
@@ -37,6 +39,7 @@ function inserted(addresses: readonly NetworkAddress[], added: NetworkAddress): 
   const isBefore = ({ index, family, secondary }: NetworkAddress): boolean =>
     index === added.index && family === 'ipv4' && (added.secondary || !secondary);
   const last = addresses.findLastIndex(isBefore);
+  // Without an earlier address of the same device, the list does not show where the kernel puts this one.
   return last < 0 ? undefined : addresses.toSpliced(last + 1, 0, added);
 }
 

@@ -10,9 +10,15 @@ import { decodeAttributes, number, text, viewOf } from './messages.ts';
 const IFF_LOOPBACK = 8;
 /** The device is up and has a carrier. */
 const IFF_LOWER_UP = 0x10000;
+/** IFLA_IFNAME, IFLA_LINK (the device below), IFLA_MASTER (the device above), IFLA_LINKINFO and IFLA_LINK_NETNSID. */
 const linkAttribute = { name: 3, link: 5, master: 10, information: 18, linkNetworkNamespace: 37 } as const;
+/** IFLA_INFO_KIND, which is nested in `information` and names the kind of a virtual device, such as `bond`. */
 const informationKind = 1;
 
+/**
+ * `body` is a `struct ifinfomsg` of 16 bytes, with the index at offset 4 and the flags at 8, followed by attributes.
+ * Returns undefined if it is truncated or has no name.
+ */
 export function decodeDevice(body: Uint8Array): NetworkDevice | undefined {
   if (body.length < 16) return undefined;
   const view = viewOf(body);
@@ -34,6 +40,7 @@ export function decodeDevice(body: Uint8Array): NetworkDevice | undefined {
     loopback: (flags & IFF_LOOPBACK) !== 0,
     carrier: (flags & IFF_LOWER_UP) !== 0,
     ...(master === undefined ? {} : { master }),
+    // The index 0 and the device's own index both mean that there is no device below it.
     ...(lower === undefined || lower === 0 || lower === index ? {} : { lower }),
   };
 }

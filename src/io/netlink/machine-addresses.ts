@@ -8,6 +8,7 @@ import { readNetwork } from './network-watch.ts';
 
 /** Returns a map from address to device name. It is empty if the kernel cannot be queried. */
 export function machineAddresses(): ReadonlyMap<string, string> {
+  // `libc()` gives direct calls into the C library, or undefined on a platform without them.
   const system = libc();
   const view = system === undefined ? undefined : readNetwork(system);
   return view?.ok ? permanentAddresses(view.value) : new Map();
@@ -21,6 +22,7 @@ export function permanentAddresses({ devices, addresses, routes }: NetworkView):
   const found = new Map<string, string>();
   for (const { index, name, loopback } of devices) {
     if (loopback || !routes.some((route) => route.index === index && route.viaGateway)) continue;
+    // Link-local IPv6 addresses are skipped, because the kernel generates them and nobody has configured them.
     const onDevice = addresses.filter(
       (candidate) => candidate.index === index && !candidate.address.startsWith('fe80'),
     );

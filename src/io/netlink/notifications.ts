@@ -1,7 +1,8 @@
 /**
  * Subscribes to the kernel's netlink notifications about devices, addresses, routes and packet filter rules, through
  * the event loop. The content of a notification is ignored. The subscriber reads the current state itself, so a lost
- * notification does no harm.
+ * notification does no harm. `openNotificationSocket` instead returns a bare socket, for a caller that needs the
+ * content.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -21,11 +22,14 @@ const NETLINK_NETFILTER = 12;
 /** The bit of NFNLGRP_NFTABLES, which is group 7. */
 const packetFilterGroup = 1 << 6;
 
-/** `onChange` is always called once soon after subscribing, which shows the caller that notifications work. */
+/**
+ * Asks the kernel for its devices right after subscribing, so that a first call of `onChange` shows the caller that
+ * notifications work. `withRoutes` is false on a router, whose routing tables are too large to read after each change.
+ */
 export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: () => void): Result<Subscription> {
   const opened = openGroups(system, NETLINK_ROUTE, wantedGroups(withRoutes), onChange);
   if (!opened.ok) return opened;
-  // The kernel's answer to this request causes that first call.
+  // The kernel's answer to this request causes that first call. The 1 is its sequence number, which is never checked.
   const request = encodeRequest(
     messageType.getLink,
     requestFlag.request | requestFlag.dump,
@@ -66,6 +70,7 @@ function openGroups(
   const opened = openSocket(system, protocol, wanted);
   if (!opened.ok) return opened;
   const watched = watchSocket(system, opened.value);
+  // The watcher has its own duplicate of the descriptor, `watchedFd`, so the original is no longer needed.
   system.close(opened.value);
   if (!watched.ok) return failure('netlink-unavailable', { reason: String(watched.problem.fields['error']) });
   const { watcher, watchedFd } = watched.value;

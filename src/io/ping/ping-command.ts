@@ -9,6 +9,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import type { PingTarget } from '../../core/config/configuration.ts';
 
 export interface PingCommand {
+  /** Calls `answered` if the target replies. Does nothing while an earlier request to that address is still running. */
   send(target: PingTarget, answered: () => void): void;
   close(): void;
 }
@@ -38,6 +39,7 @@ export function createPingCommand(): PingCommand {
       ended();
       if (code === 0 && !closed) answered();
     });
+    // The command could not be started, for example because this system has no `ping6`, so the next one is tried.
     child.once('error', () => {
       ended();
       run(others, address, answered);

@@ -25,6 +25,10 @@ export function targetAddress(text: string): TargetAddress | undefined {
   return { family, bytes: Uint8Array.from(parsed.toByteArray()), ...(scope === undefined ? {} : { scope }) };
 }
 
+/**
+ * The address is at offset 4 of `sockaddr_in`, or at offset 8 of `sockaddr_in6`, which has the scope at 24. The port
+ * stays 0, because ICMP has none.
+ */
 export function encodeTarget({ family, bytes, scope = 0 }: TargetAddress): Uint8Array {
   const address = new Uint8Array(family === 4 ? 16 : 28);
   new DataView(address.buffer).setUint16(0, family === 4 ? linux.AF_INET : linux.AF_INET6, littleEndian);
@@ -33,6 +37,7 @@ export function encodeTarget({ family, bytes, scope = 0 }: TargetAddress): Uint8
   return address;
 }
 
+/** Extracts the sender's IP address from the socket address that the kernel returned with a reply. */
 export function decodeSource(family: Family, address: Uint8Array): Uint8Array {
   return family === 4 ? address.slice(4, 8) : address.slice(8, 24);
 }

@@ -39,7 +39,8 @@ export function saveLastConfigured(runDir: string, configured: Configured): void
   try {
     replacePlainFile(file, `${JSON.stringify(savedNames.encode({ format, configured }))}\n`, 0o600);
   } catch (error) {
-    // With an outdated file, the next daemon would stop the resources added since. Without a file, it stops nothing.
+    // With an outdated file, the next daemon would take the resources added since for deleted ones, and stop them.
+    // Without a file, it stops nothing.
     rmSync(file, { force: true });
     throw error;
   }
@@ -48,6 +49,7 @@ export function saveLastConfigured(runDir: string, configured: Configured): void
 /** Returns the saved configuration, or undefined if there is none that this version can read. */
 export function lastConfigured(runDir: string): Configured | undefined {
   try {
+    // A missing file is read as `null`, which fails the validation like any other unusable content.
     const text = readPlainFile(join(runDir, fileName), bytesMax)?.toString() ?? 'null';
     const saved = parseSaved(text);
     return saved.ok ? saved.value.configured : undefined;

@@ -33,6 +33,7 @@ function messageSchema(types: Record<string, Record<string, Schema>>): Schema {
   return {
     ...objectWith({ type: text }),
     allOf: Object.entries(types).map(([type, properties]) => ({
+      // Either the message has another type, or it must have the properties of this one.
       anyOf: [objectWith({ type: { not: { const: type } } }), objectWith(properties)],
     })),
   };
@@ -45,6 +46,7 @@ export const configuredSchema = objectWith({
     resources: arrayOf(
       objectWith({ id: text, agent: text, call: text, startTimeoutMs: number, stopTimeoutMs: number }),
     ),
+    // These two reflect the cluster options `stonith-enabled` and `start-failure-is-fatal`.
     requiresFencing: boolean,
     isStartFailureFatal: boolean,
   }),
@@ -96,5 +98,6 @@ const validateToPlanner: JsonValidator<ToPlanner> = jsonValidator(
   }),
 );
 
+// Some types and properties have other names in the pipe. Both parsers translate them to the names that are used above.
 export const parseFromPlanner: JsonParser<FromPlanner> = translatingParser(plannerMessageNames, validateFromPlanner);
 export const parseToPlanner: JsonParser<ToPlanner> = translatingParser(plannerMessageNames, validateToPlanner);

@@ -22,7 +22,10 @@ export type ToPlanner =
   | { readonly type: 'pair'; readonly pair: PairState }
   /** A message from the peer's planner. `body` is in Base64, as in `toPeer`. */
   | { readonly type: 'fromPeer'; readonly body: string }
-  /** All permanent attributes that agents have set and that are not committed yet. */
+  /**
+   * All permanent node attributes that agents have set and that are not committed to the CIB yet. The daemon keeps them
+   * until `settled` names them, so that they survive a restart of the planner.
+   */
   | { readonly type: 'pendingAttributes'; readonly attributes: readonly PendingAttribute[] }
   /** Tells the planner where to open `cib.sock`, and who may use it. */
   | { readonly type: 'serve'; readonly runDir: string; readonly access: ClientAccess }
@@ -32,12 +35,15 @@ export type ToPlanner =
 export type FromPlanner =
   /** The resources, fencing and alerts of the CIB, whenever another version becomes active. */
   | { readonly type: 'configured'; readonly configured: Configured }
+  /** The reply to `ask`. */
   | { readonly type: 'planned'; readonly plan: CrmPlan }
   /** Requests the daemon's current view of both nodes, for a tool that reads the status. */
   | { readonly type: 'requestSituation'; readonly id: number }
   /** The attributes from `pendingAttributes` that have been committed, or finally rejected. */
   | { readonly type: 'settled'; readonly ids: readonly number[] }
+  /** A message that the daemon relays to the peer's planner. The two planners replicate the CIB this way. */
   | { readonly type: 'toPeer'; readonly body: string }
+  /** An error or warning for the daemon's log. */
   | { readonly type: 'problem'; readonly problem: Problem };
 
 export function encodePlannerLine(message: ToPlanner | FromPlanner): string {

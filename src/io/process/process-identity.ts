@@ -14,6 +14,7 @@ export interface ProcessIdentity {
 export interface ProcessRecord extends ProcessIdentity {
   readonly processGroup: number;
   readonly session: number;
+  /** The state letter of proc(5). `Z` is a zombie, which has exited but has not been collected by its parent. */
   readonly state: string;
 }
 
@@ -30,6 +31,7 @@ export function parseStat(stat: string): ProcessRecord | undefined {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const pid = Number.parseInt(stat, 10);
   const [state, , processGroup, session] = fields;
+  // `fields` begins with field 3, so index 19 is field 22.
   const startTime = Number(fields[19]);
   if (!Number.isInteger(pid) || state === undefined || !Number.isFinite(startTime)) return undefined;
   return { pid, state, processGroup: Number(processGroup), session: Number(session), startTime };
@@ -49,7 +51,7 @@ export function allProcesses(): ProcessRecord[] {
 
 /**
  * Sends a signal to a process, or to a process group if `target` is negative. Returns false if that failed, usually
- * because the target is gone.
+ * because the target is gone. The signal 0 only tests whether the target can be signalled.
  */
 export function signal(target: number, name: NodeJS.Signals | 0): boolean {
   try {

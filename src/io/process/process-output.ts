@@ -1,7 +1,8 @@
 /**
  * Collects the standard output and standard error of a child process for `agent-process.ts`. Of each stream it keeps
  * the first and the last 32 KiB. A stream that produces output endlessly is read at a limited rate, because the agent
- * host runs at real-time priority and must not be kept busy: S18 (bounded resources).
+ * host runs at real-time priority and must not be kept busy. The agent host is the process that runs resource agents,
+ * and this limit is part of invariant S18 (bounded resources).
  */
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
@@ -13,8 +14,12 @@ export interface ProcessOutput {
    * The number of bytes read so far. If it does not change during an iteration of the event loop, the pipes were empty.
    */
   bytesSeen(): number;
+  /** Whether both pipes are closed. A background process that has inherited them can keep them open after the exit. */
   closed(): boolean;
-  /** Reads what is left in the pipes without throttling. It is called when the process has exited. */
+  /**
+   * Resumes reading at once, and postpones the next pause beyond what the pipes can hold. It is called when the process
+   * has exited. Background processes that go on writing are still throttled.
+   */
   readRemainder(): void;
 }
 
@@ -83,6 +88,7 @@ function collectStream(stream: Readable | null): StreamCollector {
     bytesSeen: () => seen,
     closed: () => closed,
     readRemainder() {
+      // The negative count lets one more full pipe be read before the next pause.
       sincePause = -pipeBytes;
       stream?.resume();
     },

@@ -7,6 +7,9 @@
  * moment of the fork, and the child inherits it. On Linux each thread has its own credentials (credentials(7)), but the
  * C library changes them for all threads, so raw system calls are used. The thread returns to root through its saved
  * user ID. In the child, exec overwrites that ID, so the child cannot regain root.
+ *
+ * The agent host is the process that runs resource agents. Respawn programs are those that `respawn` in ha.cf keeps
+ * running.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { libc } from '../system/libc.ts';
@@ -31,6 +34,8 @@ export function spawnAs(user: User, file: string, args: readonly string[], optio
   if (effectiveUid !== 0) throw new Error(`only root may start a program as ${user.name}`);
   const numbers = systemCalls[process.arch];
   const call = libc()?.syscall;
+  // Raw system calls are impossible on an unknown architecture or without access to the C library. Node's own options
+  // are used then, and the program runs without supplementary groups.
   if (numbers === undefined || call === undefined) {
     return { child: spawn(file, args, { ...options, uid: user.uid, gid: user.gid }), withGroups: false };
   }
@@ -54,6 +59,7 @@ function spawnWithIdentity(
     return Number(call(setgroups, BigInt(list.length), address, 0n)) === 0;
   };
   try {
+    // The user ID changes last, because setting the groups needs root. The final 0 keeps root as the saved ID.
     if (!setGroups(groups) || !setIds(setresgid, gid, gid, 0) || !setIds(setresuid, uid, uid, 0))
       throw new Error(`the kernel does not let this process become ${name}`);
     return start();

@@ -11,10 +11,11 @@ import { type AnswerListener, openListener } from './answer-listener.ts';
 import * as frames from './frames.ts';
 
 export interface PacketSockets {
+  /** Tells the neighbours that `address` is now on `link`, which is a network device here and not a heartbeat link. */
   announce(link: NetworkLink, family: AddressFamily, address: Uint8Array): Result<void>;
   /**
    * Sends a probe, and returns a watch for answers, or undefined if the device cannot be probed. Answers from
-   * `localHardware` are ignored.
+   * `localHardware`, the MAC addresses of this machine's own devices, are ignored, because they show no conflict.
    */
   probe(
     link: NetworkLink,
@@ -40,9 +41,11 @@ export function openPacketSockets(system: Libc): Result<PacketSockets> {
 
   return success({
     announce(link, family, address) {
+      // Only Ethernet frames are built here. Other devices, such as tunnels, are skipped without an error.
       if (!link.ethernet) return success(undefined);
       if (family === 'ipv6')
         return transmit(link, frames.unsolicitedAdvertisement(link.hardware, address, forwardsIPv6(link)));
+      // Both forms are sent, because some neighbours update their ARP cache for only one of them.
       const request = transmit(link, frames.gratuitousArp('request', link.hardware, address));
       const reply = transmit(link, frames.gratuitousArp('reply', link.hardware, address));
       return request.ok ? reply : request;
@@ -52,6 +55,7 @@ export function openPacketSockets(system: Libc): Result<PacketSockets> {
       const listener = listeners.get(family) ?? openListener(system, family);
       if (listener === undefined) return undefined;
       listeners.set(family, listener);
+      // The watch begins before the probe is sent, so that a fast answer is not missed.
       const watch = listener.watch(link, address, localHardware);
       const probe =
         family === 'ipv4' ? frames.arpProbe(link.hardware, address) : frames.neighbourProbe(link.hardware, address);
@@ -73,7 +77,10 @@ function forwardsIPv6({ name }: NetworkLink): boolean {
   }
 }
 
-/** Encodes the `struct sockaddr_ll` for sending a complete Ethernet frame. */
+/**
+ * Encodes the `struct sockaddr_ll` for sending a complete Ethernet frame: the frame's EtherType at offset 2, the device
+ * at 4, the length of a MAC address at 11, and the frame's destination at 12.
+ */
 function linkLayerAddress(index: number, frame: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(20);
   const view = new DataView(bytes.buffer);

@@ -56,6 +56,8 @@ function makeRaw(native: Libc, fd: number, baud: number): boolean {
   if (speed === undefined || native.cfsetspeed(termios, speed) !== 0) return false;
   const view = new DataView(termios.buffer);
   const flags = view.getUint32(controlFlagsOffset, littleEndian);
+  // This enables the receiver (CREAD) and flow control (CRTSCTS), and ignores the modem lines (CLOCAL). Without HUPCL,
+  // closing the device does not hang up the line.
   view.setUint32(controlFlagsOffset, ((flags | CREAD | CLOCAL | CRTSCTS) & ~HUPCL) >>> 0, littleEndian);
   return native.tcsetattr(fd, TCSAFLUSH, termios) === 0;
 }
@@ -66,6 +68,7 @@ function makeRaw(native: Libc, fd: number, baud: number): boolean {
  */
 export function lockTty(native: Libc, fd: number): boolean {
   if (native.flock(fd, LOCK_EX_NB) !== 0) return false;
+  // flock(2) stops only programs that ask for the lock too. TIOCEXCL also refuses further opens, except by root.
   native.ioctl(fd, TIOCEXCL, intBytes(0));
   return true;
 }
@@ -76,7 +79,10 @@ export function unlockTty(native: Libc, fd: number): void {
   native.ioctl(fd, TIOCNXCL, intBytes(0));
 }
 
-/** Returns the number of bytes that the kernel has accepted but not yet transmitted. */
+/**
+ * Returns the number of bytes that the kernel has accepted but not yet transmitted, or 0 if the driver does not tell.
+ * The sender drops a message that would wait too long behind them.
+ */
 export function waitingOutput(native: Libc, fd: number): number {
   const count = new Uint8Array(4);
   return native.ioctl(fd, TIOCOUTQ, count) === 0 ? new DataView(count.buffer).getInt32(0, littleEndian) : 0;

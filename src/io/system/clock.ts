@@ -24,11 +24,13 @@ export function createClock(native: Libc | null = libc() ?? null): SystemClock {
   const nowUs = (native === null ? undefined : bootTimeReader(native)) ?? monotonicUs;
   return {
     nowUs,
+    // The wall clock can jump, so it is used only for display and for the timestamp in packets, never for a decision.
     wallSeconds: () => Math.floor(Date.now() / 1000),
     source: nowUs === monotonicUs ? 'monotonic' : 'boottime',
   };
 }
 
+/** Returns a function that gives the microseconds since boot, or undefined if the kernel lacks that clock. */
 function bootTimeReader(native: Libc): (() => number) | undefined {
   const timespec = new Uint8Array(native.longBytes * 2);
   if (native.clockGettime(linux.CLOCK_BOOTTIME, timespec) !== 0) return undefined;

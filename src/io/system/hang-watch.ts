@@ -2,7 +2,8 @@
  * Distinguishes a process that hangs from one that is only slow. The daemon uses it to decide when to replace the agent
  * host or the planner. Elapsed time alone proves nothing on an overloaded machine, where a replacement would be slower
  * still. So a process whose answer is overdue is given up only for what the kernel shows: it stays stopped, it sleeps
- * although it has work, or it uses CPU time without answering. Waiting for a CPU never counts.
+ * although it has work, it stays blocked in the kernel for a minute or more, or it uses CPU time without answering.
+ * Waiting for a CPU never counts.
  *
  * The agent host runs the resource agents, and the planner runs the scheduler in crm mode.
  */
@@ -40,6 +41,7 @@ export interface HangWatch {
 
 export const hangLimits = (limitMs: number): HangLimits => ({ stoppedMs: limitMs, asleepMs: limitMs, cpuMs: limitMs });
 
+/** A process whose ID is unknown always counts as asleep, so that elapsed time alone decides about it. */
 export const samplerOf =
   (pid: number | undefined): HangWatchOptions['sample'] =>
   () =>
@@ -47,6 +49,7 @@ export const samplerOf =
       ? { activity: 'asleep', cpuUs: 0 }
       : { activity: readActivity(pid), cpuUs: readScheduling(pid)?.cpuUs ?? 0 };
 
+/** The process is sampled this many times per `stoppedMs`. After as many checks without an answer, `slow` is called. */
 const checksPerLimit = 4;
 /** A slow disk is waited for much longer, because a new process would wait for the same disk. */
 const blockedLimitMs = 60_000;
@@ -59,7 +62,7 @@ export function watchForHang({ sample, limits, ask, slow, hangs }: HangWatchOpti
   const intervalMs = limits.stoppedMs / checksPerLimit;
   let overdue: Overdue | undefined;
   let isAnswered = ask !== undefined;
-  let isStopped = false;
+  let isWatchEnded = false;
 
   const check = (): void => {
     if (isAnswered) {
@@ -69,10 +72,11 @@ export function watchForHang({ sample, limits, ask, slow, hangs }: HangWatchOpti
     overdue = withSample(overdue, sample(), intervalMs);
     const reason = hangReason(overdue, limits);
     if (reason === undefined) return overdue.checks === checksPerLimit ? slow?.() : undefined;
-    // Timers run before sockets are read, so the answer may have arrived already.
+    // Timers run before sockets are read, so the answer may have arrived already. The two `setImmediate` calls let the
+    // event loop read the sockets first. An answer that is found there clears `overdue`.
     setImmediate(() =>
       setImmediate(() => {
-        if (isStopped || overdue === undefined) return;
+        if (isWatchEnded || overdue === undefined) return;
         stop();
         hangs(reason);
       }),
@@ -80,7 +84,7 @@ export function watchForHang({ sample, limits, ask, slow, hangs }: HangWatchOpti
   };
   const timer = setInterval(check, intervalMs);
   const stop = (): void => {
-    isStopped = true;
+    isWatchEnded = true;
     clearInterval(timer);
   };
   return {

@@ -1,7 +1,8 @@
 /**
  * Implements the core's `Hashes` interface with `node:crypto`: HMAC for signed packets, HKDF for key derivation, and
  * the two ciphers for encrypted packets. The pure core cannot import Node's modules, so the daemon and the guardian
- * pass this object to it.
+ * pass this object to it. The guardian stops the resources if the daemon dies or hangs, and sends packets of its own to
+ * tell the peer.
  */
 import { createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject } from 'node:crypto';
 import type { EncryptionMethod } from '../../core/config/configuration.ts';
@@ -25,7 +26,9 @@ const secrets = new Map<string, KeyObject>();
 
 export const nodeHashes: Hashes = {
   hmac: (method, secret, bytes) => createHmac(method, keyFor(secret)).update(bytes).digest('hex'),
+  // A fast comparison that recognizes repeated packet content. It does not run in constant time, so it is not for MACs.
   sameBytes: (left, right, start, end) => Buffer.prototype.compare.call(left, right, start, end, start, end) === 0,
+  // Returns a key of length `bytes`, derived with HKDF-SHA256. Each value of `info` gives an independent key.
   derive(secret, info, bytes) {
     const name = `${bytes} ${Buffer.from(info).toString('latin1')} ${secret}`;
     const known = derived.get(name);
@@ -34,6 +37,7 @@ export const nodeHashes: Hashes = {
   },
   // Encrypts `plain`, and appends a tag that also authenticates the unencrypted `clear`. `open` is the reverse.
   seal(method, key, nonce, plain, clear) {
+    // The cast only selects one of Node's typed overloads. Both ciphers have the same methods.
     const cipher = createCipheriv(cipherNames[method] as 'aes-256-gcm', key, nonce, { authTagLength: tagBytes });
     cipher.setAAD(clear, { plaintextLength: plain.length });
     return Buffer.concat([cipher.update(plain), cipher.final(), cipher.getAuthTag()]);
@@ -47,6 +51,7 @@ export const nodeHashes: Hashes = {
     try {
       return Buffer.concat([plain, decipher.final()]);
     } catch {
+      // The tag does not match: the packet was changed, or was encrypted with another key.
       return undefined;
     }
   },

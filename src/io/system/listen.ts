@@ -1,7 +1,8 @@
 /**
  * Prepares the run directory and creates the Unix sockets through which commands reach the daemon and the planner. A
  * socket must never have wider permissions than intended, not even for an instant (CVE-2022-2735). So the umask is set
- * before the bind, and the group is added only afterwards.
+ * before the bind, and the group is added only afterwards. This file also removes the socket of a dead daemon, and
+ * looks up the ID of a socket's group.
  */
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync, readFileSync, unlinkSync } from 'node:fs';
 import { createConnection, type Server } from 'node:net';
@@ -64,6 +65,10 @@ export async function clearStaleSocket(path: string): Promise<Result<void>> {
   }
 }
 
+/**
+ * `groupId` is the ID of `socket.group`, which the caller has looked up. It is undefined if the group does not exist,
+ * and the socket then keeps the group of this process.
+ */
 export async function listenAt(
   server: Server,
   path: string,
@@ -114,6 +119,7 @@ function answers(path: string): Promise<boolean> {
       probe.destroy();
       resolve(true);
     });
+    // Only these two errors prove that nobody listens. After any other, it would be unsafe to remove the socket.
     probe.once('error', (error) => resolve(codeOf(error) !== 'ECONNREFUSED' && codeOf(error) !== 'ENOENT'));
   });
 }

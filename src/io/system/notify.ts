@@ -1,6 +1,7 @@
 /**
  * Reports the daemon's state to systemd with the sd_notify(3) protocol: READY=1, STATUS=, RELOADING=1, STOPPING=1 and
- * WATCHDOG=1. Nothing is sent if NOTIFY_SOCKET is not set. A message takes about 10 microseconds.
+ * WATCHDOG=1. Nothing is sent if NOTIFY_SOCKET is not set. A message takes about 10 microseconds. The file also extends
+ * systemd's timeout during a slow start, and computes how often WATCHDOG=1 is due.
  */
 import { openUnixDatagram } from './unix-datagram.ts';
 
@@ -53,6 +54,8 @@ export function watchdogIntervalMs(
 }
 
 function send(path: string, state: string, retries: number): void {
+  // `sender` is undefined if no socket can be opened, and the message is then lost. `send` returns the name of an
+  // error, or undefined.
   const sender = openUnixDatagram(path);
   const error = sender?.send(state);
   sender?.close();

@@ -2,8 +2,9 @@
  * Reads the credentials of the process at the other end of a Unix socket, as the kernel recorded them at connect
  * (SO_PEERCRED and SO_PEERGROUPS in unix(7)). "Peer" here is that process, not the other node.
  *
- * The daemon uses them for the audit log and for `apiauth`, which can only restrict access. The most that a client may
- * do is set by the sockets' modes. Credentials are never read from /proc (CVE-2018-16878).
+ * The daemon uses them for the audit log and for `apiauth`, the ha.cf directive that lists the users and groups allowed
+ * for a client, which can only restrict access. The most that a client may do is set by the sockets' modes. Credentials
+ * are never read from /proc (CVE-2018-16878).
  */
 import type { Socket } from 'node:net';
 import { intBytes, libc, littleEndian } from './libc.ts';
@@ -26,6 +27,7 @@ const groupsMax = 4096;
 
 /** Returns the credentials of the process at the other end of a connected socket. */
 export function credentialsOf(socket: Socket): PeerCredentials | undefined {
+  // Node has no public way to get a socket's descriptor. The internal handle is gone once the socket is closed.
   const { _handle: handle } = socket as unknown as { readonly _handle?: { readonly fd?: number } };
   return peerCredentials(handle?.fd ?? -1);
 }

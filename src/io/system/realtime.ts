@@ -2,7 +2,7 @@
  * Sets real-time or normal scheduling for one thread, for the daemon and the agent host. Under CPU load a normal
  * process may wait 200 ms for a CPU, which would delay keepalives; a SCHED_RR process does not. SCHED_RESET_ON_FORK
  * gives child processes, such as agents and their services, normal priority again. The helper threads of V8 and libuv
- * keep normal priority too.
+ * keep normal priority too. The agent host is the process that runs resource agents.
  *
  * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
  * undefined on a platform for which koffi has no build.
@@ -35,6 +35,7 @@ export function setNormalPriority(nice: 'for its children too' | 'for this proce
 function setScheduler(policy: number, priority: number, pid: number): Result<void> {
   const system = libc();
   if (system === undefined) return failure('realtime-unavailable', { reason: 'no native calls on this platform' });
+  // `struct sched_param` consists of one `int`, the priority.
   const parameter = intBytes(priority);
   if (system.schedSetscheduler(pid, policy, parameter) === 0) return success(undefined);
   const reason = system.lastError();

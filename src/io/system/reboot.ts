@@ -1,6 +1,7 @@
 /**
  * Reboots the machine at once, like `reboot -nf`: without a shutdown and without syncing. The agent host does this only
- * when a `failfast` program of ha.cf has died.
+ * when a `failfast` program of ha.cf has died. That directive is like `respawn`, but the death of its program reboots
+ * the node. The agent host is the process that runs these programs and the resource agents.
  *
  * In a container, reboot(2) ends only the container. If reboot(2) is not permitted, /proc/sysrq-trigger is tried, but
  * never from a container, because that would reboot the machine that hosts it.
@@ -21,7 +22,9 @@ const machinesNamespace = 'pid:[4026531836]';
 export interface RebootMethods {
   /** Calls reboot(2). Returns 0, the name of the error, or undefined without native calls. */
   system(): string | 0 | undefined;
+  /** Returns the name of this process's PID namespace. */
   namespace(): string;
+  /** Sends the SysRq command `b`, which reboots at once. */
   trigger(): void;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Restarts Node within the daemon's process (execve(2)), with V8 flags that can only be set at start-up. The process ID
- * stays the same, so systemd does not notice.
+ * stays the same, so systemd does not notice. `execAgain` also serves a requested restart of the daemon.
  *
  * The flags keep the garbage collector and the compiler off helper threads. Those run at normal priority, and under
  * load a real-time thread that waits for one misses its keepalive. They also turn off the optimizing compiler, which
@@ -21,12 +21,14 @@ export const realtimeNodeFlags: readonly string[] = [
   '--max-semi-space-size=1',
   '--initial-old-space-size=16',
   '--heap-growing-percent=25',
+  // This lets `heap.ts` start a garbage collection at a moment of its own choice.
   '--expose-gc',
 ];
 
 /** F_SETFD of fcntl(2). */
 const setDescriptorFlags = 2;
 
+/** This environment variable is set for the new program, so that it does not re-execute itself in an endless loop. */
 const marker = 'PAIRBEAT_REPLACED';
 
 /**
@@ -43,6 +45,7 @@ export function replaceProcess(script: string, args: readonly string[]): void {
  */
 export function execAgain(script: string, args: readonly string[]): void {
   try {
+    // The package koffi calls C functions. Loading `null` gives those that are already in this process, such as libc's.
     const koffi = loadKoffi();
     const library = koffi.load(null);
     // Node sets close-on-exec on its standard streams, so that flag is cleared first.

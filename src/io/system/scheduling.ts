@@ -35,6 +35,7 @@ export function readScheduling(pid: number): Scheduling | undefined {
   const ticks = Number(stat[field.userTicks]) + Number(stat[field.systemTicks]);
   const realtimePriority = Number(stat[field.realtimePriority]);
   return {
+    // A kernel without scheduler statistics has only the coarser count of clock ticks.
     cpuUs: cpuNs > 0 ? cpuNs / 1000 : ticks * usPerTick,
     waitUs: waitNs / 1000,
     ...(realtimePriority > 0 ? { realtimePriority } : {}),
@@ -47,6 +48,7 @@ export function readScheduling(pid: number): Scheduling | undefined {
  */
 export function readActivity(pid: number): Activity {
   const own = statFields(`/proc/${pid}`)[field.state];
+  // `T` is stopped by a signal, and `t` by a debugger. Below, `R` is runnable and `D` an uninterruptible wait.
   if (own === 'T' || own === 't') return 'stopped';
   const threads = listThreads(pid).map((thread) => statFields(`/proc/${pid}/task/${thread}`));
   const forks = read(`/proc/${pid}/task/${pid}/children`)

@@ -21,6 +21,8 @@ export function raiseStartPriority(pid = 0): void {
 
 /** Ensures that child processes get normal priority. It must be called before the first external program is started. */
 export function resetPriorityOfChildren(): void {
+  // This sets SCHED_RESET_ON_FORK, with which this process keeps its nice value but does not pass it on. If that fails,
+  // the process must give up the raised priority itself.
   if (!setNormalPriority('for this process alone').ok) restoreNice();
 }
 
@@ -29,22 +31,23 @@ export function restoreNice(pid = 0): void {
 }
 
 function setNice(pid: number, nice: number): void {
-  const process = pid === 0 ? 'self' : String(pid);
+  const procEntry = pid === 0 ? 'self' : String(pid);
   try {
     setPriority(pid, nice);
     // Linux first shares the CPU between sessions (autogroup in sched(7)), so the nice value of the session must be set
     // too.
-    if (leadsItsSession(process)) writeFileSync(`/proc/${process}/autogroup`, String(nice));
+    if (leadsItsSession(procEntry)) writeFileSync(`/proc/${procEntry}/autogroup`, String(nice));
   } catch {
     // This is not permitted, or the kernel has no autogroups. The process then starts at normal priority.
   }
 }
 
 /**
- * A session leader has no unrelated programs in its session, because systemd and the daemon create a new session for
- * each process that they start.
+ * Compares the session ID with the process ID. Only a leader changes its session's priority, because another process
+ * may share the session with a user's shell. A session leader has no unrelated programs in its session, because systemd
+ * and the daemon create a new session for each process that they start.
  */
-function leadsItsSession(process: string): boolean {
-  const stat = readFileSync(`/proc/${process}/stat`, 'latin1');
+function leadsItsSession(procEntry: string): boolean {
+  const stat = readFileSync(`/proc/${procEntry}/stat`, 'latin1');
   return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[3] === stat.slice(0, stat.indexOf(' '));
 }

@@ -2,6 +2,9 @@
  * Looks up users and groups, for example to run a respawn program as its configured user. It reads /etc/passwd and
  * /etc/group first. `findUser` then falls back to the `id` command, which consults a directory service such as LDAP and
  * is given a timeout.
+ *
+ * A respawn program is one that `respawn` in ha.cf keeps running. It is started by the agent host, the process that
+ * also runs resource agents.
  */
 import { readFileSync } from 'node:fs';
 
@@ -65,7 +68,7 @@ async function id(option: string, name: string): Promise<number[] | undefined> {
   try {
     // The import is inside the `try`, because the agent host may outlive the package that it would load execa from.
     const { execa } = await import('execa');
-    // Without `cleanup`, execa installs no signal handlers in the agent host.
+    // `cleanup: false` keeps execa from installing signal handlers in the agent host.
     const options = {
       timeout: directoryTimeoutMs,
       env: {},
@@ -82,6 +85,7 @@ async function id(option: string, name: string): Promise<number[] | undefined> {
   }
 }
 
+/** 0xffffffff is excluded because it is -1 to the kernel, which means "leave this ID unchanged". */
 const isId = (value: number): boolean => Number.isInteger(value) && value >= 0 && value < 0xffffffff;
 
 function linesOf(file: string): string[][] {

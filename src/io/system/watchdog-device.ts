@@ -1,7 +1,7 @@
 /**
  * Opens and controls a Linux watchdog device (the kernel's Documentation/watchdog/watchdog-api.rst), for the agent
  * host. Once the device is open, it resets the machine unless it is written to ("fed") within its timeout. Writing the
- * letter V just before closing disarms it (the magic close).
+ * letter V just before closing disarms it (the magic close). The agent host is the process that runs resource agents.
  *
  * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
  * undefined on a platform for which koffi has no build.
@@ -72,6 +72,7 @@ export function openWatchdogDevice(path: string): Result<WatchdogDevice> {
 }
 
 function isNoWayOut(path: string): boolean {
+  // /dev/watchdog is the old name of the first device, which sysfs lists only as `watchdog0`.
   const name = basename(path) === 'watchdog' ? 'watchdog0' : basename(path);
   try {
     return readFileSync(`/sys/class/watchdog/${name}/nowayout`, 'latin1').trim() === '1';

@@ -7,10 +7,12 @@ import { type Libc, littleEndian } from '../system/libc.ts';
 import { options, setOption } from './socket-options.ts';
 
 export interface Instruction {
+  /** The opcode, such as a load, a conditional jump or a return. */
   readonly code: number;
   /** The number of instructions to skip if the condition is true, and if it is false. */
   readonly ifTrue: number;
   readonly ifFalse: number;
+  /** The operand (`k` in linux/filter.h): an offset to load from, a number to compare with, or the result. */
   readonly value: number;
 }
 

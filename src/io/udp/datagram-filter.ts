@@ -22,10 +22,14 @@ const packetTypeOffset = -0x1000 + 4;
 const PACKET_HOST = 0;
 const PACKET_LOOPBACK = 5;
 
+/** The three opcodes load 32 bits from an offset, jump depending on equality with a constant, and return a constant. */
 const BPF_LD_W_ABS = 0x20;
 const BPF_JEQ_K = 0x15;
 const BPF_RET_K = 0x06;
-const everything = 0xffffffff;
+/** A filter returns the number of bytes to keep, so this accepts the whole datagram, and 0 drops it. */
+const wholeDatagram = 0xffffffff;
+/** The address 255.255.255.255. */
+const limitedBroadcast = 0xffffffff;
 const dropDatagram: Instruction = { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: 0 };
 
 export interface Unwanted {
@@ -55,7 +59,7 @@ export function attachDatagramFilter(
         ? requireUnicast
         : refuseBroadcasts(refusedBroadcast)),
     ...choice,
-    { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: everything },
+    { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: wholeDatagram },
   ]);
 }
 
@@ -74,6 +78,7 @@ const refuseOwnCopies: readonly Instruction[] = [
 function requirePrefix(prefixes: readonly number[]): Instruction[] {
   return [
     { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: payloadOffset },
+    // A match skips the remaining comparisons and the drop.
     ...prefixes.map((value, at) => ({ code: BPF_JEQ_K, ifTrue: prefixes.length - at, ifFalse: 0, value })),
     dropDatagram,
   ];
@@ -84,7 +89,7 @@ function refuseBroadcasts(broadcast: string): Instruction[] {
   return [
     { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: SKF_NET_OFF + destinationAddressOffset },
     { code: BPF_JEQ_K, ifTrue: 1, ifFalse: 0, value: uint32Of(encodeAddress(broadcast)) },
-    { code: BPF_JEQ_K, ifTrue: 0, ifFalse: 1, value: everything },
+    { code: BPF_JEQ_K, ifTrue: 0, ifFalse: 1, value: limitedBroadcast },
     dropDatagram,
   ];
 }

@@ -22,6 +22,9 @@ const SIOCGIFINDEX = 0x8933;
 const nameBytes = 16;
 /** `struct ifreq` has 40 bytes on 64-bit systems and 32 on others. */
 const ifreqBytes = 40;
+/**
+ * The offset of the IPv4 address in `struct ifreq`: it follows the name, and the family and port of a `sockaddr_in`.
+ */
 const unionAddress = nameBytes + 4;
 
 export function lookUpDevice(native: Libc, name: string): Result<Device> {
@@ -50,7 +53,8 @@ function broadcastAddress(query: (request: number) => Uint8Array | undefined): s
   const configured = query(SIOCGIFBRDADDR)?.subarray(unionAddress);
   if (configured !== undefined && decodeAddress(configured) !== anyAddress) return decodeAddress(configured);
   // `ip address add` without `brd` leaves the broadcast address unset, and the loopback device never has one. The
-  // kernel still treats the last address of the subnet as broadcast (fib_add_ifaddr), except for /31 and /32.
+  // kernel still treats the last address of the subnet as broadcast (fib_add_ifaddr), except for /31 and /32, whose
+  // netmasks end in 254 and 255.
   if (netmask[3]! >= 254) return undefined;
   return decodeAddress(address.subarray(0, 4).map((byte, position) => byte | (~netmask[position]! & 0xff)));
 }

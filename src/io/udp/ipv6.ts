@@ -1,6 +1,10 @@
 /**
  * Converts IPv6 addresses between text and the bytes of `struct sockaddr_in6` (ipv6(7)). The UDP links need this
  * because they call the C library's socket functions directly.
+ *
+ * The structure has the family at offset 0, the port in network byte order at 2, the address at 8 and the scope at 24.
+ * `readIPv6` parses text into eight 16-bit groups. `printIPv6` writes them in the canonical form of RFC 5952, so that
+ * addresses can be compared as strings.
  */
 import { assert } from '../../core/base/assert.ts';
 import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';

@@ -9,7 +9,9 @@ import { type LinkId, type Microseconds, usPerSecond } from '../../core/base/typ
 export interface LinkHealth {
   /** Records the result of opening the link: the problem, or undefined on success. */
   opened(problem: Problem | undefined): void;
+  /** Records the result of sending one packet: the name of the error, or undefined on success. */
   sent(error: string | undefined): void;
+  /** True while the link cannot be opened or has not recovered from a send error. The UDP adapter retries meanwhile. */
   readonly troubled: boolean;
 }
 
@@ -28,6 +30,9 @@ export function createLinkHealth(link: LinkId, nowUs: () => Microseconds, handle
   let lastFailureUs = 0;
   let lastReportUs = 0;
   let lost = 0;
+  /**
+   * The code and error of the last reported problem, or undefined if there is none whose recovery is still to report.
+   */
   let reported: string | undefined;
 
   const report = (problem: Problem): void => {

@@ -8,7 +8,8 @@
  *            and the ucast socket filters broadcasts out
  *    mcast   one socket per group, bound to the group
  *
- * ucast6 and mcast6 work the same way, on IPv6-only sockets.
+ * ucast6 and mcast6 work the same way, on IPv6-only sockets. IPv6 has no broadcasts to filter out. `linkOfDatagram`
+ * applies the plan to a received datagram.
  */
 import type { DatagramLink } from '../../core/config/configuration.ts';
 import { anyAddress } from './ipv4.ts';
@@ -50,6 +51,7 @@ export function linkOfDatagram(plan: ReceiverPlan, sourceAddress: string): Datag
   return bySource ?? plan.links[0]!;
 }
 
+/** `broadcast` is the device's broadcast address. Returns undefined if the plan needs one and the device has none. */
 export function bindAddress(plan: ReceiverPlan, broadcast: string | undefined): string | undefined {
   if (plan.bindTo === 'any') return plan.family === 4 ? anyAddress : anyAddress6;
   return plan.bindTo === 'broadcast' ? broadcast : plan.bindTo.group;
@@ -75,6 +77,7 @@ export function familyOf(link: DatagramLink): 4 | 6 {
   return link.kind === 'ucast6' || link.kind === 'mcast6' ? 6 : 4;
 }
 
+/** Returns whether a link of this kind, possibly `link` itself, uses the device and port of `link`. */
 function shares(links: readonly DatagramLink[], link: DatagramLink, kind: DatagramLink['kind']): boolean {
   return links.some((other) => other.kind === kind && other.device === link.device && other.port === link.port);
 }

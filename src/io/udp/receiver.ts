@@ -39,6 +39,7 @@ export function createReceiver(native: Libc, socket: ReceiveSocket, handlers: Re
     // The previous call has overwritten this with the length of its source address.
     sourceLength.set(fullLength);
     const length = native.recvfrom(socket.fd, buffer, buffer.length, linux.MSG_DONTWAIT, sourceBuffer, sourceLength);
+    // The usual error is EAGAIN, which means that the socket is empty.
     if (length < 0) return false;
     const { address, port } = decodeSource(sourceBuffer);
     handlers.datagram(buffer.slice(0, length), address, port);
@@ -47,7 +48,8 @@ export function createReceiver(native: Libc, socket: ReceiveSocket, handlers: Re
   return {
     fd: socket.fd,
     drain() {
-      // The limit keeps a flood from blocking the event loop. No more than this can have been waiting.
+      // The limit keeps a flood from blocking the event loop. `queueLimit` is the most datagrams that the socket's
+      // buffer can hold, so any further ones have arrived after the call began.
       for (let count = 0; count < socket.queueLimit && !closed; count += 1) {
         if (!readOne()) return;
       }
@@ -69,6 +71,7 @@ function watch({ fd, family }: ReceiveSocket, handlers: ReceiverHandlers): Socke
   watcher.on('error', (error: NodeJS.ErrnoException) => {
     handlers.broken({ code: 'socket-failed', fields: { call: 'receive', error: error.code ?? error.message } });
   });
+  // This adopts the socket, which is already bound. `exclusive` keeps Node's cluster module from sharing it.
   watcher.bind({ fd, exclusive: true });
   return watcher;
 }

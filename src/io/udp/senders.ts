@@ -1,7 +1,7 @@
 /**
  * Sends each datagram over all UDP links, without listening on any. The guardian in the agent host uses it to report to
- * the peer, while a hung daemon may still occupy the receiving ports. If a link's socket is missing or fails, the
- * device is looked up again and the socket is reopened.
+ * the peer, while a hung daemon may still occupy the receiving ports. It reports how far it has got with stopping the
+ * resources. If a link's socket is missing or fails, the device is looked up again and the socket is reopened.
  *
  * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
  * daemon dies or hangs.
@@ -47,6 +47,8 @@ export function openSenders(
     send(bytes) {
       for (const link of links) {
         const known = senders.get(link);
+        // `send` returns undefined on success. After an error, or without a socket, the datagram is sent on a new
+        // socket.
         if (known?.send(bytes) === undefined && known !== undefined) continue;
         close(link);
         open(link)?.send(bytes);
@@ -68,5 +70,6 @@ function openUnicast(native: Libc, to: string): Sender | undefined {
   const fd = native.socket(domain, linux.SOCK_DGRAM | linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC, 0);
   if (fd < 0) return undefined;
   const destination = isVersion6 ? encodeSockaddr6(address, Number(port), 0) : encodeSockaddr(address, Number(port));
+  // `warnings` lists problems with setting up a socket that did not prevent its use. This socket needs no setup.
   return createSender(native, { fd, warnings: [], destination });
 }

@@ -45,6 +45,7 @@ const bothLostPower: FailureKind = {
   draw: (draw, context) => {
     const first = draw.pick(bothNodes);
     const forMs = context.drawDurationMs(draw, 0.3, 2);
+    // `initdeadMs` is how long a booting node waits for its peer. Adding it makes the first node decide alone.
     const laterMs = context.drawDurationMs(draw, 2, 8) + context.pair.setup.initdeadMs;
     return {
       description: `both nodes lost power; ${context.nameOf(first)} had it back after ${seconds(forMs)}, ${context.nameOf(context.peerOf(first))} ${seconds(laterMs)} later`,
@@ -77,6 +78,7 @@ const oneAfterTheOther: FailureKind = {
 const diskFull: FailureKind = {
   name: 'disk-full',
   title: "a node died while its peer's disk was full",
+  // A full disk is simulated as one that fails with the probability 1.
   draw: (draw, context) => takeoverWithDiskFault(draw, context, 'failingDisk', { probability: 1 }, 'had a full disk'),
 };
 
@@ -96,8 +98,10 @@ const clockJumped: FailureKind = {
     const node = context.drawNode(draw);
     const wallSeconds = draw.between(1, 4_000_000_000);
     const forMs = context.drawDurationMs(draw, 1, 4);
+    // The drift is in parts per million, so the clock runs 0.5% too slowly or too fast.
     const ppm = draw.pick([-5000, 5000]);
     return {
+      // 31,556,952 is the number of seconds in an average year.
       description: `the clock of ${context.nameOf(node)} jumped to the year ${1970 + Math.floor(wallSeconds / 31_556_952)}, and went ${ppm > 0 ? 'too fast' : 'too slowly'} for ${seconds(forMs)}`,
       faults: [
         context.fault('wallJump', { node, wallSeconds }),
@@ -123,7 +127,8 @@ export const machineFailures: readonly FailureKind[] = [
 
 /**
  * Defines a failure that applies the simulator fault `kind` to one node, for `low` to `high` deadtimes. The extra
- * parameter `order` of a suspension seeds the order in which the backlog is handled afterwards.
+ * parameter `order` of `freeze` (the whole machine) and `daemonStop` (SIGSTOP for the daemon) seeds the order in which
+ * the events that piled up are handled afterwards.
  */
 function onOneNode(
   name: string,
@@ -160,6 +165,7 @@ function takeoverWithDiskFault(
     description: `${context.nameOf(context.activeNode)} lost power for ${seconds(forMs)} while ${context.nameOf(context.standbyNode)} ${description}`,
     faults: [
       context.fault(kind, { nodes: [context.standbyNode], ...parameters, forMs }),
+      // The power fails 10 ms later, so that the disk fault is already in effect.
       context.fault('powerLoss', { nodes: [context.activeNode], forMs }, 10),
     ],
   };

@@ -52,6 +52,8 @@ const cableOut: FailureKind = {
     return {
       description: `the cable from ${context.nameOf(node)} to the client network was unplugged for ${seconds(forMs)}`,
       faults: [
+        // `unplugged` leaves the heartbeat links and the ping nodes working, so what shares the cable is cut
+        // separately.
         context.fault('unplugged', { nodes: [node], forMs }),
         ...(paths.length === 0 ? [] : [context.fault('cut', { paths, forMs })]),
         ...(pair.setup.pingNodes.length === 0 ? [] : [context.fault('outsideCut', { nodes: [node], forMs })]),
@@ -93,6 +95,7 @@ const flapping: FailureKind = {
   title: 'a heartbeat network was flapping',
   draw: (draw, context) => {
     const network = draw.pick(context.pair.networks);
+    // In each cycle the network is down for `cutMs` and up for `wholeMs`.
     const [cutMs, wholeMs] = [context.drawDurationMs(draw, 0.2, 1.5), context.drawDurationMs(draw, 0.2, 1.5)];
     const forMs = context.drawDurationMs(draw, 2, 5);
     return {
@@ -128,9 +131,11 @@ export const networkFailures: readonly FailureKind[] = [
 
 function hasClientNetwork({ networks, setup }: UserPair): boolean {
   const isShared = ({ carriesClients }: Network): boolean => carriesClients;
+  // `serviceNetwork` is a client network without heartbeat links, which the detour uses.
   return setup.serviceNetwork === true || networks.some(isShared);
 }
 
+/** Usually one node loses the ping nodes. Sometimes both do, as when the ping nodes themselves fail. */
 function drawNodes(draw: Draw, context: FailureContext): string[] {
   return draw.chance(0.2) ? bothNodes : [context.drawNode(draw)];
 }

@@ -1,8 +1,8 @@
 /**
  * Creates the checkers of one simulation run. A checker watches the simulated pair and reports a violation of one
- * invariant (docs/internals/invariants.md). Three entries differ: the reference and ping-node checkers verify decisions
- * independently of the node's logic, and the coverage observer only counts events. Checkers keep state, so every run
- * needs new ones.
+ * invariant (docs/internals/invariants.md), whose number begins most file names, as S1 does in `s1-single-owner.ts`.
+ * Three entries differ: the reference and ping-node checkers verify decisions independently of the node's logic, and
+ * the coverage observer only counts events. Checkers keep state, so every run needs new ones.
  */
 
 import type { Checker } from './checker.ts';
@@ -31,24 +31,36 @@ import { createSplitBrainChecker } from './split-brain.ts';
 export function allCheckers(): readonly Checker[] {
   return [
     createSingleOwnerChecker(),
+    // Every start needs true evidence that the peer does not run the resource.
     createEvidenceChecker(),
+    // A peer is declared dead only after a full deadtime without a keepalive.
     createSilenceChecker(),
+    // In a partition, exactly one node delays its fencing, so that they do not both go down.
     createOneSurvivorChecker(),
     createNeedlessFencingChecker(),
+    // A daemon that starts alone neither fences nor starts anything until it knows the state of its peer.
     createWaitForAllChecker(),
+    // A failed stop blocks the start of that group on the peer.
     createFailedStopChecker(),
+    // A generation numbers one run of a daemon. An older one is never accepted after a newer one.
     createGenerationChecker(),
+    // These two require that unmanaged resources stay untouched: after `pairbeat unmanage`, and by a setting in the
+    // CIB.
     createUnmanagedChecker(),
     createMaintenanceChecker(),
+    // When a split brain ends, the node that ran a group before the partition keeps it.
     createSplitBrainChecker(),
     createPingNodeChecker(),
+    // A separate model verifies the evidence for every start.
     createReferenceChecker(),
     createGroupOrderChecker(),
     createConstraintOrderChecker(),
     createRoleOrderChecker(),
+    // These three bound the rate of retries, the size of the daemon's state, and the packets that it sends.
     createRetryChecker(),
     createMemoryChecker(),
     createTrafficChecker(),
+    // The status claims no protection that is missing, and shows no running group as stopped.
     createHonestStatusChecker(),
     createCoverageObserver(),
   ];
