@@ -29,6 +29,8 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     terminal.error(`crm: ${read.complaint}\n${usage}`);
     return exitCodes.usage;
   }
+  // `ask` is set by --help or --version. Below, `script` is the file of `-f` (`-` is standard input), and `words` are
+  // the arguments after the options.
   if (read.ask !== undefined) {
     terminal.out(read.ask === 'help' ? usage : `crm ${system.version}\n`);
     return exitCodes.ok;
@@ -51,6 +53,7 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     // Warnings are collected, so that the command and its commit print a single JSON document.
     if (read.json) context.deferredRemarks = [];
     const code = await shell.run(lineOf(read.words));
+    // The root level has an empty name, so any other name means that the command has entered a level.
     const readsLines = code === exitCodes.ok && (shell.level.name !== '' || read.script === '-');
     // A single command is a whole session, so its changes are committed. A command that only names a level goes on to
     // read lines.
@@ -101,9 +104,11 @@ async function runScript(shell: Shell, script: string): Promise<number> {
  */
 async function runText(shell: Shell, text: string): Promise<number> {
   const { context } = shell;
+  // `context.editing` holds the draft, and is undefined while there is none.
   const hasChanges = (): boolean => context.editing?.workingCopy.session.isChanged === true;
   let code: number = exitCodes.ok;
   let isDraftIncomplete = false;
+  // `logicalLines` joins a line that ends with a backslash to the next.
   for (const { text: line } of logicalLines(text)) {
     if (shell.hasQuit) break;
     const draftBefore = context.editing;

@@ -20,13 +20,17 @@ import type { ShellContext } from './context/shell-context.ts';
  */
 async function haresourcesStatus({ options, shadow, system }: ShellContext): Promise<StatusReport | undefined> {
   const { runDir } = system.directories;
+  // With a CIB file or a shadow (a private copy of the CIB), the shell does not work on the cluster at all.
   if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return undefined;
   if (!existsSync(join(runDir, 'status.sock'))) return undefined;
   const status = await ask(runDir, 'status', {});
   return status.ok && status.value.resourceManager === 'haresources' ? status.value : undefined;
 }
 
-/** Returns whether a command queries or changes the cluster. All other commands work the same in both modes. */
+/**
+ * Returns whether a command queries or changes the cluster. All other commands work the same in both modes. The root
+ * level has an empty name, and its `undo`, `confirm` and `report` are left to run normally.
+ */
 const isAboutCluster = (level: Level, command: string): boolean =>
   /^(node|resource|maintenance|cibstatus)$/.test(level.name) ||
   (level.name === 'cluster' && /^(rename|crash_test)$/.test(command)) ||
@@ -59,7 +63,10 @@ const translations: Readonly<Record<string, Translation>> = {
   'resource unmanage': { argument: 'group', run: ['pairbeat', 'unmanage'] },
 };
 
-/** Runs or refuses the command, and returns its exit code. Returns undefined if the command should run normally. */
+/**
+ * Runs or refuses the command, and returns its exit code. Returns undefined if the command should run normally.
+ * `call.answer` prints a result, `refuse` a failure and `misuse` a usage error; each returns the exit code.
+ */
 export async function runInHaresourcesMode(level: Level, keyword: string, call: Call): Promise<number | undefined> {
   const status = isAboutCluster(level, keyword) ? await haresourcesStatus(call.context) : undefined;
   if (status === undefined) return undefined;
@@ -68,6 +75,7 @@ export async function runInHaresourcesMode(level: Level, keyword: string, call: 
   if (translation === undefined) return call.refuse({ code: 'crm-haresources-mode', fields: { command } });
   // The status lists every group, so it also answers a question about one of them.
   const isStatusOfGroups = /^resource (status|locate)$/.test(command);
+  // A group is one line of haresources. It can be named by its `key`, which is its name, or by one of its resources.
   const unknownGroup = call.words.find(
     (word) => !status.groups.some(({ key, resources }) => key === word || resources.includes(word)),
   );

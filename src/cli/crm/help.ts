@@ -2,7 +2,9 @@
  * Builds the output of `help` and `ls` in the crm shell.
  *
  * All texts come from the `summary`, `usage` and `examples` in the tables of levels, commands and `configure`
- * statements. Lines are wrapped to the width of the terminal.
+ * statements. Help is wrapped to the width of the terminal, and `ls` to 78 columns.
+ *
+ * `wrap(text, columns, indent, firstIndent)` indents the first line by `firstIndent`, and the others by `indent`.
  */
 
 import { wrap } from '../common/text.ts';
@@ -14,6 +16,10 @@ import { configure, levelNamed, levels, root } from './levels.ts';
 const everywhere =
   'At every level: help [WORD], ls, cd LEVEL, up, quit. For completion in bash: source <(crm completion bash).';
 
+/**
+ * Returns a level's commands. `configure` also has `sessionCommands`, the statements that edit the configuration, such
+ * as `primitive` and `delete`.
+ */
 const commandsIn = (level: Level): readonly CommandHelp[] =>
   level === configure ? [...sessionCommands, ...level.commands] : level.commands;
 
@@ -45,6 +51,7 @@ export function helpText(level: Level, words: readonly string[], columns = 80): 
   const named = levelNamed(first);
   if (named !== undefined && second === undefined) return levelHelp(named, columns);
   if (named === undefined && second !== undefined) return undefined;
+  // Without a level's name, the command is looked for in the current level first, and then in all others.
   const places = named === undefined ? [level, ...levels, root] : [named];
   const wanted = (second ?? first).toLowerCase();
   for (const place of places) {

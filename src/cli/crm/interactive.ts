@@ -4,6 +4,8 @@
  * It reads lines with readline and passes them to `Shell`. It provides the prompt, history, tab completion and the
  * questions that commands ask. Ctrl-C cancels the current line, question or command, but never discards the draft of
  * `configure`.
+ *
+ * The draft (`context.editing`) holds the configuration changes that are not yet committed.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -58,6 +60,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
     lines.setPrompt(shell.prompt);
     lines.prompt();
   };
+  // `system.interrupt` aborts only the running command. The next command gets a new abort signal.
   lines.on('SIGINT', () => {
     if (cancelQuestion !== undefined) cancelQuestion();
     else if (isBusy) system.interrupt();
@@ -110,11 +113,13 @@ async function mayLeave(shell: Shell): Promise<boolean> {
   return false;
 }
 
+/** Erases the typed text by sending readline Ctrl-E (go to the end) and Ctrl-U (delete back to the start). */
 function clearLine(lines: Interface): void {
   lines.write(null, { ctrl: true, name: 'e' });
   lines.write(null, { ctrl: true, name: 'u' });
 }
 
+/** Returns the path of the user's history file. */
 function historyIn({ terminal: { environment } }: SystemAccess): string {
   const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
   return join(state, 'pairbeat', 'crm-history');

@@ -47,18 +47,22 @@ export const levelNamed = (word: string): Level | undefined =>
   levels.find((level) => hasName(level, word.toLowerCase())) ?? findByPrefix(levels, word);
 
 /**
- * Finds a command by keyword, by alias, or by a prefix that no other command or level shares. In `configure`, the
- * session resolves prefixes instead.
+ * Finds a command by keyword, by alias, or by a prefix that no other command or level shares. In `configure` it accepts
+ * no prefix, because that level also has statements such as `primitive`. configure/session.ts knows those, and expands
+ * the prefix itself.
  */
 export function commandIn(level: Level, word: string): Command | undefined {
   const exact = level.commands.find((command) => hasName(command, word.toLowerCase()));
   if (exact !== undefined || level === configure || levels.some((item) => hasName(item, word.toLowerCase())))
     return exact;
+  // The first search tests that the prefix is unique among commands and levels. The second finds nothing if the one
+  // match is a level.
   return findByPrefix<Command | Level>([...level.commands, ...levels], word) === undefined
     ? undefined
     : findByPrefix(level.commands, word);
 }
 
+/** The minimum length of a prefix. */
 const shortest = 2;
 
 function findByPrefix<Value extends Named>(all: readonly Value[], word: string): Value | undefined {

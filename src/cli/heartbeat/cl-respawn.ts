@@ -61,6 +61,10 @@ export async function runClRespawn(
   return code;
 }
 
+/**
+ * The fields that `-i` and `-w` share. With `isShortOnly` only the letter is accepted, and `noEffect` gives a warning.
+ * Heartbeat passed both times to apphbd, its daemon that watches applications.
+ */
 const interval = { isShortOnly: true, value: 'MS', check: wholeNumberBetween(0, 999_999_999), noEffect: true } as const;
 
 const optionTable: OptionTable = [
@@ -122,6 +126,7 @@ function takePidFile(path: string | undefined): string | undefined {
   }
 }
 
+/** Signal 0 only tests the process. EPERM means that it exists, but belongs to another user. */
 function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
@@ -151,6 +156,7 @@ function keepRunning(
       } catch (error) {
         return refuse(error as NodeJS.ErrnoException);
       }
+      // Without a PID the program never started. Otherwise the error is only a signal that could not be sent.
       child.once('error', (error) => {
         if (child?.pid === undefined) refuse(error);
       });
@@ -166,6 +172,7 @@ function keepRunning(
       signals.on(signal, () => {
         ending = true;
         clearTimeout(pause);
+        // During the delay before a restart there is no program to signal, so the command ends at once.
         if (child === undefined || child.exitCode !== null || child.signalCode !== null) resolve(exit.done);
         else child.kill(signal);
       });

@@ -74,6 +74,7 @@ export function giveGroup(call: Call): Promise<number> {
   );
 }
 
+/** Reads the groups from the configuration files and passes them to `answer`, or prints why that has failed. */
 export async function withGroups(
   call: Call,
   answer: (known: ConfiguredGroups) => number | Promise<number>,
@@ -82,6 +83,7 @@ export async function withGroups(
   return known.ok ? answer(known.value) : failWithProblem(call.terminal, call.name, known.problem);
 }
 
+/** Calls `act` with the daemon's report on the named group, or calls `without` if no daemon is running. */
 async function withDaemon(
   call: Call,
   act: (group: GroupReport, status: StatusReport) => number | Promise<number>,
@@ -127,6 +129,7 @@ function giveWithoutDaemon(call: Call): Promise<number> {
     for (const resource of [...group.resources].reverse()) {
       const { outcome, reason } = await call.services.stop(call.directories, resource);
       if (outcome !== 'done') {
+        // `written` is the resource as it is spelled in haresources.
         const fields = { resource: resource.written, reason: reason ?? outcome };
         return failWithProblem(call.terminal, call.name, failure('resource-not-stopped', fields).problem);
       }

@@ -41,6 +41,7 @@ export async function runHandover(
   const answer = await ask(directories.runDir, verb, { scope, wait }, wait ? { timeoutMs: 0 } : {});
   if (!answer.ok) {
     printProblem(terminal, command, answer.problem);
+    // These commands exit only with 0 or 1, so Pairbeat's more specific exit codes are reduced to 1.
     return Math.min(exitCodeOf(answer.problem), 1);
   }
   const status = await ask(directories.runDir, 'status', {});
@@ -52,6 +53,7 @@ export async function runHandover(
     if (wait && command === 'hb_takeover') terminal.error(`${command}: warning: --wait has no effect in crm mode\n`);
     return endInCrmMode(command, status.value, terminal, wait ? directories.runDir : undefined);
   }
+  // `durationMs` is the daemon's own measurement, from the arrival of the request to its completion.
   if (!wait) terminal.out(command === 'hb_standby' ? `Going standby [${word}].\n` : `Taking over [${word}].\n`);
   else terminal.out(`Done [${word}] in ${span(answer.value.durationMs ?? performance.now() - began)}.\n`);
   return 0;

@@ -2,6 +2,9 @@
  * `hb_addnode`, `hb_delnode`, `hb_setweight` and `hb_setsite`, with the arguments of Heartbeat's scripts. They change
  * the facts that the daemon stores about a node. Heartbeat's scripts wrote to a FIFO and always exited with 0. These
  * wait for the daemon's answer, and exit with 1 if it refuses.
+ *
+ * Those facts are a node's UUID, its weight and its site. Heartbeat used the last two for quorum. In Pairbeat they
+ * decide nothing, and `cl_status` only prints them.
  */
 import { ask } from '../../client/connection.ts';
 import type { Result } from '../../core/base/result.ts';

@@ -1,6 +1,6 @@
 /**
  * The table of the Pacemaker-compatible commands, by program name. The entry points, shell completion, the reference
- * page and the man pages all use it. `crm_simulate` is separate, because it has its own bundle.
+ * page and the man pages all use it. `crm_simulate` is missing, because it is built as a separate program file.
  */
 
 import type { CrmCommand } from '../common/pacemaker/command.ts';

@@ -21,12 +21,15 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
   const text = line.replace(/^\s*xml\s+/i, '').trim();
   const name = /^<([\w-]+)/.exec(text)?.[1] ?? '';
   const isWhole = isSection(name);
+  // `wanted` is the CIB section in which the element belongs, such as `resources` for a primitive.
   const wanted = isWhole ? name : sectionOf(name);
+  // Every CIB must have these four sections, even if they are empty.
   const sections = [...new Set(['crm_config', 'nodes', 'resources', 'constraints', wanted])];
   const inside = sections.map((section) =>
     section === wanted && isWhole ? text : `<${section}>${section === wanted ? text : ''}</${section}>`,
   );
   const parsed = parseCib(`<cib><configuration>${inside.join('')}</configuration></cib>`);
+  // An error points at this part of the line, which is the whole XML text.
   const word = { text, at: line.indexOf(text), length: text.length };
   if (!parsed.ok)
     throw new StatementError(`syntax in xml: ${String(parsed.problem.fields['fault'] ?? 'this is no element')}`, word);
@@ -36,6 +39,8 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
   if (!isWhole && section !== undefined && section.children.length > 1)
     throw new StatementError('syntax in xml: Expected one element', word);
   if (object === undefined) throw new StatementError('syntax in xml: Expected an element', word);
+  // `comparableText` ignores the order of attributes, and a child's text is a substring of its parent's. An element
+  // that was already there is accepted, so that an old error in it does not block an edit of something else.
   if (former !== undefined && comparableText(former).includes(comparableText(object))) return object;
   const fault = validateCib(parsed.value.cib).find(
     ({ code, severity }) => severity === 'error' && !referenceFindingCode.test(code),

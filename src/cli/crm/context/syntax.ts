@@ -31,6 +31,7 @@ export interface Syntax {
 
 export interface ParsedArguments {
   readonly words: readonly string[];
+  /** The values of each given option, under the first of its `names`. A flag has an empty value. */
   readonly options: ReadonlyMap<string, readonly string[]>;
   readonly warnings: readonly string[];
 }
@@ -118,6 +119,7 @@ function slotsOf(form: string): readonly Slot[] {
       const optionalPart = /^\[([^[\]]*)\]$/.exec(token)?.[1];
       const text = optionalPart ?? token;
       const alternatives = text.replace(/\.\.\.$/, '').split('|');
+      // Two capitals in a row mark a placeholder, so that an option letter such as `-F` is a keyword.
       const placeholder = alternatives.find((alternative) => /[A-Z]{2}/.test(alternative));
       const keywords = alternatives.filter((alternative) => alternative !== placeholder);
       return { keywords, placeholder, isOptional: optionalPart !== undefined, repeats: text.endsWith('...') };
@@ -181,6 +183,7 @@ function describeMismatch(words: readonly string[], mismatches: readonly Mismatc
   const word = words[index];
   if (word === undefined) {
     const missing = describeSlots(expected.filter(({ isOptional }) => !isOptional));
+    // Keywords are described in quotation marks, and placeholders as nouns such as "a resource".
     return missing.startsWith('"')
       ? `Expected ${missing}`
       : `${missing.charAt(0).toUpperCase()}${missing.slice(1)} is missing`;

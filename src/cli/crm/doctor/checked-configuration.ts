@@ -24,6 +24,7 @@ export type Values = Readonly<Record<string, string>>;
 
 export interface CheckedConfiguration {
   readonly cib: Cib;
+  /** The nodes in the CIB, without former ones that ha.cf no longer names. */
   readonly nodes: readonly string[];
   readonly primitives: readonly CheckedPrimitive[];
   /** Returns the value of a cluster property, or its default. */
@@ -64,6 +65,7 @@ export interface Finding {
 
 export type DoctorRule = (checked: CheckedConfiguration) => readonly Finding[];
 
+/** Returns the parameters and actions that an installed agent declares in its meta-data. */
 type Ask = (agentClass: string, provider: string, type: string) => Partial<AgentFacts> | undefined;
 
 export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
@@ -98,6 +100,7 @@ export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
   const checkedPrimitivesIn = (resource: ResourceDefinition, clone?: Clone): CheckedPrimitive[] => {
     if (resource.kind === 'primitive') return [checkedPrimitiveOf(resource, undefined, clone)];
     if (resource.kind === 'group') return resource.members.map((member) => checkedPrimitiveOf(member, resource, clone));
+    // The remaining kind is a bundle, which Pairbeat stores but does not run.
     return resource.kind === 'clone' ? checkedPrimitivesIn(resource.child, resource) : [];
   };
   const locations = configuration.constraints.filter((item) => item.kind === 'location');
@@ -133,7 +136,8 @@ export const isFenceDevice = ({ class: agentClass }: CheckedPrimitive): boolean 
 
 /**
  * Returns whether the primitive writes data that running on both nodes would corrupt. The answer is a guess from the
- * agent's name and parameters.
+ * agent's name and parameters. A file system does not count if it is cloned or read-only, or of a type that both nodes
+ * may mount at once, such as NFS.
  */
 export const holdsData = ({ type, params, clone }: CheckedPrimitive): boolean =>
   /^(drbd|mysql|mariadb|pgsql|pgsqlms|galera|oracle|db2|lvm|lvm-activate|zfs|sybasease|raid1|mdraid|vdo-vol|virtualdomain|slapd)$/i.test(

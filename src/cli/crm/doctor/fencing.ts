@@ -96,6 +96,7 @@ const noTakeoverWithoutQuorum: DoctorRule = ({ option }) =>
  * undefined if no parameter lists them; the device itself is asked then.
  */
 function targetsOf({ params }: CheckedPrimitive): readonly string[] | undefined {
+  // `hostlist` and `hostname` are the parameters with which Heartbeat's STONITH plugins name their targets.
   const list = params['pcmk_host_list'] ?? params['hostlist'] ?? params['hostname'];
   const map = params['pcmk_host_map'];
   if (list !== undefined) return list.split(/[\s,;]+/).filter((name) => name !== '');
@@ -134,12 +135,14 @@ const unknownFenceTarget: DoctorRule = (checked) =>
 /** Finds devices with equal delays. In a partition, both nodes would fence each other at once. */
 const fenceRace: DoctorRule = (checked) => {
   const devices = devicesIn(checked);
+  // Only devices with one target are compared, because the delay of such a device belongs to that one node.
   const single = devices.filter((device) => targetsOf(device)?.length === 1);
   if (!hasFencing(checked) || single.length < 2) return [];
   const isRandom = single.some(({ params }) => params['pcmk_delay_max'] !== undefined);
   const delays = new Set(
     single.map(({ params }) => parseDurationMs(params['pcmk_delay_base'] ?? params['delay'] ?? '0')),
   );
+  // This option delays the fencing of the node with the higher resource priority, which also decides the race.
   const hasPriority = (parseDurationMs(checked.option('priority-fencing-delay')) ?? 0) > 0;
   if (isRandom || delays.size > 1 || hasPriority) return [];
   return [
@@ -153,6 +156,7 @@ const fenceRace: DoctorRule = (checked) => {
   ];
 };
 
+/** Finds a device with one target that is banned from every node except that target. */
 const onOwnTarget: DoctorRule = (checked) =>
   devicesIn(checked).flatMap((device): Finding[] => {
     const [target, ...others] = targetsOf(device) ?? [];

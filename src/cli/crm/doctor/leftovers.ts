@@ -80,12 +80,15 @@ const unmanagedOrStandby: DoctorRule = ({ cib, option, primitives }) => [
 
 const unknownOptions: DoctorRule = ({ cib, primitives }) => {
   const known = optionsByScope.cluster.flatMap(namesOf);
+  // Only the standard set is checked, because agents keep their own values in other property sets.
   const pairs = cib.configuration.properties
     .filter(({ id }) => id === undefined || id === 'cib-bootstrap-options')
     .flatMap((set) => set.pairs);
   return [
     ...pairs.flatMap(({ name = '', value = '' }) => {
       const option = optionNamed('cluster', name);
+      // `nearestWord` returns a known name with a similar spelling. An unknown name without one may be the user's own,
+      // and is not reported.
       const nearest = option === undefined ? nearestWord(name, known) : undefined;
       if (option !== undefined && !isValidValue(option, value))
         return [
@@ -115,6 +118,7 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
           const isKnown = (['resource', 'group', 'clone'] as const).some(
             (scope) => optionNamed(scope, name) !== undefined,
           );
+          // The table of clone options includes the meta attributes that all resources have.
           const nearest = isKnown ? undefined : nearestWord(name, optionsByScope.clone.flatMap(namesOf));
           if (nearest === undefined) return [];
           return [
@@ -147,6 +151,7 @@ const externalSecrets: DoctorRule = ({ primitives }) =>
       })),
   );
 
+/** Finds nodes that are still in the CIB although ha.cf no longer names them, for example after a replacement. */
 const formerNodes: DoctorRule = ({ cib }) =>
   formerNodesOf(cib).map((node) => ({
     id: 'former-node',

@@ -96,6 +96,7 @@ const pingNotCloned: DoctorRule = (checked) =>
       fix: `crm configure clone cl-${id} ${id}`,
     }));
 
+/** Maps the name of each ping attribute to the ping resource that writes it. */
 const attributesOf = (checked: CheckedConfiguration): ReadonlyMap<string, CheckedPrimitive> =>
   new Map(pingsIn(checked).map((ping) => [ping.params['name'] ?? 'pingd', ping]));
 
@@ -120,6 +121,7 @@ const pingRuleWithoutNotDefined: DoctorRule = (checked) => {
   );
 };
 
+/** Returns true if the rule tests a ping attribute, and only with `lt`, `lte` or `eq`, so without `not_defined`. */
 function ignoresUndefinedAttribute({ expressions }: CibRule, attributes: ReadonlyMap<string, unknown>): boolean {
   const about = expressions.filter(
     (item): item is AttributeExpression => item.kind === 'attribute' && attributes.has(item.attribute),
@@ -142,6 +144,7 @@ const pingOutweighedByStickiness: DoctorRule = (checked) => {
       [id, group?.id, clone?.id].includes(constraint.resource ?? ''),
     );
     if (ping === undefined || primitive === undefined) return [];
+    // The attribute is the number of reachable targets times `multiplier`, so this is the score of one target.
     const weight = Number(ping.params['multiplier'] ?? 1);
     const stickiness = parseScore(primitive.meta['resource-stickiness'] ?? '0') ?? 0;
     if (weight > stickiness) return [];

@@ -108,6 +108,7 @@ const cannotFailOver: DoctorRule = (checked) =>
       .locationsOf(primitive)
       .filter(({ id, score = '', node }) => /^-inf/i.test(score) && node !== undefined && !id.startsWith('cli-'));
     const [ban] = bans;
+    // A clone has an instance on each node and does not fail over, so its bans are not reported.
     if (ban === undefined || primitive.clone !== undefined) return [];
     return [
       {
@@ -155,6 +156,7 @@ const beforePromotion: DoctorRule = ({ cib }) => {
   return constraints.flatMap((constraint) => {
     if (constraint.kind !== 'colocation' || !/^(Master|Promoted)$/i.test(constraint.primaryRole ?? '')) return [];
     const { dependent = '', primary = '' } = constraint;
+    // An order with resource sets is accepted if it names both resources. Its sequence and actions are not examined.
     const isOrdered = orders.some(
       ({ first, firstAction, then, sets }) =>
         (first === primary && then === dependent && firstAction === 'promote') ||
@@ -174,6 +176,7 @@ const beforePromotion: DoctorRule = ({ cib }) => {
   });
 };
 
+/** Finds a group that starts a service before its first file system, which probably holds the service's data. */
 const fileSystemLast: DoctorRule = ({ cib }) =>
   cib.configuration.resources.flatMap((resource) => {
     const group = resource.kind === 'clone' ? resource.child : resource;
@@ -201,7 +204,8 @@ const sameDevice: DoctorRule = (checked) => {
   const seen = new Map<string, string>();
   return ordinaryPrimitivesIn(checked).flatMap(({ id, type, params, clone }) => {
     const device = params['device'];
-    // A device with a colon is a network file system, which may be mounted twice.
+    // A device with a colon is a network file system, which may be mounted twice, as may tmpfs. A cloned file system is
+    // meant to be mounted on both nodes.
     if (type !== 'Filesystem' || device === undefined || clone !== undefined || /[:]|^tmpfs$/.test(device)) return [];
     const first = seen.get(device);
     seen.set(device, first ?? id);

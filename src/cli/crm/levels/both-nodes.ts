@@ -2,6 +2,8 @@
  * `crm cluster run`, `copy` and `diff`, which run a command, copy a file or compare a file across the two nodes. They
  * reach the peer over the user's own ssh. A command is split into a program and its arguments: no local shell
  * interprets it, and each word is quoted for the remote shell.
+ *
+ * `call.answer` prints a result, `call.refuse` a failure and `call.misuse` a usage error. Each returns the exit code.
  */
 
 import { readFileSync, statSync } from 'node:fs';
@@ -46,6 +48,7 @@ async function runOnNodes(call: Call): Promise<number> {
   const words = splitWords(command)?.map(({ text }) => text) ?? [];
   const [program, ...argv] = words;
   if (program === undefined) return call.misuse('A command is missing');
+  // The names come from the daemon, or from ha.cf if it is not running.
   const pair = await nodesOfPair(call);
   const unknownNode = named.find((name) => !pair.includes(name));
   if (unknownNode !== undefined)
@@ -70,6 +73,7 @@ async function runOnNodes(call: Call): Promise<number> {
   return call.answer({ nodes: answers }, text.join(''), isDone ? exitCodes.ok : exitCodes.error);
 }
 
+/** Returns the peer's name. It is undefined if no peer is known, or if `named` is given and is not the peer. */
 async function findPeer(call: Call, named: string | undefined): Promise<string | undefined> {
   const localNode = localNodeOf(call);
   const others = (await nodesOfPair(call)).filter((name) => name !== localNode);
@@ -104,6 +108,8 @@ async function copyFile(call: Call): Promise<number> {
 async function diffFile(call: Call): Promise<number> {
   const { system } = call.context;
   const [file, named] = call.words;
+  // `pairbeat check --peer` compares this node's configuration files with the peer's active settings. It asks the
+  // daemon, and does not use ssh.
   if (file === undefined)
     return system.runProgram('pairbeat', ['check', '--peer', ...(call.context.options.json ? ['--json'] : [])]);
   const node = await findPeer(call, named);

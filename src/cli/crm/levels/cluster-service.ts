@@ -2,6 +2,9 @@
  * `crm cluster start`, `stop`, `restart`, `enable` and `disable`, which control the cluster service through systemd, or
  * through the `heartbeat` command where there is none. Without arguments they act on this node. They reach the peer
  * over ssh when it is named, or with `--all`.
+ *
+ * With `crm --wait`, a start or restart returns only when the daemons answer. `crm cluster wait_for_startup` uses the
+ * same wait.
  */
 
 import { ask } from '../../../client/connection.ts';
@@ -14,6 +17,7 @@ import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 type Verb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
 type CommandLine = readonly [program: string, ...words: string[]];
 
+/** The commands for a machine without systemd. `enable` and `disable` have none, and are refused there. */
 const withoutSystemd: Readonly<Partial<Record<Verb, CommandLine>>> = {
   start: ['heartbeat'],
   stop: ['heartbeat', '-k'],
@@ -85,6 +89,7 @@ async function waitForDaemons(call: Call, nodes: readonly string[]): Promise<num
   }
   const text = `Heartbeat runs on ${nodes.join(' and ')}.\n`;
   if (!nodes.includes(localNode)) return call.answer({ nodes }, text);
+  // `answer` is replaced, so that the success message names all nodes and not only this one.
   return waitForStart({ ...call, answer: (data) => call.answer({ ...data, nodes }, text) }, startTimeoutMs);
 }
 

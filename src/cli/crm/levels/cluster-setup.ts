@@ -2,6 +2,8 @@
  * `crm cluster init` and `crm cluster join`, which turn two machines into a pair in crm mode. `init` writes ha.cf and
  * creates the key on the first machine. `join` copies both files to the second machine over ssh. Neither starts the
  * cluster.
+ *
+ * `call.answer` prints a result, `call.refuse` a failure and `call.misuse` a usage error. Each returns the exit code.
  */
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,6 +23,7 @@ import { localNodeOf } from './pair-nodes.ts';
  */
 const commonOptions: readonly OptionSyntax[] = [forceOption, { names: ['-y'] }, ...flagsWithoutEffect('-q', '--quiet')];
 
+/** `forms: ['']` declares that a command takes only options, and no other arguments. */
 export const setupCommands: readonly Command[] = [
   {
     keyword: 'init',
@@ -94,6 +97,8 @@ async function initCluster(call: Call): Promise<number> {
   if (!written.ok) return call.refuse(written.problem);
   const keys = join(haDir, 'authkeys');
   if (!existsSync(keys)) {
+    // `authkeysText` generates a random key, and `index` is its number in the file. An existing key is kept, even with
+    // --force.
     const created = system.replaceFile(keys, authkeysText({ method: 'sha256', index: 1 }));
     if (!created.ok) return call.refuse(created.problem);
   }
@@ -105,10 +110,14 @@ ${devices.length === 1 ? singleLinkWarning : ''}`;
   return call.answer({ path, keys }, nextSteps);
 }
 
+/** Returns the CIB with the cluster option `cluster-name` set. `crm cluster rename` uses it too. */
 export const withClusterName = (cib: Cib, name: string): Cib =>
   withAttributeChanges(cib, [{ location: { scope: 'crm_config' }, name: 'cluster-name', value: name }]);
 
-/** The name is a cluster option. While the daemon is not running, this writes the CIB that it will start with. */
+/**
+ * The name is a cluster option. While the daemon is not running, this writes the CIB that it will start with. `request`
+ * is the command's name, which is recorded with the commit.
+ */
 async function storeClusterName({ context, request }: Call, name: string): Promise<Result<unknown>> {
   const snapshot = await context.read();
   return snapshot.ok ? context.commit(snapshot.value, withClusterName(snapshot.value.cib, name), request) : snapshot;

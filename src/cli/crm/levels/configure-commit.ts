@@ -33,6 +33,7 @@ export async function commit(call: Call): Promise<number> {
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
     return call.misuse('--confirm takes a time from 1s to 24h, such as 60s');
   if (editing === undefined || !editing.workingCopy.session.isChanged) return exitCodes.ok;
+  // `snapshot` is the CIB as it was read when the draft was begun. The commit is based on that version.
   const { reading: snapshot, workingCopy } = editing;
   const isForced = options.force || words.includes('force') || words.includes('--force');
   const { errors, remarks } = workingCopy.validate(system);
@@ -86,6 +87,7 @@ export async function commit(call: Call): Promise<number> {
   // `notice` is a warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);
   if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));
+  // This prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
   return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');
 }
 
@@ -115,6 +117,7 @@ interface CommitPreview {
 export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): CommitPreview {
   const difference = differenceLines(configurationDifferences(cib, after), 40);
   const [old, next] = [previewCluster(cib), previewCluster(after)];
+  // If the scheduler cannot run on one of the CIBs, the preview lists only the changes.
   if (!old.ok || !next.ok) return { difference, actions: [], stops: [], outages: [], idle: [] };
   const actions = actionsCausedBy(old.value, next.value);
   return {

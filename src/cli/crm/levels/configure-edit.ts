@@ -48,6 +48,7 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
   const { selected } = chosen;
   const folder = mkdtempSync(join(tmpdir(), 'crm-edit-'));
   const file = join(folder, 'configuration.crm');
+  // `reveal` prints passwords instead of masking them, so only the user may read the file.
   const before = configurationText(draft, { selected, reveal: true });
   writeFileSync(file, before, { mode: 0o600 });
   const [program = 'vi', ...argv] = editorOf(context);
@@ -104,6 +105,8 @@ async function applyEditedText(
   const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text, editedIds);
   for (const { fault, line } of faults) reportLineError(context, fault, { file, line });
   if (faults.length > 0) return false;
+  // If the edit has deleted a running resource, this restores the draft to `before` and returns an error, unless crm
+  // runs with --force. That error belongs to no line of the text, so it is reported with an empty one.
   const refusal = await keepRunningResources(context, session.draft, before);
   if (refusal === undefined) printRemarks(context, remarks, []);
   else reportLineError(context, refusal, sourceOfLine(''));

@@ -60,6 +60,7 @@ export async function confirm(call: Call): Promise<number> {
   if (source.ok && source.value.confirm !== undefined) {
     const done = await source.value.confirm('crm confirm');
     if (done.ok) return call.answer({ version: done.value.version }, 'Confirmed: the change stays.\n');
+    // If the cluster has nothing to confirm, a detached process may still be waiting, and is cancelled below.
     if (done.problem.code !== 'crm-nothing-to-confirm' || pendingTokens.length === 0) return call.refuse(done.problem);
   }
   if (pendingTokens.length === 0) return call.refuse({ code: 'crm-nothing-to-confirm', fields: {} });
@@ -78,7 +79,8 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
 
 /**
  * Restores the configuration from before the selected commit, which undoes all later commits too. Without `--force`, it
- * refuses if another client has changed the configuration since.
+ * refuses if another client has changed the configuration since. `isSelected` receives each entry of the history with
+ * its position from the end, where 1 is the newest.
  */
 export async function undoCommits(
   call: Call,
@@ -108,10 +110,12 @@ export async function undoCommits(
     for (const { token } of entries.slice(at))
       if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
     // This undo has already reverted the unconfirmed commit. Confirming ends its deadline, so that later commits are
-    // not rolled back with it. If the confirmation is lost, the cluster only repeats the rollback.
+    // not rolled back with it. If the confirmation is lost, the cluster only repeats the rollback. `pending.before` is
+    // the version that the cluster's rollback would restore.
     if (snapshot.value.pending?.before.startsWith(versionPrefixOf(before.value.cib)) === true)
       await source.value.confirm?.('crm undo');
   }
+  // `answerAfterWaiting` prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
   const lines = done.value.difference.map((line) => `  ${line}\n`).join('');
   return answerAfterWaiting(
     call,

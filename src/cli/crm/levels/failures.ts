@@ -4,6 +4,10 @@
  *
  * `isLive` means that the CIB comes from the running cluster, and not from a file. With `reprobe`, the cluster also
  * checks again where the resource runs.
+ *
+ * `withSnapshot` reads the CIB and passes it to its callback. `commitChange` applies an edit to the CIB and commits it.
+ * `requestFromDaemon` calls `send`, or with --dry-run only prints "Would" and the `intent`. Each of them prints its own
+ * errors and returns the exit code.
  */
 import {
   parseFailCount,
@@ -60,6 +64,7 @@ function cleanUp(
   options: { readonly reprobe: boolean },
 ): Promise<number> {
   return withSnapshot(call, ({ cib }, source) => {
+    // This only checks that the ID names a resource, or a tag of resources.
     const known = resource === undefined ? undefined : resourcesNamed(cib, resource);
     if (known?.ok === false) return call.refuse(known.problem);
     const node = nodeName === undefined ? undefined : requireNode(cib, nodeName);

@@ -1,6 +1,8 @@
 /**
  * The crm shell's `history` level. Past events come from the daemon's journal, which these commands read by running
  * `pairbeat timeline`. `changes` instead lists this user's recent commits, from the history that `crm undo` uses.
+ *
+ * The journal is the daemon's recording of its events on disk.
  */
 
 import { isSameNodeName } from '../../../admin/nodes.ts';
@@ -36,6 +38,7 @@ const parseTimelineReport: JsonParser<{ readonly timeline?: { readonly incidents
   },
 );
 
+/** `delegated` builds a command that runs `pairbeat` with `argv`, followed by the user's own arguments. */
 export const history: Level = {
   name: 'history',
   summary: 'show past events and configuration changes',
@@ -141,6 +144,7 @@ function incidentsIn(output: string): readonly Incident[] | undefined {
   return report.ok ? (report.value.timeline?.incidents ?? []) : undefined;
 }
 
+/** Formats seconds since 1970 as a date and time in UTC. */
 const timeText = (seconds: number): string => new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ');
 
 async function changes(call: Call): Promise<number> {
@@ -153,6 +157,7 @@ async function changes(call: Call): Promise<number> {
   const listed = entries.flatMap(({ before, after, tool, at }, index) => {
     const [old, next] = [parseCib(before), parseCib(after)];
     if (!old.ok || !next.ok) return [];
+    // The description of each commit is limited to 20 lines.
     const difference = differenceLines(configurationDifferences(old.value.cib, next.value.cib), 20);
     return [{ undo: entries.length - index, at, tool, difference }];
   });

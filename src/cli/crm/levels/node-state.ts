@@ -7,6 +7,9 @@
  *
  * The scope `nodes` is the CIB's section of permanent attributes, and `status` that of transient ones. A running
  * cluster (`source.isLive`) keeps the transient ones in its daemon, so changing them is a request and not a commit.
+ *
+ * `withSnapshot` reads the CIB and passes it to its callback. `commitChange` applies an edit to the CIB and commits it.
+ * `requestFromDaemon` calls `send`, or with --dry-run only prints "Would" and the `intent`.
  */
 import {
   type AttributeChange,
@@ -72,6 +75,7 @@ function selectNodesByName(cib: Cib, names: readonly string[]): Result<readonly 
   return success([...nodes]);
 }
 
+/** Returns the changes that set an attribute on each node, or delete it if `value` is undefined. */
 export const attributeChanges = (
   nodes: readonly CibNode[],
   scope: 'nodes' | 'status',
@@ -133,6 +137,7 @@ function standby(call: Call): number | Promise<number> {
 
 /** Returns a warning if no node remains online. */
 function lastNodeWarning(cib: Cib, leaving: readonly string[]): string {
+  // This runs the scheduler without changing anything, only to learn the state of each node.
   const preview = previewCluster(cib);
   // `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
   if (!preview.ok || preview.value.assumesNodesUp) return '';
@@ -169,6 +174,7 @@ function maintenance(call: Call): Promise<number> {
   const { words } = call;
   const last = words.at(-1) ?? '';
   return withSnapshot(call, ({ cib }) => {
+    // `requireNode` accepts a node's name or ID, and `findNode` only its name.
     const namesNode = words.length === 1 ? requireNode(cib, last).ok : findNode(cib, last) !== undefined;
     const isOn = namesNode ? undefined : parseBoolean(last);
     return setNodeMaintenance(call, isOn === undefined ? words : words.slice(0, -1), isOn ?? true);

@@ -57,6 +57,7 @@ export const options: Level = {
     {
       keyword: 'save',
       usage: '',
+      // Writing the file cannot be previewed, so with --dry-run the shell does not run this command.
       hasNoDryRun: true,
       summary: 'save the preferences for later sessions',
       examples: ['save'],
@@ -99,6 +100,7 @@ export const options: Level = {
 
 const isWithoutEffect = (name: string): boolean => withoutEffect.some((preference) => preference === name);
 
+/** Returns a value for the help: one that is not the default, or a program for the editor and the pager. */
 function exampleOf(name: PreferenceName): string {
   const { values, defaultValue } = preferenceTable[name] as {
     readonly values?: readonly string[];
@@ -108,9 +110,11 @@ function exampleOf(name: PreferenceName): string {
 }
 
 function set(call: Call, name: string, text: string): number {
+  // The first argument of `answer` is the JSON output, in which null shows that nothing was stored.
   if (isWithoutEffect(name)) return call.answer({ [name]: null }, `${name} has no effect in Pairbeat.\n`);
   if (!isPreference(name)) return refuseUnknown(call, name);
   const { values } = preferenceTable[name] as { readonly values?: readonly string[] };
+  // A yes-or-no preference accepts every spelling of a boolean, such as `on` or `true`.
   const boolean = values?.includes('yes') ? parseBoolean(text) : undefined;
   const yesOrNo = boolean ? 'yes' : 'no';
   const value = boolean === undefined ? text : yesOrNo;

@@ -1,6 +1,8 @@
 /**
  * The crm shell's `ra` level, which lists the resource agents installed on this node and shows their metadata. An agent
  * is named `CLASS:PROVIDER:TYPE`, and only the class `ocf` has providers. These commands do not need a running cluster.
+ *
+ * `agents.list(CLASS, PROVIDER)` returns the names of agents, but `agents.list('ocf')` returns those of the providers.
  */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { parseAgentName } from '../configure/resources.ts';
@@ -81,12 +83,14 @@ export const ra: Level = {
       run: (call) => {
         const [agent = '', ...pairs] = call.words;
         const { class: agentClass = '', provider = '', type = '' } = parseAgentName(agent);
+        // `askAgent` returns the parameters and actions that the agent declares in its metadata.
         const metadata = call.context.system.askAgent(agentClass, provider, type);
         if (metadata === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
         const given = new Set(pairs.map((pair) => pair.split('=')[0]!));
         const known = metadata.parameters ?? [];
         const missing = known.filter(({ name, required }) => required && !given.has(name)).map(({ name }) => name);
+        // If the agent declares no parameters, there is nothing to compare with, so every name is accepted.
         const unknown =
           known.length === 0 ? [] : [...given].filter((name) => !known.some((candidate) => candidate.name === name));
         const lines = [
@@ -99,6 +103,7 @@ export const ra: Level = {
   ],
 };
 
+/** Returns the agent's metadata as XML. If there is none, it prints an error and returns the exit code. */
 function metadataOf(call: Call): string | number {
   const [agent = ''] = call.words;
   const { class: agentClass = '', provider = '', type = '' } = parseAgentName(agent);

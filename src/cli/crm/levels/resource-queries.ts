@@ -45,6 +45,7 @@ export async function list(call: Call): Promise<number> {
   if (typeof query === 'number') return query;
   const { cluster } = query.preview.simulation.decision;
   const view = statusView(cluster);
+  // An `Outline` builds the nested `* item` lists of Pacemaker's text output.
   const outline = new Outline();
   outline.list('Full List of Resources', () => writeResources(outline, view));
   return call.answer({ resources: view.resources }, outline.text());
@@ -70,6 +71,7 @@ export async function scores(call: Call): Promise<number> {
   const query = await prepareQuery(call, call.words);
   if (typeof query === 'number') return query;
   const { cluster, placement } = query.preview.simulation.decision;
+  // The scheduler scores each instance of a cloned resource separately, so its ID stands for all of them.
   const wanted = call.words.length === 0 ? cluster.resources : query.ids.flatMap((id) => instancesOf(cluster, id));
   const rows = wanted.flatMap((resource: Resource) =>
     cluster.nodes.map((node) => {
@@ -88,6 +90,7 @@ export async function operations(call: Call): Promise<number> {
   const { cib } = query;
   const node = nodeName === undefined ? undefined : requireNode(cib, nodeName);
   if (node?.ok === false) return call.refuse(node.problem);
+  // Operations are recorded for primitives only, so a group or clone stands for the primitives in it.
   const primitiveIds = query.ids
     .flatMap((named) => primitivesWithin(findDefinition(cib, named)!))
     .map((primitive) => primitive.id);
@@ -126,6 +129,7 @@ export async function constraints(call: Call): Promise<number> {
   return call.answer({ resource: id, constraints: matching }, text);
 }
 
+/** Returns the IDs of the resources that a constraint names, directly or in its resource sets. */
 function names(constraint: Constraint): readonly string[] {
   const { sets } = constraint;
   const inSets = sets.flatMap(({ members }) => members);

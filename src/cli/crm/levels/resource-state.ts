@@ -2,6 +2,9 @@
  * The crm commands that set the intended state of whole resources through a meta attribute: `start`, `stop`, `promote`
  * and `demote` (`target-role`), `manage` and `unmanage` (`is-managed`), and `maintenance`. They only change the
  * configuration. If the scheduler would not reach the requested state, the answer says what is in the way.
+ *
+ * `commitChange` reads the CIB, applies its callback, commits the result, and prints the `message` and `warnings`.
+ * `data` holds the fields of the JSON output.
  */
 import { isPromotable } from '../../../admin/resource-locations.ts';
 import { setMaintenance, setManaged, setMetaOnResources, stillUnmanaged } from '../../../admin/resource-options.ts';
@@ -30,8 +33,10 @@ export function setTargetRole(call: Call, role: Role): Promise<number> {
     const needsPromotable = role === 'Promoted' || role === 'Unpromoted';
     const unsuitable = needsPromotable ? ids.value.find((id) => !isPromotable(cib, id)) : undefined;
     if (unsuitable !== undefined) return failure('crm-not-promotable', { resource: unsuitable });
+    // This also removes `target-role` from the members of a group or clone, where it would override the new value.
     const changed = setMetaOnResources(cib, ids.value, 'target-role', role);
     if (!changed.ok) return changed;
+    // `obstacleText` runs the scheduler on the new CIB. The text is empty if the resource would reach the role.
     const obstacles = ids.value.map((id) => obstacleText(changed.value, id, role));
     const message = `${words.join(', ')} ${roleMessages[role]}.\n${obstacles.join('')}`;
     return success({ cib: changed.value, message, data: { resources: words } });

@@ -34,6 +34,7 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
       const [owner = '', verb, name = '', value] = call.words;
       const address = { owner, kind, name };
       if (verb === 'show') return show(call, address);
+      // `commitChange` reads the CIB, applies this edit and commits the result. For `delete`, `value` is undefined.
       return commitChange(call, (cib) => {
         const changed = changeResourceValue(call, cib, address, value);
         if (!changed.ok) return changed;
@@ -69,11 +70,16 @@ export function changeResourceValue(
 ): Result<Cib> {
   if (agentsOf(cib, address.owner) === undefined) return noSuchObject(address.owner, 'resource');
   const changed = value === undefined ? deleteOption(cib, address) : setOption(cib, address, value);
+  // Both edits return the same object if they have changed nothing, and then there is nothing to check.
   if (call.context.options.force || changed === cib) return success(changed);
   const checked = checkChange(call, changed, address, value);
   return checked.ok ? success(changed) : checked;
 }
 
+/**
+ * Checks a parameter's name against the agent's metadata, and refuses to delete a required one. Of a meta attribute or
+ * utilization, only the value is checked.
+ */
 function checkChange(call: Call, changed: Cib, address: OptionAddress, value: string | undefined): Result<void> {
   if (address.kind !== 'params') return value === undefined ? success(undefined) : checkOptionValue(address, value);
   const { owner: resource, name } = address;

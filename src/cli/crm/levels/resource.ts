@@ -1,6 +1,8 @@
 /**
  * The command table of the crm shell's `resource` level. These commands query resources, or change them at once,
  * without the draft and commit of the `configure` level. They are implemented in the neighbouring files.
+ *
+ * The draft is the set of uncommitted changes that `configure` collects.
  */
 import type { Call, Command, Level } from '../context/command.ts';
 import { failureCommands } from './failures.ts';
@@ -12,7 +14,7 @@ import { restart } from './restart.ts';
 import { secret } from './secret.ts';
 import { traceCommand } from './trace.ts';
 
-/** Builds a command that acts on one or more resources or tags. */
+/** Builds a command that acts on one or more resources or tags. A tag is a named list of resources in the CIB. */
 function onResources(keyword: string, summary: string, run: (call: Call) => Promise<number>): Command {
   return { keyword, usage: 'RESOURCE ...', summary, examples: [`${keyword} web`], run };
 }
@@ -58,6 +60,8 @@ export const resource: Level = {
       examples: ['maintenance web on'],
       run: (call) => {
         const [id = '', state] = call.words;
+        // Without a state, maintenance is switched on. The callback builds the command that a warning suggests if the
+        // resource is only one member of a group.
         return changeMaintenance(call, [id], state !== 'off', (group) => `crm resource maintenance ${group} on`);
       },
     },
@@ -87,6 +91,7 @@ export const resource: Level = {
     traceCommand('untrace', 'stop tracing a resource'),
     resourceValueCommand('meta', 'meta', 'set, delete or show a meta attribute of a resource'),
     resourceValueCommand('param', 'params', 'set, delete or show a parameter of a resource'),
+    // `secret` handles the parameters that hold passwords.
     secret,
     resourceValueCommand('utilization', 'utilization', 'set, delete or show the capacity that a resource needs'),
   ],

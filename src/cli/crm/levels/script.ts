@@ -74,6 +74,7 @@ async function show(call: Call): Promise<number> {
   // `ingredients` are the script's parameters, and `standard` is the default of one. Without a default it is required.
   const parameters = clusterScript.ingredients(nodes);
   const lines = parameters.map(({ name, meaning, standard }) => {
+    // An empty default makes a parameter optional, and is not shown.
     const marker = standard === undefined ? '*' : standard === '' ? '' : ` [${standard}]`;
     return `  ${`${name}${marker}`.padEnd(24)} ${meaning}\n`;
   });
@@ -117,7 +118,9 @@ async function runScript(call: Call): Promise<number> {
       {},
       'The statements were added to your draft. Review it with "show changed", then run "commit".\n',
     );
+  // The arguments are removed, because `commit` would read them as its own.
   const code = await commit({ ...call, words: [] });
+  // Statements that were not committed are taken out of the draft, so that no later commit includes them.
   if (code !== exitCodes.ok || call.context.options.dryRun) session.draft.restore(before);
   return code;
 }

@@ -21,6 +21,10 @@ export interface PlacementExplanation {
   readonly nodes: readonly { readonly node: string; readonly text: string }[];
 }
 
+/**
+ * Explains a resource from a `Preview`, which is a run of the scheduler that changes nothing. Returns undefined if
+ * there is no such resource.
+ */
 export function explainPlacement(
   { simulation, assumesNodesUp }: Preview,
   name: string,
@@ -64,6 +68,7 @@ function nodeScoreText(
   { resource, nodes, scoreEntries: entries }: Explanation,
   name: string,
 ): string | undefined {
+  // `closed` says why the node is unavailable, for example because it is offline or in standby.
   const { closed: ineligibleReason, score } = nodes.find(({ node }) => node === name) ?? {};
   const node = cluster.nodes.find((candidate) => candidate.name === name);
   if (ineligibleReason !== undefined)
@@ -99,7 +104,10 @@ function groupOf({ configuration }: Cib, id: string): string | undefined {
   return groups.find((group) => group.kind === 'group' && group.members.some((member) => member.id === id))?.id;
 }
 
-/** Keeps one entry per rule and constraint, because each member of a group may contribute the same one. */
+/**
+ * Keeps one entry per rule and constraint, because each member of a group may contribute the same one. An entry of
+ * -INFINITY replaces an earlier one, because it alone decides the placement.
+ */
 function distinctEntries(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {
   const seen = new Map<string, ScoreEntry>();
   for (const entry of entries) {

@@ -56,10 +56,17 @@ Exit codes (LSB): 0 success, 1 error, 2 wrong usage, 3 not supported,
 4 not permitted, 6 configuration error.
 With -s: 0 running, 1 dead but its PID file exists, 3 not running.\n`;
 
+/**
+ * With `isShortOnly` only the letter is accepted, and `long` is just the option's key. Options with the same
+ * `exclusive` label exclude each other.
+ */
 const action = { isShortOnly: true, exclusive: 'action' } as const;
 const startOption = { isShortOnly: true } as const;
 
-/** The key of an action's option is its `HeartbeatAction`. */
+/**
+ * The `long` name of an action is its `HeartbeatAction`. An option with `noEffect` gives a warning, and so does one
+ * that is used without an option of its `onlyWith`.
+ */
 const optionTable: OptionTable = [
   { long: 'stop', short: 'k', ...action, help: 'hand over the resources and stop' },
   { long: 'reload', short: 'r', ...action, help: 'reload the configuration' },

@@ -36,7 +36,10 @@ export const loadDaemon = (): Promise<unknown> =>
 /** How long `heartbeat` without `-f` waits for the background daemon to come up. */
 const backgroundWaitMs = 15_000;
 
-/** `script` is the program file of `heartbeat`, which a start in the background runs again. */
+/**
+ * `script` is the program file of `heartbeat`, which a start in the background runs again. `daemon` sends requests to a
+ * daemon that is already running.
+ */
 export function heartbeatServices(script: string, daemon: DaemonRequests): HeartbeatServices {
   // The warnings of the last `load`, which `startDaemon` passes on to the daemon.
   let warnings: readonly Problem[] = [];
@@ -52,6 +55,7 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
     startInBackground: (options) => startInBackground(script, options),
     async check(directories) {
       const { runCheck } = await lazy.check();
+      // The files are judged by Pairbeat's rules. `asHeartbeat` would judge them as Heartbeat 3.0.6 does.
       return runCheck({ directory: directories.haDir, asHeartbeat: false, json: false }, write);
     },
     async load(directories, purpose) {
@@ -76,6 +80,11 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
 /** Returns true if a service manager such as systemd started this process, and will therefore repeat a failed start. */
 const isSupervised = (): boolean => (process.env['NOTIFY_SOCKET'] ?? '') !== '';
 
+/**
+ * Loads the configuration files for a start, for a reload, or to print the settings. The purpose decides whether a
+ * missing network device of a link is an error. For a start it is one only if no link has its device and no service
+ * manager would repeat the start.
+ */
 async function loadFor(
   purpose: LoadPurpose,
   directories: Directories,
@@ -108,6 +117,7 @@ function asProblem(finding: Finding): Problem {
 
 /** Runs `heartbeat -f` in a new session, and returns an exit code when that daemon is running or has exited. */
 async function startInBackground(script: string, options: HeartbeatOptions): Promise<number> {
+  // `realtimeNodeFlags` are the V8 flags that keep the daemon's pauses for garbage collection short.
   const child = spawn(
     process.execPath,
     [...realtimeNodeFlags, script, '-f', ...flagArguments(options), ...directoryArguments(options.directories)],

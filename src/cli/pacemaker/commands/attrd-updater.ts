@@ -20,6 +20,10 @@ import { element } from '../../common/pacemaker/element.ts';
 
 const changes = ['update', 'update-both', 'update-delay', 'delete'];
 
+/**
+ * In the option table, each letter of `short` selects the option, so `Uv` means `-U` or `-v`. Options with the same
+ * `exclusive` label exclude each other. `withoutEffect` accepts an option of Pacemaker with a warning.
+ */
 export const attrdUpdater: CrmCommand = {
   summary: 'Sets, deletes or prints a transient node attribute, which lasts until the node leaves the cluster.',
   synopsis: '-n NAME -U VALUE | -B VALUE -d TIME | -D | -Q [-N NODE | -A]',
@@ -75,6 +79,7 @@ export const attrdUpdater: CrmCommand = {
   async run(call) {
     const { options } = call;
     const name = options.get('name');
+    // The daemon keeps the peer's attributes up to date by itself, so there is nothing to send again.
     if (options.has('refresh')) return exitCodes.ok;
     if (name === undefined) {
       call.printError(`${call.name}: Command requires --name argument`);
@@ -123,6 +128,7 @@ async function change(call: Call, name: string): Promise<number> {
   if (!characters.ok) return call.failWithProblem(characters.problem);
   const done = await ask(call.runDir, 'attribute', request);
   if (done.ok) return exitCodes.ok;
+  // A daemon that is not running is reported in Pacemaker's words. 111 is the number of ECONNREFUSED.
   if (done.problem.code !== 'daemon-not-running') return call.failWithProblem(done.problem);
   call.printError(`${call.name}: Could not update ${name}=${value ?? ''}: Connection refused (111)`);
   return exitCodes.disconnected;

@@ -4,6 +4,9 @@
  *
  * The scope `nodes` holds permanent attributes (lifetime `forever`), and `status` holds transient ones (lifetime
  * `reboot`).
+ *
+ * `actionOf` reads from the options whether to query, update or delete. `runAttributeRequest` does that, prints the
+ * result and returns the exit code.
  */
 import { hasTransientStandby, readAttribute } from '../../../admin/attributes.ts';
 import { readTree } from '../../../admin/cib-session.ts';
@@ -60,11 +63,13 @@ export const crmStandby: CrmCommand = {
     const scope = scopeOfLifetime(options.get('lifetime'));
     if (scope !== undefined) return runAttributeRequest(call, { ...request, scope });
 
+    // Without --lifetime, the scope depends on which of the two attributes the node has, so the CIB is read first.
     const source = await call.open();
     const tree = source.ok ? await readTree(source.value) : source;
     if (!tree.ok) return call.failWithProblem(tree.problem);
     const { cib } = tree.value;
     const node = await resolveNode(call, cib, request.node);
+    // A number is the exit code for an unknown node, whose error is already printed.
     if (typeof node === 'number') return node;
     const isTransient = hasTransientStandby(cib, node.id);
     if (action.kind === 'query') {

@@ -2,6 +2,9 @@
  * The edits of `cibadmin --create`, `--modify`, `--replace` and `--delete`, applied in place to the CIB's XML tree.
  * Elements are matched by their name and ID. The caller validates and commits the result, and turns a `Refusal` into
  * Pacemaker's error.
+ *
+ * `section` is the value of `--scope`. `ensureSection` returns that section and creates it if necessary. `walk` yields
+ * each element of a tree as `at`, with its `parent`.
  */
 
 import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
@@ -61,6 +64,7 @@ function sectionFor(
 export function create(root: MutableElement, section: string | undefined, input: MutableElement): Refusal | undefined {
   for (const element of contentOf(input)) {
     const place = sectionFor(root, section, element, input);
+    // No --scope was given, and this kind of element has no usual section.
     if (place === undefined) return 'missing';
     if (place.children.some((child) => isSame(child, element))) return 'exists';
     place.children.push(element);
@@ -68,6 +72,10 @@ export function create(root: MutableElement, section: string | undefined, input:
   return undefined;
 }
 
+/**
+ * Merges the input into the elements with the same name and ID. With `mayCreate` (`--allow-create`), an element that
+ * does not exist is added instead of being refused.
+ */
 export function modify(
   root: MutableElement,
   section: string | undefined,
@@ -87,6 +95,7 @@ export function modify(
   return undefined;
 }
 
+/** Replaces the whole CIB, a whole section or one element, depending on what the input is. */
 export function replace(root: MutableElement, section: string | undefined, input: MutableElement): Refusal | undefined {
   if (input.name === 'cib') {
     if (isOlder(input, root)) return 'old';

@@ -19,6 +19,7 @@ import {
   scopeOfLifetime,
 } from './attribute-request.ts';
 
+/** Each letter of `short` selects the option, so `NU` means `-N` or `-U`. */
 const optionTable: OptionTable = [
   { long: 'name', short: 'n', aliases: ['attr-name'], value: 'NAME', help: 'the name of the attribute or option' },
   {
@@ -73,6 +74,7 @@ export const crmAttribute: CrmCommand = {
       exclusiveOptions(call, ['name', 'pattern', 'promotion']) ??
       mistakeInScope(call);
     if (mistake !== undefined) return usageError(call, mistake);
+    // `-p` without a value gives an empty text. An agent has the ID of its resource in OCF_RESOURCE_INSTANCE.
     const resource = options.get('promotion') || call.terminal.environment['OCF_RESOURCE_INSTANCE'];
     if (options.has('promotion') && !resource)
       return usageError(
@@ -85,6 +87,8 @@ export const crmAttribute: CrmCommand = {
       return usageError(call, `"${patternText}" is not a valid regular expression`);
     const scope = scopeOf(call);
     if (options.has('node') && !isNodeScope(scope)) call.warn(`--node has no effect with --type ${scope}`);
+    // The action is a query, an update or a deletion. `runAttributeRequest` carries it out on the CIB, prints the
+    // result and returns the exit code.
     const action = actionOf(call, options.get('default'));
     if (options.has('default') && action.kind !== 'query') call.warn(`--default has no effect with --${action.kind}`);
     return runAttributeRequest(call, {

@@ -51,12 +51,15 @@ export const crmFailcount: CrmCommand = {
       return exitCodes.usage;
     }
     const resource = options.get('resource')!;
+    // While the daemon is not running, `open` reads the CIB that it has stored. `openRunning` fails instead, unless
+    // CIB_file names a file, because fail counts cannot be changed in the stored CIB.
     const source = await (options.has('query') ? call.open() : call.openRunning());
     const tree = source.ok ? await readTree(source.value) : source;
     if (!tree.ok) return call.failWithProblem(tree.problem);
     const count = parseFailCount(options.get('update') ?? '0')!;
     const clearsBothNodes = !options.has('query', 'node') && count === 0;
     const node = clearsBothNodes ? undefined : await resolveNode(call, tree.value.cib, options.get('node'));
+    // A number is the exit code for an unknown node, whose error is already printed.
     if (typeof node === 'number') return node;
     if (options.has('query')) return printFailCount(call, tree.value, resource, node!);
     if (options.has('operation')) call.warn('--operation has no effect on a change, which applies to all operations');
@@ -105,6 +108,7 @@ async function setFailCount(
   node: CibNode,
   count: number,
 ): Promise<number> {
+  // `status` marks the commit as a change of the status section, and not of the configuration.
   if (!tree.source.isLive) return commitEditedCib(call, tree, withFailCount(tree.cib, resource, node, count), 'status');
   const done = await requestFailCount(call.runDir, resource, node, count);
   return done.ok ? exitCodes.ok : call.failWithProblem(done.problem);

@@ -1,6 +1,8 @@
 /**
  * `crm_node`: prints the names, IDs, membership and quorum of the nodes as the daemon sees them, and removes a former
  * node (`-R`). Inside resource agents, src/commands/quick.sh answers the simple queries without this program.
+ *
+ * A former node is one that is still in the CIB although ha.cf no longer names it.
  */
 
 import { readTree } from '../../../admin/cib-session.ts';
@@ -56,8 +58,10 @@ export const crmNode: CrmCommand = {
     }
     // `controller` is the Pacemaker component that the error message names.
     const status = await statusOf(call, 'controller');
+    // A number is the exit code after the daemon could not be reached.
     if (typeof status === 'number') return status;
     const ids = await idsOf(call);
+    // A node without an ID in the CIB, as in haresources mode, is numbered by its place in alphabetical order.
     const nodes = status.nodes
       .toSorted((first, second) => (first.name < second.name ? -1 : 1))
       .map((node, index) => ({
@@ -108,6 +112,7 @@ async function removeNode(call: Call): Promise<number> {
   const name = call.options.get('remove') ?? '';
   const source = await call.openRunning();
   const isFile = Boolean(call.terminal.environment['CIB_file']);
+  // `members` are the nodes that the daemon and ha.cf name. They say nothing about a CIB in a file.
   const members = isFile ? undefined : await readMemberNames(directoriesFrom({}, call.terminal.environment));
   // A node that ha.cf still names cannot be removed, and haresources mode has no CIB to remove a node from. In both
   // cases the daemon only forgets the dead node's weight, site and UUID, as for `hb_delnode`.

@@ -43,10 +43,11 @@ export const crmVerify: CrmCommand = {
     if (!parsed.ok) problems.push(describeLine(parsed.problem));
     else {
       const findings = validateCib(parsed.value.cib, parsed.value.positions);
-      const isUnprotected = await lacksDevice(call, parsed.value.cib);
-      if (!hasCibErrors(findings) && !isUnprotected) return exitCodes.ok;
+      const lacksFenceDevice = await lacksDevice(call, parsed.value.cib);
+      if (!hasCibErrors(findings) && !lacksFenceDevice) return exitCodes.ok;
+      // Once the CIB is invalid, its warnings are listed along with the errors.
       problems.push(...findings.map((finding) => describeLine(finding)));
-      if (isUnprotected) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
+      if (lacksFenceDevice) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
     }
     if (call.options.has('verbose')) for (const problem of problems) call.printError(`  error: ${problem}`);
     call.printError(`${call.name}: Errors found during check: config not valid`);
@@ -60,12 +61,15 @@ export const crmVerify: CrmCommand = {
  * the devices of ha.cf also count.
  */
 async function lacksDevice(call: Call, cib: Cib): Promise<boolean> {
+  // This reads the CIB as the scheduler does. It needs the time for rules with dates, and `md5` for the parameter
+  // digests of recorded operations.
   const { options: clusterOptions, primitives } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
   if (!clusterOptions.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;
   const status = call.options.has('live-check') ? await ask(call.runDir, 'status', {}) : undefined;
   return status?.ok !== true || ((status.value as StatusReport).fencing?.devices.length ?? 0) === 0;
 }
 
+/** Returns the XML text of the CIB. If there is none, it prints an error and returns the exit code. */
 async function readInput(call: Call): Promise<string | number> {
   const { options } = call;
   const inline = options.get('xml-text');

@@ -45,6 +45,7 @@ export const crmadmin: CrmCommand = {
     }
     // The second argument is the Pacemaker component that the error message names.
     const status = await statusOf(call, options.has('pacemakerd') ? 'launcher' : 'controller');
+    // A number is the exit code after the daemon could not be reached.
     if (typeof status === 'number') {
       call.printError('error: Command failed: Connection refused');
       return status;
@@ -79,6 +80,10 @@ export const crmadmin: CrmCommand = {
   },
 };
 
+/**
+ * Lists the nodes of the CIB. `call.print` takes the text and its XML form, and prints the one that was asked for. XML
+ * is printed even for an empty list.
+ */
 async function listNodes(call: Call): Promise<number> {
   const { options } = call;
   const source = await call.open();

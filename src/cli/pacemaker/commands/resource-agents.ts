@@ -51,6 +51,7 @@ export async function printAgentInformation(call: Call): Promise<number | undefi
     const standards = ['ocf', 'lsb', 'service', ...(existsSync('/run/systemd/system') ? ['systemd'] : []), 'stonith'];
     return printList(call, standards, 'standards');
   }
+  // Both options can name an agent, which limits the list to its providers. Without a value they give an empty text.
   const alternatives = options.get('list-ocf-providers') || options.get('list-ocf-alternatives');
   if (options.has('list-ocf-providers', 'list-ocf-alternatives')) {
     const installed = await localAgents(call);
@@ -76,10 +77,12 @@ export async function forceOnThisNode(
   const { clusterState } = cluster;
   const primitive = clusterState.primitives.find((each) => each.id === id);
   const elsewhere = primitive?.active.find(({ node }) => node.name !== thisNode)?.node.name;
+  // An `unclean` node is lost and not yet fenced, so it may still run anything.
   const unknown = clusterState.nodes.find(
     ({ name, unclean }) => name !== thisNode && (unclean || isSilent(cluster, name)),
   )?.name;
-  // Until the probe has finished, it is unknown where the resource runs.
+  // Until the probe has finished, it is unknown where the resource runs. `pending` is the operation that is in
+  // progress.
   const isBeingProbed = primitive?.pending === 'monitor';
   // A clone is meant to run on both nodes, so only its promotion is refused.
   const isClone = cluster.view.resources.some((top) => top.kind === 'clone' && top.child === id);
@@ -99,8 +102,10 @@ export async function forceOnThisNode(
  */
 function isSilent({ tree: { cib, source } }: ClusterView, name: string): boolean {
   const state = cib.status.nodes.find(({ uname }) => uname === name)?.attributes;
-  // A running cluster has no status entry for a node that it has not yet seen.
+  // A running cluster has no status entry for a node that it has not yet seen. `isLive` means that the CIB comes from
+  // the running cluster, and not from a file.
   if (state === undefined) return source.isLive;
+  // `expected` stays `member` until the node shuts down cleanly.
   return state['crmd'] !== 'online' && state['expected'] === 'member';
 }
 
@@ -122,6 +127,7 @@ export async function callAgent(
     return exitCodes.unimplemented;
   }
   const timeoutMs = parseMilliseconds(call.options.get('timeout') ?? '') ?? agentTimeoutMs;
+  // The optional value of --force-check is the depth of the check, which the agent reads from OCF_CHECK_LEVEL.
   const level = call.options.get('force-check') || undefined;
   const parameters = (resource?.children ?? [])
     .filter((set) => set.name === 'instance_attributes')

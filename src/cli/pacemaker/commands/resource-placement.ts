@@ -82,7 +82,9 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
 
 export async function runClear(call: Call, cluster: ClusterView, resource: string): Promise<number> {
   const request = { resource, node: requestedNode(call, cluster), onlyPromotedRole: call.options.has('promoted') };
+  // This removes only the constraints that moves and bans have added. `removed` lists their IDs.
   const { cib, removed } = clearResource(cluster.tree.cib, request);
+  // A move or ban of another part of the same group or clone stays, and still affects this resource.
   for (const warning of remainingConstraintWarnings(cib, request)) call.warn(warning);
   const code = await commitEditedCib(call, cluster.tree, cib);
   if (code === exitCodes.ok && !call.options.has('quiet'))
@@ -90,6 +92,10 @@ export async function runClear(call: Call, cluster: ClusterView, resource: strin
   return code;
 }
 
+/**
+ * Reads what a move and a ban have in common: the role that the constraint applies to, and the time at which it
+ * expires. `--lifetime` is a duration such as `PT1H` or `90min`.
+ */
 function readRequest(
   { options }: Call,
   { tree }: ClusterView,

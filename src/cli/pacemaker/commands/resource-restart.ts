@@ -17,7 +17,10 @@ import { requestedNode } from './resource-placement.ts';
 const pollMs = 250;
 const defaultTimeoutMs = 3_600_000;
 
-/** Returns at once for a CIB in a file, which does not change by itself. */
+/**
+ * Returns at once for a CIB in a file, which does not change by itself. `isLive` means that the CIB comes from the
+ * running cluster.
+ */
 export async function runWait(call: Call, { tree: { source } }: ClusterView): Promise<number> {
   if (!source.isLive) return exitCodes.ok;
   const { interrupted } = call.terminal;
@@ -26,6 +29,8 @@ export async function runWait(call: Call, { tree: { source } }: ClusterView): Pr
     const snapshot = await readSnapshot(source);
     const preview = snapshot.ok ? previewCluster(snapshot.value.cib) : snapshot;
     if (!preview.ok) return call.failWithProblem(preview.problem);
+    // `previewCluster` has run the scheduler without changing anything. `planned` leaves out blocked actions, which
+    // would never finish.
     const { inProgress, planned } = pendingWorkOf(preview.value);
     if (inProgress.length === 0 && planned.length === 0) return exitCodes.ok;
     if (interrupted.aborted) return exitCodes.error;
@@ -58,6 +63,8 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
     },
   };
   const before = await steps.read();
+  // This sets `target-role=Stopped`, waits, restores the former role and waits again. Its value is 0, or the exit code
+  // of the wait that failed.
   const restarted = before.ok ? await restartResources(steps, before.value, [resource]) : before;
   return restarted.ok ? restarted.value : call.failWithProblem(restarted.problem);
 }

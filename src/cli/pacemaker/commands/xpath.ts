@@ -52,6 +52,7 @@ export function pathOf({ at, ancestors }: Match): string {
 
 function stepsOf(path: string): readonly Step[] | undefined {
   const steps: Step[] = [];
+  // A path without a leading slash may match at any depth.
   let rest = path.startsWith('/') ? path : `//${path}`;
   while (rest !== '') {
     const head = /^(\/\/?)(@?)([\w.*-]+)/.exec(rest);
@@ -96,6 +97,8 @@ function applyStep(from: readonly Match[], { isDeep, name, conditions }: Step): 
       (match) => name === '*' || match.at.name === name,
     );
     for (const condition of conditions) {
+      // A number is a position, from 1. After `//` it counts among all matching descendants, and not among the children
+      // of each parent as in full XPath.
       if (/^\s*\d+\s*$/.test(condition)) {
         inside = inside.slice(Number(condition) - 1, Number(condition));
         continue;
@@ -142,6 +145,7 @@ function evaluateCondition(element: MutableElement, condition: string): boolean 
     if (compared[2] === undefined || value === undefined) return value !== undefined && compared[2] === undefined;
     return (value === compared[4]) === (compared[2] === '=');
   }
+  // A bare name tests that the element has a child of that name.
   return /^[\w.-]+$/.test(text) ? element.children.some(({ name }) => name === text) : undefined;
 }
 

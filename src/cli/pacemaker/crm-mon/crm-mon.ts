@@ -2,6 +2,9 @@
  * `crm_mon`: shows the status of the cluster. A single status is printed by `common/cluster-status/print-status.ts`.
  * This file adds the modes that keep running: redrawing a terminal, rewriting an output file, and doing that in the
  * background (`--daemonize`).
+ *
+ * While it keeps running, it also reads keys that toggle display options, and runs the program of `--external-agent`
+ * after each new resource operation.
  */
 // The background process must outlive this command, so execa is not used.
 import { spawn } from 'node:child_process';
@@ -65,11 +68,13 @@ export const crmMon: CrmCommand = {
   ],
   async run(call) {
     const { options } = call;
-    // An unknown section is left to the one-shot command, which reports it as a usage error.
+    // An unknown section is left to the one-shot command, which reports it as a usage error. `false` selects the
+    // default sections of text output, and not those of XML.
     if (!selectSections(options, false).ok) return statusCommand.run(call);
     if (options.has('daemonize')) return startInBackground(call);
     if (isRepeated(call)) return watch(call);
     for (const name of ['interval', 'external-agent']) {
+      // In HTML, the interval still tells the browser how often to reload the page.
       const isPageRefresh = name === 'interval' && formatOf(call) === 'html';
       if (options.has(name) && !isPageRefresh)
         call.warn(`--${name} has no effect, because the status is printed only once`);
@@ -117,6 +122,7 @@ async function watch(firstCall: Call): Promise<number> {
       draw(keysText(call.options));
       key = await keyboard?.next(keyListMs, interrupted);
     }
+    // `applyKey` returns undefined for a key that quits, such as `q`.
     const options = key === undefined ? call.options : applyKey(call.options, key);
     if (interrupted.aborted || options === undefined) {
       keyboard?.close();

@@ -18,6 +18,7 @@ import type { CrmSimulateOptions } from './options.ts';
 
 type Show = CrmSimulateOptions['show'];
 
+/** Adds the node attributes and fail counts to `outline`, which builds Pacemaker's nested `* item` lists. */
 export function writeDetails(
   outline: Outline,
   show: Show,
@@ -85,6 +86,7 @@ export function detailElements(show: Show, view: StatusView, failcounts: readonl
   ];
 }
 
+/** An `orphan` is a resource that has recorded failures but is no longer configured. */
 function failcountElement({ resource, orphan, threshold, count, lastS }: FailcountLine): RawElement {
   return element('resource_history', {
     id: resource,
@@ -185,6 +187,7 @@ function utilizationOf(resource: Primitive, { assignments }: Placement): ScoreLi
   ];
 }
 
+/** Returns the promotion score of a clone instance. An instance that is a group is represented by its first member. */
 function promotionOf(instance: Resource, { assignments, promotionScores }: Placement): ScoreLine {
   const primitive =
     instance.kind === 'group' ? instance.members[0] : instance.kind === 'primitive' ? instance : undefined;

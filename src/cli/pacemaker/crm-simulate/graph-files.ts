@@ -41,6 +41,8 @@ export function graphXml(decision: Decision): string {
       ),
     ]),
   );
+  // Pacemaker's format has these attributes. An offset is the fail count that a failed stop or start gives. The values
+  // are fixed here, and are not taken from the cluster options.
   const head = { transition_id: 0, 'failed-stop-offset': 'INFINITY', 'failed-start-offset': 'INFINITY' };
   return writeXml(element('transition_graph', head, synapses));
 }
@@ -56,6 +58,10 @@ const clusterTasks: Partial<Record<Action['task'], string>> = {
 /** A pseudo action calls no agent. An `implied` one is covered by another action, as a stop is by fencing. */
 const isPseudo = ({ task, implied }: Action): boolean => task === 'pseudo' || implied;
 
+/**
+ * Returns the name of an action in the graph, such as `web_monitor_10000` or `stonith-node1`. `historyName` is the
+ * resource's ID, without the instance number in an anonymous clone.
+ */
 function keyOf({ key, task, resource, node, intervalMs }: Action): string {
   if (task === 'pseudo') return key;
   if (resource === undefined) return `${clusterTasks[task] ?? task}-${node?.name ?? ''}`;
@@ -73,6 +79,7 @@ function actionElement({ step, id }: Numbered, whole: boolean): RawElement {
 
 function contents({ task, resource, intervalMs }: Action): RawElement[] {
   if (resource?.kind !== 'primitive') return [element('attributes')];
+  // An operation that is not configured is shown with Pacemaker's default timeout of 20 s.
   const setting = resource.operations.find((action) => action.name === task && action.intervalMs === intervalMs);
   const attributes = {
     CRM_meta_name: task,

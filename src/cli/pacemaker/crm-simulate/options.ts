@@ -52,6 +52,10 @@ const node = { value: 'NODE', isRepeatable: true } as const;
 const operation = { value: 'OPSPEC', isRepeatable: true } as const;
 const ticket = { value: 'TICKET', isRepeatable: true } as const;
 
+/**
+ * Options with the same `exclusive` label exclude each other. `withoutEffect` accepts an option of Pacemaker with a
+ * warning.
+ */
 const optionTable: OptionTable = [
   {
     long: 'xml-file',
@@ -133,6 +137,7 @@ const decisionOptions = ['save-input', 'save-output', 'save-graph', 'save-dotfil
  * `crm-simulate-output-format`.
  */
 export function readOptions(argv: readonly string[], warn: (warning: string) => void): Result<CrmSimulateOptions> {
+  // With `equalsAfterLetter`, `-x=FILE` means `-x FILE`, as in Pacemaker's tools.
   const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
   if (!parsed.ok) return parsed;
   const options = parsed.value;
@@ -142,6 +147,7 @@ export function readOptions(argv: readonly string[], warn: (warning: string) => 
   if (format !== 'text' && format !== 'xml') return failure('crm-simulate-output-format', { format });
   for (const warning of optionWarnings(optionTable, options)) warn(warning);
 
+  // The file name `-` stands for standard input.
   const file = options.has('xml-pipe') ? '-' : options.get('xml-file');
   let input: CrmSimulateOptions['input'] = options.has('live-check') ? { kind: 'live' } : undefined;
   if (file !== undefined) {

@@ -37,6 +37,7 @@ export interface SimulationResult {
 export function textOf(options: CrmSimulateOptions, result: SimulationResult): string {
   // With scores or utilization, Pacemaker prints no headings and no bullets.
   const terse = options.show.scores || options.show.utilization;
+  // An `Outline` builds the nested `* item` lists of Pacemaker's text output.
   const outline = new Outline(terse);
   const view = statusView(result.before);
   const time = timeText(options, result);
@@ -57,6 +58,7 @@ export function textOf(options: CrmSimulateOptions, result: SimulationResult): s
 /** Returns the line that names the simulated time, or '' if the clock is used. */
 function timeText({ now }: CrmSimulateOptions, { before: { cib } }: SimulationResult): string {
   if (now !== undefined) return `Setting effective cluster time: ${now}\n`;
+  // A saved scheduler input records its time in `execution-date`, in seconds since 1970. The simulation uses that time.
   const recordedS = Number(cib.attributes['execution-date'] ?? '0');
   if (!(recordedS > 0)) return '';
   const date = new Date(recordedS * 1000).toISOString().slice(0, 19).replace('T', ' ');
@@ -113,6 +115,7 @@ function statusOf(name: string, { show }: CrmSimulateOptions, cluster: ClusterSt
   return statusElement(name, view, detailElements(show, view, show.failcounts ? failcountsIn(cluster) : []));
 }
 
+/** Wraps the output in Pacemaker's result document. `request` is the command line, and `code` the exit code. */
 export function resultXml(
   request: string,
   children: readonly RawElement[],

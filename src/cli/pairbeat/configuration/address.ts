@@ -2,6 +2,9 @@
  * `pairbeat add-address` and `remove-address`: edit one line of this node's haresources, and have the running daemon
  * reload it. If the daemon refuses, the old file is restored. The peer's file is not changed, so the command prints
  * what to run there.
+ *
+ * `succeed` and `fail` print a result or a problem as text or JSON, as the `invocation` says, and return the exit code.
+ * `session.finish` sets it as that of the command.
  */
 import { copyFileSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -42,6 +45,7 @@ function addEditCommand(program: Command, session: Session, name: string, descri
     // A dry run first, so that an invalid edit is reported before the address is checked against this machine.
     const planned = editFile(path, (text) => edit(text, address, options.group), true);
     if (!planned.ok) return session.finish(fail(invocation, planned.problem));
+    // `whyCannotStart` returns why the address could not be started on this machine, or undefined if it could.
     const reason = name === 'add-address' ? await session.services.whyCannotStart(haDir, address) : undefined;
     if (reason !== undefined)
       return session.finish(fail(invocation, { code: 'address-cannot-start-here', fields: { address, reason } }));

@@ -2,6 +2,9 @@
  * `pairbeat import haresources`: converts the groups of haresources to a CIB for crm mode. It writes the CIB to this
  * node's store, a file or standard output, and prints remarks and the next steps. It starts and stops nothing itself,
  * but a running crm-mode cluster applies the new CIB.
+ *
+ * A remark is a note on the conversion that the user should read, given as a code of the message catalogue. `succeed`
+ * and `fail` print a result or a problem, and return the exit code.
  */
 
 import { existsSync } from 'node:fs';
@@ -61,6 +64,8 @@ async function runImport(session: Session, directory: string | undefined, option
     for (const remark of imported.remarks) session.terminal.error(remarkText(session.terminal, remark));
     return succeed({ ...invocation, json: false }, {}, () => printCib(imported.cib));
   }
+  // This opens the file of --output or CIB_file. Without one, it opens the CIB of the running cluster, or else the
+  // stored one that the daemon will start with.
   const target = await openCib({ environment, file: options.output, directories });
   if (!target.ok) return fail(invocation, target.problem);
   const written = await write(target.value, imported.cib, options);
@@ -111,6 +116,7 @@ function isEmpty(text: string): boolean {
 const crmOn = ({ output }: ImportOptions): string => (output === undefined ? 'crm' : `crm -c ${output}`);
 
 function listOf({ configuration }: Cib): string {
+  // A score of -INFINITY is a ban and not a preference. The import uses it to keep a fence device off its own target.
   const preferredNodes = new Map(
     configuration.constraints.flatMap((constraint) =>
       constraint.kind === 'location' && constraint.score !== '-INFINITY'

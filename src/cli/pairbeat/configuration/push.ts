@@ -101,7 +101,10 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
   });
 }
 
-/** Returns the stricter of the two file modes, so that a ha.cf with passwords stays private. */
+/**
+ * Returns the mode for the peer's copy. The owner may read and write it. The group and others may read it only if both
+ * existing files allow that, so that a ha.cf with passwords stays private. `remote` is the peer's mode in octal.
+ */
 function modeFor(name: FileName, haDir: string, remote: string): number {
   if (name === 'authkeys') return 0o600;
   const local = statSync(join(haDir, name), { throwIfNoEntry: false })?.mode ?? 0o644;
@@ -168,7 +171,8 @@ const lastLines = (text: string): string => text.trim().split('\n').slice(-3).jo
 /** Masks the passwords of fence devices, as `pairbeat check` does. */
 function masked(name: FileName, line: string): string {
   if (name !== 'ha.cf') return line;
-  // The first two characters are the `+ ` or `- ` of the difference.
+  // The first two characters are the `+ ` or `- ` of the difference. `withoutSecrets` stores a masked copy in a line of
+  // the configuration parser, and `sourceOf` returns that copy. The line number does not matter here.
   return line.slice(0, 2) + sourceOf(withoutSecrets({ file: name, number: 1, text: line.slice(2) }));
 }
 

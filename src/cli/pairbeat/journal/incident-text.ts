@@ -53,6 +53,8 @@ const kinds = {
 } as const;
 
 function incidentText(terminal: Terminal, incident: Incident, nodes: readonly string[]): string {
+  // `from` is the node on which the incident began. `failover` holds the times that the node which took over has
+  // measured for each phase, and `phaseBars` draws them as a bar chart.
   const { from, kind, fromWallSeconds, failover, moments } = incident;
   // `protection` is UNPROTECTED for a takeover without fencing, and empty if nothing was started.
   const back =
@@ -68,6 +70,7 @@ function incidentText(terminal: Terminal, incident: Incident, nodes: readonly st
 }
 
 function momentText(terminal: Terminal, moment: TimedMoment, width: number, nodes: readonly string[]): string {
+  // `atMs` is the time since the start of the incident.
   const { atMs, node, phase } = moment;
   const head = `${atMs.toFixed(1).padStart(11)}  ${plainText(node).padEnd(width)}  ${phase.padEnd(8)}  `;
   const text = describeMoment(moment, otherThan(node, nodes));
@@ -91,6 +94,7 @@ export function describeMoment({ code, fields, evidence }: TimedMoment, peer: st
  * the end of a journal and a stall.
  */
 function toneOf({ code, evidence }: TimedMoment): Tone | undefined {
+  // `moment-core-broke` means that the daemon found its own state inconsistent, and exited.
   if (code === 'moment-failed' || code === 'moment-fence-failed' || code === 'moment-core-broke') return 'bad';
   if (evidence?.kind === 'unprotected' || code === 'moment-journal-ends' || code === 'moment-own-pause')
     return 'doubtful';

@@ -61,6 +61,7 @@ export function replayText(terminal: Terminal, report: ReplayReport, version: st
 function summary(terminal: Terminal, report: ReplayReport): string {
   const { segments, daemons, events, decisions, stepsCompared, statesCompared } = report;
   const { fromWallSeconds: from = 0, untilWallSeconds: until = 0 } = report;
+  // The 0 leaves out the fractions of a second, and `age` formats a duration.
   const span = `${formatTime(from, 0)} to ${formatTime(until, 0)} (${age((until - from) * 1000)})`;
   return (
     wrap(
@@ -79,6 +80,7 @@ function summary(terminal: Terminal, report: ReplayReport): string {
 }
 
 function gapsText(terminal: Terminal, gaps: readonly Gap[]): string {
+  // `headless` steps have no earlier checkpoint, so there is no state from which to replay them.
   const gapTexts = {
     lost: (records: number) => `${counted(records, 'record')} were not written (the disk was full or too slow)`,
     damage: () => 'a line is damaged or fails its checksum',
@@ -93,6 +95,10 @@ function gapsText(terminal: Terminal, gaps: readonly Gap[]): string {
     .join('');
 }
 
+/**
+ * Warns if another version has written the journal. `otherRelease` means that the recorded state has other fields than
+ * this version's, which also reveals a different build with the same version number.
+ */
 function versionsText(terminal: Terminal, { versions, otherRelease }: ReplayReport, version: string): string {
   const others = versions.filter((entry) => entry !== version);
   if (others.length === 0 && !otherRelease) return '';
@@ -131,6 +137,7 @@ function differences(terminal: Terminal, { what, recorded, replayed }: Divergenc
     effects
       .map((entry) => wrap(`${head} ${serializedEffectText(entry)}`, terminal.columns, '      ', `  ${sign} `))
       .join('');
+  // `recorded` is undefined if the journal has only a digest of this step's effects.
   const missing =
     recorded === undefined
       ? wrap('recorded: only queries, which the journal does not store', terminal.columns, '      ', '  - ')
@@ -138,6 +145,10 @@ function differences(terminal: Terminal, { what, recorded, replayed }: Divergenc
   return missing + lines('recorded:', only(left, right), '-') + lines('replayed:', only(right, left), '+');
 }
 
+/**
+ * Describes an effect that is given as JSON. One that another version has recorded may have fields that `effectText`
+ * cannot handle, and is then printed as JSON. `plainText` makes control characters harmless.
+ */
 function serializedEffectText(effect: string): string {
   const parsed = parseEffect(effect);
   if (!parsed.ok) return plainText(effect);

@@ -61,6 +61,8 @@ async function runReplay(path: string | undefined, options: ReplayCommandOptions
     ...(options.decisions === true ? { onStep: decided } : {}),
   });
   const { version } = services;
+  // Nothing was replayed, which must not be reported as "identical". The error names the versions that wrote the
+  // journal.
   if (report.events === 0) {
     const versions = report.versions.filter((name) => name !== '').join(', ') || 'not named';
     return fail(invocation, { code: 'journal-without-steps', fields: { path: journalPath, versions, version } });
@@ -76,6 +78,7 @@ async function runReplay(path: string | undefined, options: ReplayCommandOptions
 
 /**
  * Returns the divergence for `--json`, which shows events and effects under the names that they have in the journal.
+ * Some names in the code have changed, while the file format keeps the old ones.
  */
 function withRecordedNames(divergence: Divergence): object {
   return {
@@ -96,6 +99,7 @@ async function replayEntries(
     // Any other entry is an unreadable line. A `torn` one is an incomplete last line: the daemon was killed or is still
     // writing, so no records are missing after it.
     else replay.damage(entry.what === 'torn');
+    // The replay is done at the first difference, or at the time of --until.
     if (replay.done) break;
   }
   return replay.report();

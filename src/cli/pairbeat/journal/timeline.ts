@@ -4,6 +4,9 @@
  * writes a part of the journal for the peer.
  *
  * The journal is the daemon's recording of its events on disk, so it also covers earlier runs of the daemon.
+ *
+ * An incident is one episode in it, such as a crash or a handover. `succeed` and `fail` print a result or a problem as
+ * text or JSON, and return the exit code.
  */
 
 import type { Command } from 'commander';
@@ -67,6 +70,7 @@ async function printFromDaemon(invocation: Invocation, session: Session, options
 async function printFromJournal(invocation: Invocation, session: Session, options: TimelineOptions): Promise<number> {
   const { terminal, services } = session;
   const { since: sinceText, peer, export: file } = options;
+  // This node's journal is found from the daemon's state directory.
   const journal = options.journal ?? directoriesOf(session, options).stateDir;
   const since: Result<number | undefined> =
     sinceText === undefined ? success(undefined) : parseTime(sinceText, Date.now() / 1000);
@@ -78,6 +82,8 @@ async function printFromJournal(invocation: Invocation, session: Session, option
     const text = `${records} records written to ${file}. Copy it to the peer, and run there: pairbeat timeline --last --peer ${file}\n`;
     return succeed(invocation, { export: { file, records } }, () => text);
   }
+  // This reads the journal, merges in the peer's if given, and keeps the incidents since that time, or else the last
+  // one.
   const timeline = await timelineOf(services, {
     journal,
     ...(peer === undefined ? {} : { peer }),
