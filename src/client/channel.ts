@@ -11,8 +11,10 @@ import { type Answer, type Hello, noRequest, readAnswer, readHello } from '../pr
 export type Listener = (answer: Result<Answer>) => void;
 
 export interface Channel {
+  /** Waits for the greeting, which the daemon sends unasked at the start of a connection. */
   hello(timeoutMs: number): Promise<Result<Hello>>;
   send(message: object): Result<void>;
+  /** Passes every answer to the request with this ID to the listener, until `forget` is called. A stream has many. */
   listen(id: number, listener: Listener): void;
   forget(id: number): void;
   close(): void;
@@ -40,6 +42,7 @@ export function createChannel(socket: Socket, path: string): Channel {
       return;
     }
     const answer = readAnswer(frame);
+    // A frame that is neither a greeting nor an answer is ignored.
     if (answer === undefined) return;
     // A failure without a request ID concerns the whole connection, for example too many clients or an unreadable
     // frame.
@@ -51,6 +54,7 @@ export function createChannel(socket: Socket, path: string): Channel {
     if (!frames.ok) return end(failure('daemon-unreadable', { socket: path, reason: frames.problem.code }));
     for (const frame of frames.value) receive(frame);
   });
+  // An error is followed by `close`, which reports it. Without a handler, it would crash the process.
   socket.on('error', () => {});
   socket.on('close', () => end(failure('connection-lost', { socket: path })));
 

@@ -2,6 +2,8 @@
  * The interface through which every crm-mode command reads and commits the CIB. It is implemented for the running
  * cluster, for the versions stored on this node, and for a file named by `CIB_file` or an option. Commands work on
  * whole documents without a lock. A concurrent change is detected at the commit.
+ *
+ * The CIB is the cluster's configuration in Pacemaker's XML format. In crm mode it takes the place of haresources.
  */
 import type { Result } from '../core/base/result.ts';
 import type { PendingCib } from '../protocol/cib-messages.ts';
@@ -29,7 +31,7 @@ export interface CibSource {
   readonly name: string;
   /** True if this source is the running cluster, so that a commit takes effect at once. */
   readonly isLive: boolean;
-  /** This source is the CIB on this node's disk, read while the daemon is not running. */
+  /** Present if this source is the CIB on this node's disk, which is used while the daemon is not running. */
   readonly isStored?: true;
   read(): Promise<Result<CibReading>>;
   /**

@@ -15,7 +15,7 @@ import { type PlannerConnection, plannerCibSource } from './cib-request.ts';
 import type { CibSource } from './cib-source.ts';
 import { checkRunDirectory, connectProblem } from './connection.ts';
 
-/** The daemon restarts a planner that has exited within this time. */
+/** If the planner exits, the daemon starts a new one within this time. */
 const restartMs = 5000;
 const pollMs = 100;
 
@@ -50,6 +50,7 @@ async function connectOnce(
   runDir: string,
 ): Promise<{ readonly connection: Result<PlannerConnection>; readonly isRefused: boolean }> {
   const path = join(runDir, cibSocket.name);
+  // Only root or this user may be able to create a socket in the directory, or another user could pose as the planner.
   // `operate` is the class of rights that this socket needs (root or the group haclient). It selects the error message.
   const trusted = checkRunDirectory(runDir, path, 'operate');
   if (!trusted.ok) return { connection: trusted, isRefused: false };
@@ -74,8 +75,10 @@ async function connectOnce(
 /** The build puts all programs and their shared chunks into `dist/bin`, so the planner is next to this code. */
 const plannerProgram = fileURLToPath(new URL('./planner.js', import.meta.url));
 
+/** Returns the CIB on this node's disk. Each request starts a planner, and talks to it over its stdin and stdout. */
 export function storedCib(stateDir: string, program = plannerProgram): CibSource {
   const directory = join(stateDir, 'crm');
+  // `false` marks the source as not live: no running cluster acts on a commit.
   const source = plannerCibSource(`the configuration stored in ${directory}`, false, async () => {
     const child = spawn(process.execPath, ['--no-warnings', program, '--stored', directory], {
       stdio: ['pipe', 'pipe', 'ignore'],

@@ -33,6 +33,7 @@ export interface ConformanceReport {
 }
 
 const startSteps = [
+  // The action is optional, so an agent may answer 3 (unimplemented).
   { action: 'validate-all', expected: [0, 3], problemCode: 'ra-refuses-parameters', isRequired: true },
   // A resource that is already running is in use, and the test must not stop it.
   { action: 'monitor', expected: [7], problemCode: 'ra-runs-before-start', isRequired: true },
@@ -66,6 +67,7 @@ export function conformanceSteps(metaData: AgentMetaData): readonly ConformanceS
 export function problemOfStep(step: ConformanceStep, result: StepResult): Problem | undefined {
   const { action, expected, problemCode } = step;
   if (result.exitCode !== undefined && expected.includes(result.exitCode)) return undefined;
+  // The report quotes the agent's own message from the field `said`.
   const outputField = result.outputSummary === '' ? {} : { said: result.outputSummary };
   if (result.exitCode === undefined) return { code: 'ra-does-not-end', fields: { action, ...outputField } };
   return {
@@ -97,15 +99,18 @@ const meaningOf = (exitCode: number): string => meanings[exitCode] ?? 'not an OC
  */
 export function unknownParameters(metaData: AgentMetaData, names: readonly string[]): readonly Problem[] {
   const known = metaData.parameters.map(({ name }) => name);
-  return names
-    .filter((name) => !known.includes(name) && !/^(trace_|CRM_meta_)/.test(name))
-    .map((name): Problem => {
-      const nearest = nearestWord(name, known);
-      return {
-        code: 'ra-parameter-unknown',
-        fields: { parameter: name, ...(nearest === undefined ? {} : { nearest }) },
-      };
-    });
+  return (
+    names
+      // The tracing options and the cluster manager's `CRM_meta_` variables are valid without being declared.
+      .filter((name) => !known.includes(name) && !/^(trace_|CRM_meta_)/.test(name))
+      .map((name): Problem => {
+        const nearest = nearestWord(name, known);
+        return {
+          code: 'ra-parameter-unknown',
+          fields: { parameter: name, ...(nearest === undefined ? {} : { nearest }) },
+        };
+      })
+  );
 }
 
 /** Returns the problems that the meta-data show without running the agent. */

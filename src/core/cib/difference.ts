@@ -3,6 +3,8 @@
  *
  * The crm shell prints them before a commit and with its previews. Elements are matched by ID, so a changed value is
  * one line, such as `~ primitive vip, op monitor 10s: timeout 20s -> 30s`. Passwords are masked.
+ *
+ * An nvpair is one setting with a name and a value. `cibToTree` converts the typed model to plain XML elements.
  */
 import type { Cib, RawElement } from './model.ts';
 import { isPassword, maskedValue } from './secret.ts';
@@ -109,6 +111,7 @@ function compareOrder(
   found.push({ kind: 'moved', path: where, before: shown(common, oldChildren), after: shown(now, newChildren) });
 }
 
+/** Records an added or removed element, and each of its descendants that is not shown on its parent's line. */
 function report(kind: 'added' | 'removed', element: RawElement, path: readonly string[], found: Difference[]): void {
   if (isContainer(element)) {
     for (const child of element.children) report(kind, child, path, found);
@@ -173,6 +176,7 @@ function labelOf({ name, attributes, text }: RawElement): string {
   if (name === 'nvpair') return attributes['name'] ?? attributes['id-ref'] ?? attributes['id'] ?? name;
   if (name === 'op') return `op ${attributes['name'] ?? ''} ${attributes['interval'] ?? '0'}`;
   const label = labelsByElementName[name] ?? name;
+  // The IDs of these sets are usually generated, and would only make the path longer.
   if (label === 'meta' || label === 'params' || name === 'utilization') return label;
   const id = name === 'node' ? (attributes['uname'] ?? attributes['id']) : attributes['id'];
   return id === undefined ? label : `${label} ${id}`;

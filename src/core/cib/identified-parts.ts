@@ -83,6 +83,7 @@ function changeFields(fields: object, change: Change): object | undefined {
     if (typeof value !== 'object' || value === null) continue;
     const next = Array.isArray(value) ? changeList(value, field, change) : changeObject(value, field, change);
     if (next === value) continue;
+    // `child` is the resource that a clone runs.
     if (next === undefined && field === 'child') return undefined;
     changed ??= { ...fields };
     if (next === undefined) delete changed[field];
@@ -114,6 +115,7 @@ function changeObject(value: object, field: string, change: Change): object | un
       : changeFields(value, change);
   const kind = fields['kind'];
   const next = change({ id, kind: typeof kind === 'string' ? kind : (kindOfField[field] ?? field), value });
+  // A duration or date_spec has only attributes, so there is nothing inside it to walk.
   if (next === undefined || kindOfChild[field] !== undefined) return next;
   const { element } = next as { readonly element?: unknown };
   if (!isRaw(element)) return changeFields(next, change);
@@ -147,6 +149,7 @@ function changeChildren(element: RawElement, change: Change): RawElement {
   return children === element.children ? element : { ...element, children };
 }
 
+/** Returns whether the value is a plain XML element, as opposed to an object of the typed model. */
 function isRaw(value: unknown): value is RawElement {
   return typeof value === 'object' && value !== null && 'children' in value && 'attributes' in value && 'name' in value;
 }

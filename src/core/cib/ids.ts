@@ -46,6 +46,7 @@ function wellFormedId(base: string): string {
 export function completeIds(cib: Cib): Cib {
   const root = cibToTree(cib);
   const completed = withIds(root, { owner: '', section: '' }, idsOf(cib));
+  // The second argument supplies the comments before and after the root element, which the tree lacks.
   return completed === root ? cib : cibFromTree(completed, cib);
 }
 
@@ -97,6 +98,7 @@ function ownerName({ name, attributes }: RawElement, id: string | undefined): st
   return name === 'node' ? (attributes['uname'] ?? id) : id;
 }
 
+/** The sets in these sections have no owner whose ID could be used, so they get fixed names. */
 const defaultSetIds: Readonly<Record<string, string>> = { rsc_defaults: 'rsc-options', op_defaults: 'op-options' };
 
 const suffixes: Readonly<Record<string, string>> = {
@@ -133,6 +135,7 @@ function generateId(
     case 'storage-mapping':
     case 'acl_permission':
       return numberedId(taken, owner, 0);
+    // Inside `<select_attributes>`, this element names a node attribute whose changes trigger an alert.
     case 'attribute':
       return section === 'select_attributes' ? numberedId(taken, owner, 0) : undefined;
     case 'recipient':

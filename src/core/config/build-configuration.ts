@@ -17,6 +17,7 @@ import type { ParsedDirectives } from './parse/parsed-directives.ts';
 import type { Tuning } from './tuning.ts';
 import { settingDirectives, type TableSettings } from './tuning.ts';
 
+/** `tuning` is the parsed pairbeat.conf, `groups` come from haresources, and `authentication` from authkeys. */
 export function buildConfiguration(
   haCf: ParsedDirectives,
   tuning: ParsedDirectives,
@@ -35,6 +36,7 @@ export function buildConfiguration(
     localNode: nodeName(host.nodeName),
     timing: effectiveTiming(haCf),
     links: haCf.links.map(({ link }) => ({ ...link, id: linkId(link.id) })),
+    // `servicePort` is the port of ha-cluster/udp in /etc/services.
     udpport: Number(text('udpport') ?? host.servicePort ?? defaultPort),
     hopfudge: numberValue(haCf, 'hopfudge'),
     maxRexmitDelayMs: numberValue(haCf, 'max_rexmit_delay'),
@@ -47,6 +49,7 @@ export function buildConfiguration(
     resourceManager: resourceManagerOf(haCf),
     groups,
     pingNodes: haCf.pingNodes,
+    // These are the `respawn` lines for ipfail, pingd and dopd, which the daemon implements itself.
     builtInPrograms: haCf.builtInPrograms.map(({ helper }) => helper),
     logging: {
       ...(logfile === undefined ? {} : { logfile }),
@@ -64,6 +67,7 @@ export function buildConfiguration(
     tuning: effectiveTuning(tuning),
     alerting: effectiveAlerting(tuning, host),
     environment: Object.fromEntries(haCf.environment),
+    // These are the values of ha.cf's directives as text, with their defaults, for `cl_status hbparameter`.
     parameters: effectiveParameters(haCf, host),
   };
   const lines = digestLinesOf(settings);
@@ -95,6 +99,10 @@ function effectiveCompression({ scalars }: ParsedDirectives): Pick<Configuration
   };
 }
 
+/**
+ * Returns whether groups move back to their preferred node. `nice_failback on` is the old spelling of `auto_failback
+ * off`. The default, `legacy`, acts like `on`, but uses the old protocol with a Heartbeat 3 peer.
+ */
 export function effectiveFailback(haCf: ParsedDirectives): Configuration['autoFailback'] {
   const written = haCf.scalars.get('auto_failback')?.value;
   if (written === 'on' || written === 'off') return written;

@@ -2,6 +2,8 @@
  * Compares the active configuration with a newly loaded one, for a reload of the daemon. Both are converted to lines in
  * a canonical form, and the result lists the removed and added lines, each marked with whether a reload can apply it.
  * The order of the lines is ignored.
+ *
+ * The file also builds the configuration that is in effect after the reload, and checks that a link remains.
  */
 
 import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
@@ -53,6 +55,7 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
     tuning,
   } = before;
 
+  // These two are optional. They are removed first, so that they stay absent if `before` lacks them.
   const { watchdog: _watchdog, compression: _compression, ...rest } = after;
   return {
     ...rest,
@@ -68,6 +71,7 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
     },
     ...(before.watchdog === undefined ? {} : { watchdog: before.watchdog }),
     ...(before.compression === undefined ? {} : { compression: before.compression }),
+    // A reload can change the network links, but a change of a serial link needs a restart.
     links: [...after.links.filter((link) => link.kind !== 'serial'), ...serialLinks(before)],
     tuning: { ...after.tuning, ...restartOnlySettings(tuning) },
   };
@@ -90,6 +94,7 @@ function linesOf(configuration: Configuration): string[] {
     ...digestLines,
     ...links.map(linkLine),
     ...Object.entries(parameters)
+      // `auto_failback` is compared only through `digestLines`, where `legacy` and `on` are the same.
       .filter(([name]) => !named.has(name) && name !== 'auto_failback')
       .map(([name, value]) => `${name} ${value}`),
     ...builtInPrograms.map(builtInProgramLine),
@@ -123,7 +128,7 @@ function linkLine(link: LinkConfiguration): string {
 
 /**
  * Returns the line for a built-in program. Its path is left out, because it is irrelevant, and pingd's options appear
- * under their property names.
+ * under their property names. An empty list of hosts means all ping nodes, and is shown as `all`.
  */
 function builtInProgramLine(program: BuiltInProgramConfiguration): string {
   if (program.kind !== 'pingd') return `respawn ${program.kind}`;

@@ -16,8 +16,8 @@ import { crmConfigurationNames, crmPlanNames, hostHelloNames, operationNames } f
 import type { JournalRecord } from './records.ts';
 
 /**
- * Quiet steps are not translated, so the event types of `mayBeQuiet` (`recording/quiet-steps.ts`) must not be listed
- * here.
+ * Steps that decide nothing, such as most keepalives and timers, are packed into compact records that are not
+ * translated. So the event types of `mayBeQuiet` (`recording/quiet-steps.ts`) must not be listed here.
  */
 export const recordedEvents: Translation = createMessageTranslation({
   boot: {
@@ -56,6 +56,7 @@ export const recordedEffects: Translation = createMessageTranslation({
 export function translateRecord(record: JournalRecord, direction: keyof Translation): JournalRecord {
   if (record.kind !== 'event' && record.kind !== 'effect') return record;
   const translateEffect = recordedEffects[direction];
+  // The record of a step has an `event` and its `effects`. A record of the kind `effect` has a single `effect`.
   const { event, effect, effects } = record as { event?: unknown; effect?: unknown; effects?: unknown };
   return {
     ...record,

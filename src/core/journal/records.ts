@@ -55,12 +55,14 @@ export interface CheckpointRecord {
 export interface StepRecord {
   readonly kind: 'event';
   readonly us: Microseconds;
+  /** The machine that received the event. It distinguishes a step from an event of the transport machine. */
   readonly to: 'node';
   readonly step: number;
   readonly event: unknown;
   readonly effects?: readonly unknown[];
   /**
-   * The state summary after the step (`summaryOf`). If this and `digest` are absent, the daemon ended during the step.
+   * A line that summarizes the state after the step (`summaryOf`), so that a replay also notices a different decision
+   * that has no effect. If this and `digest` are absent, the daemon ended during the step.
    */
   readonly said?: string;
   /** Older releases wrote a digest of the effects and the summary instead. */
@@ -68,8 +70,8 @@ export interface StepRecord {
 }
 
 /**
- * About a second of quiet steps, whose only effects are pings and status operations. `us` and `step` are those of the
- * last.
+ * About a second of quiet steps, whose only effects are pings and resource monitors. `us` and `step` are those of the
+ * last, and `fromUs` is the time from which their times are counted.
  */
 export interface QuietStepsRecord {
   readonly kind: 'steps';

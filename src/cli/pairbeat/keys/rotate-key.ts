@@ -1,6 +1,9 @@
 /**
  * `pairbeat rotate-key`: replaces the authkeys key of a running pair, without a moment in which the nodes reject each
  * other's packets. This file handles the options and the output, and rotate.ts performs the steps.
+ *
+ * Both nodes finish each step before the next begins: `add` accepts the new key, `sign` signs with it, and `remove`
+ * drops the old key.
  */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
@@ -17,6 +20,7 @@ interface RotateKeyOptions extends CommonOptions {
   readonly method?: string;
   readonly to?: number;
   readonly new?: boolean;
+  /** It is `true` for `--step` without a name, which performs whichever step is next (`only: 'any'`). */
   readonly step?: RotationStep | true;
   readonly dryRun?: boolean;
   readonly wait: number;
@@ -74,6 +78,7 @@ export function addRotateKey(program: Command, session: Session): void {
             '',
           )
         : '';
+    // `succeed` prints the result as JSON or text, and `finish` sets the exit code of the process.
     session.finish(succeed(invocation, { rotation: rotated.value }, text, code));
   });
 }

@@ -34,7 +34,8 @@ type Judgement = Omit<LinkVerdict, 'link'>;
 function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
   const { peer, node } = report;
   const receives = link.heard > 0 || link.answered > 0;
-  // The product is unknown if there was no contact with the peer at all.
+  // `product` is the software on the peer. It is unknown if no packet from the peer arrived at all. there was no
+  // contact with the peer at all.
   if (report.product === 'unknown' || (link.sent === 0 && !receives)) return dead(link, report);
   if (link.sent === 0) return judgeUnprobed(link, report);
   if (!receives && link.reached === 0) return dead(link, report);
@@ -55,6 +56,7 @@ function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
   const bySize = judgeSize(link, link.sizeLimit, report);
   return {
     carries: byLoss.carries && bySize.carries,
+    // The table has room for one word, and a link that is too slow or lossy matters more than its MTU.
     word: !byLoss.carries || bySize.word === 'good' ? byLoss.word : bySize.word,
     meaning: `${byLoss.meaning} ${bySize.meaning}`.trim(),
     advice: `${byLoss.advice} ${bySize.advice}`.trim(),
@@ -104,11 +106,13 @@ function judgeSize(
 }
 
 function judgeLoss(link: LinkTestLink, report: LinkTestReport): Judgement {
+  // `reached` is absent if the peer's count never arrived here. All loss is then attributed to the way out.
   const reached = link.reached ?? link.answered;
   const out = 1 - reached / link.sent;
   const back = Math.max(0, 1 - link.answered / Math.max(1, reached));
   const loss = Math.max(out, back);
   const most = link.roundTripMs?.most ?? 0;
+  // `late` counts the replies that took longer than one keepalive interval.
   if (link.late > 0 && most > report.deadtimeMs / 2)
     return {
       carries: false,

@@ -64,7 +64,7 @@ export interface Observation {
 
 /** This is enough for an hour of keepalives every 10 ms. Later ones are not recorded. */
 const maxKeepalives = 400_000;
-/** A flood of invented node names must not fill the memory. */
+/** Limits both the tracks and the counted keys, so that a flood of invented names cannot fill the memory. */
 const maxTracks = 64;
 
 export function createObservation(plan: ObservationPlan, hashes: Hashes): Observation {
@@ -82,6 +82,7 @@ export function createObservation(plan: ObservationPlan, hashes: Hashes): Observ
     if (keys.size < maxTracks || keys.has(read.key)) keys.set(read.key, (keys.get(read.key) ?? 0) + 1);
     let { message } = read;
     if (plan.authentication !== undefined) {
+      // `openPacket` verifies the packet with the keys of authkeys, and decrypts it if it is encrypted.
       const opened = openPacket(datagram.bytes, plan.authentication, hashes);
       counts[opened.ok ? 'verified' : 'refused'] += 1;
       if (!opened.ok) return;
@@ -120,7 +121,8 @@ function record(track: Track, message: Message, atUs: number): void {
   }
   if (track.sequences.size < maxKeepalives) track.sequences.add(sequence);
   if (textOf(message, 't') !== 'status') return;
-  // Pairbeat sends a short form of a status just before one that needs several datagrams.
+  // Before a status that needs several datagrams, Pairbeat sends a short one that only shows that it is alive. The two
+  // count as one keepalive, or the gap between them would appear as a very short interval.
   if (isShortStatus(message)) track.lastShort = sequence;
   else if (track.lastShort === sequence - 1) return;
   if (track.keepalives.size < maxKeepalives && !track.keepalives.has(sequence)) track.keepalives.set(sequence, atUs);
@@ -160,9 +162,11 @@ function readUnverified(bytes: Uint8Array): { message: Message | undefined; key:
   const classic = hasTextAt(bytes, 0, classicStart);
   const signature = classic ? findClassicSignature(bytes) : findNetstringSignature(bytes);
   if (!signature.ok) return undefined;
+  // Only a netstring signature has `coveredEnd`, the offset at which the signed fields end.
   const decoded =
     'coveredEnd' in signature.value ? decodeNetstring(bytes, signature.value.coveredEnd) : decodeClassic(bytes);
   if (!decoded.ok) return undefined;
+  // A CRC has 32 bits, so it takes at most 8 digits.
   const method = methodByDigits[signature.value.mac.length] ?? (signature.value.mac.length <= 8 ? 'crc' : 'unknown');
   return { message: decoded.value, key: `${signature.value.keyIndex} ${method}` };
 }

@@ -32,6 +32,7 @@ export function addObserve(program: Command, session: Session): void {
     const invocation = invocationOf(session, 'observe', options);
     const { terminal, services } = session;
     const { haDir } = directoriesOf(session, options);
+    // The plan has the links and nodes of ha.cf, and the keys if this user can read authkeys.
     const plan = await services.loadLinks(haDir);
     if (!plan.ok) return session.finish(fail(invocation, plan.problem));
     if (visible(plan.value).length === 0)
@@ -47,6 +48,7 @@ export function addObserve(program: Command, session: Session): void {
       seconds,
       captureDropped: captures.value.reduce((sum, capture) => sum + capture.droppedAtClose(), 0),
       canVerify: plan.value.authentication !== undefined,
+      // These are the warnings about weak keys in the local authkeys.
       weaknesses: plan.value.authentication?.weaknesses ?? [],
     });
     session.finish(succeed(invocation, { observation: report }, () => observeText(terminal, report)));
@@ -55,6 +57,7 @@ export function addObserve(program: Command, session: Session): void {
 
 interface OpenCapture {
   close(): void;
+  /** Returns how many packets the kernel had dropped from this capture when it was closed. */
   droppedAtClose(): number;
 }
 
@@ -98,6 +101,7 @@ function deviceNames(plan: LinkPlan): string {
   return [...new Set(visible(plan).map(({ device }) => device))].join(', ');
 }
 
+/** Waits while the captures run, and returns the seconds that really passed, which are fewer after Ctrl-C. */
 async function listen(seconds: number, interrupted: AbortSignal): Promise<number> {
   const began = performance.now();
   await pause(seconds * 1000, interrupted);

@@ -10,6 +10,7 @@ import type { Observation, Track } from './observation.ts';
 export interface ObserveReport {
   readonly seconds: number;
   readonly packets: number;
+  /** The number of packets that could not be decoded as a Heartbeat message. */
   readonly unreadable: number;
   /** The number of packets from nodes that ha.cf does not name. */
   readonly strangers: number;
@@ -23,6 +24,7 @@ export interface ObserveReport {
     readonly packets: number;
     readonly weak: boolean;
   }[];
+  /** Verification is `possible` if authkeys is readable. `refused` counts the packets that failed it. */
   readonly verification: { readonly possible: boolean; readonly verified: number; readonly refused: number };
   /** Warnings about weak keys in the local authkeys. */
   readonly weaknesses: readonly string[];
@@ -32,7 +34,9 @@ export interface ObserveReport {
 export interface SenderReport {
   readonly node: string;
   readonly restarts: number;
+  /** The deadtime that the sender states in its keepalives. */
   readonly advertisedDeadtimeMs?: number;
+  /** The sender's clock minus this machine's. */
   readonly clockOffsetSeconds?: number;
   readonly links: readonly LinkSeen[];
   /** The intervals over all links together. A keepalive counts when it first arrives on any link. */
@@ -178,5 +182,6 @@ export function suggest({ count, p50Ms, maxMs }: IntervalFigures): DeadtimeSugge
 
 function roundUp(milliseconds: number): number {
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(Math.max(milliseconds, 1))) - 1);
+  // Rounding to thousandths first keeps a floating-point error from adding a whole unit.
   return Math.ceil(Math.round((milliseconds / unit) * 1000) / 1000) * unit;
 }

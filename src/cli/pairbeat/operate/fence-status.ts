@@ -30,6 +30,7 @@ export function addFenceStatus(program: Command, session: Session): void {
 
 async function run(session: Session, options: CommonOptions): Promise<Result<FenceProbeReport>> {
   const { runDir, haDir, stateDir } = directoriesOf(session, options);
+  // `ask` sends one request to the daemon's control socket in `runDir`.
   const answer = await ask(runDir, 'probeFence', {}, { timeoutMs: answerTimeoutMs });
   if (answer.ok || answer.problem.code !== 'daemon-not-running') return answer;
   return session.services.probeFenceDevices({ haDir, stateDir });
@@ -67,10 +68,12 @@ const answersPerAttempt = 2;
  * try to fence.
  */
 function shortDelay({ devices, delayMs = 0 }: FenceProbeReport): string {
+  // Without a `fence_delay`, there is nothing to compare the response times with.
   if (delayMs === 0) return '';
   const slow = devices.find(({ tookMs = 0 }) => tookMs * answersPerAttempt >= delayMs);
   if (slow?.tookMs === undefined) return '';
   return `fence_delay ${seconds(delayMs)} is too short for ${slow.name}: one response takes ${seconds(slow.tookMs)}, and fencing needs two or three.\nIf only the links fail, the nodes may fence each other. Raise fence_delay on both nodes.\n`;
 }
 
+/** Shows one decimal below 10 s. From 9950 ms on, that would already round to 10.0. */
 const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(milliseconds < 9950 ? 1 : 0)} s`;

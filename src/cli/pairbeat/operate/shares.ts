@@ -71,7 +71,8 @@ async function applyChange(runDir: string, address: string, change: string): Pro
   const wanted = readChange(address, change, status.value);
   if (!wanted.ok) return wanted.problem;
   const { verb, key } = wanted.value;
-  // The command has no timeout of its own, because the daemon reports a failure.
+  // The scope `all` covers groups of either preferred node, and `groups` narrows it to this share. With `wait`, the
+  // daemon answers only when the move has ended or failed, so the timeout is switched off with 0.
   const answer = await ask(runDir, verb, { scope: 'all', groups: [key], wait: true }, { timeoutMs: 0 });
   return answer.ok ? undefined : answer.problem;
 }
@@ -84,6 +85,7 @@ function readChange(
   const match = changePattern.exec(change);
   if (match === null) return failure('share-change-invalid', { change });
   const part: ClusterAddressPart = match[2] === 'director' ? 'director' : Number(match[2]);
+  // The daemon treats each share as a resource group of its own, with a key such as `192.168.1.100#3`.
   const key = clusterAddressKey(address, part);
   const group = status.groups.find((entry) => entry.key === key);
   if (group === undefined) {

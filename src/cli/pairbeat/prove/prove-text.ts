@@ -12,8 +12,9 @@ import type { Terminal } from '../../common/terminal.ts';
 import { paint, wrap } from '../../common/text.ts';
 
 /**
- * `protection.state` is CANNOT FAIL OVER if the files allow no takeover at all. The suggested seed is the worst
- * failure.
+ * Formats the whole report. `protection.state` is CANNOT FAIL OVER if the files allow no takeover at all, and
+ * `onlyThere` has the lines that only the peer's files contain. The last line suggests the seed of the first double run
+ * listed, or else that of the longest outage.
  */
 export function proveText(terminal: Terminal, report: ProveReport): string {
   const { directory, nodes, failures, firstSeed, ranTwice, longestOutage, faults, protection } = report;
@@ -36,6 +37,7 @@ export function proveText(terminal: Terminal, report: ProveReport): string {
 }
 
 type Shorter = NonNullable<LongestOutage['shorterWith']>;
+/** Wraps a text to the terminal's width. `first` replaces the indent on the first line. */
 type Line = (text: string, indent: string, first?: string) => string;
 
 const faultsShown = 3;
@@ -43,6 +45,7 @@ const faultsShown = 3;
 function differenceText(lines: readonly string[], line: Line): string {
   return [
     line('The peer has a different configuration, and was simulated with its own timers. Only the peer has:', ''),
+    // `plainText` removes control characters, with which text from the peer could manipulate the terminal.
     ...lines.map((entry) => `    ${plainText(entry)}\n`),
   ].join('');
 }
@@ -80,7 +83,10 @@ function preventionText({ what, lines, triedAgain, stillTwice }: Prevention, num
   ].join('');
 }
 
-/** `shorterWith` is a configuration line with which the same failures caused shorter outages. */
+/**
+ * Formats the longest outage. `group` is the resource group that was down, and `shorterWith` is a configuration line
+ * with which the same failures caused shorter outages.
+ */
 function outageText(terminal: Terminal, { longestOutage }: ProveReport, line: Line): string {
   if (longestOutage === undefined) return '';
   const { seconds, title, failure, group, seed, shorterWith } = longestOutage;
@@ -118,6 +124,7 @@ export function storyText(terminal: Terminal, { story, ranTwiceSeconds, outageSe
       ? `A resource ran on both nodes for ${ranTwiceSeconds} s.`
       : `Nothing ran twice. The longest outage was ${outageSeconds} s.`;
   return [
+    // Each step keeps its leading spaces, which `wrap` takes as the indent of the first line.
     ...story.map((entry) =>
       wrap(
         entry.trimStart(),

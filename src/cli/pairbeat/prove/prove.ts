@@ -35,6 +35,7 @@ export function addProve(program: Command, session: Session): void {
     const directory = resolve(argument ?? directoriesOf(session, options).haDir);
     if (options.seed !== undefined && command.getOptionValueSource('seeds') === 'cli')
       warn(invocation, '--seeds has no effect with --seed');
+    // The progress line is shown only to a person at a terminal.
     const watched = terminal.interactive && !invocation.json;
     // For the node's own directory, the peer is simulated with the settings that it really runs with.
     const peer = argument === undefined ? await peerCopy(directoriesOf(session, options).runDir) : undefined;
@@ -47,6 +48,7 @@ export function addProve(program: Command, session: Session): void {
     });
     if (watched) terminal.error(clearLine);
     if (!answer.ok) {
+      // The findings are the errors in the configuration files, worded as by `pairbeat check`.
       if (!invocation.json) for (const finding of answer.findings) terminal.error(`${finding}\n`);
       return session.finish(fail(invocation, answer.problem));
     }

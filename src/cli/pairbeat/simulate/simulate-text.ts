@@ -1,6 +1,8 @@
 /**
  * Formats the text output of `pairbeat simulate`: the nodes, where each resource runs now, the planned actions with
  * their reasons, and where each would run afterwards.
+ *
+ * It also formats the explanation of `--why`. A transition is the ordered list of steps that carry out the actions.
  */
 
 import type { OrderCycle } from '../../../admin/preview/cycles.ts';
@@ -57,6 +59,7 @@ function nodesText(terminal: Terminal, { nodesBefore, nodes }: SimulationReport)
   const rows = Object.entries(nodesBefore).map(([name, state]) => {
     const after = nodes[name] ?? state;
     const text = after === state ? state : `${state}, then ${after}`;
+    // A node is `unclean` if it has failed and has not been fenced, so it may still run resources.
     const tone: Tone = state === 'online' ? 'good' : state.includes('unclean') ? 'bad' : 'doubtful';
     return [{ text: `  ${name}` }, { text: text.replaceAll('+', ', '), tone }];
   });
@@ -66,6 +69,7 @@ function nodesText(terminal: Terminal, { nodesBefore, nodes }: SimulationReport)
 function placesText(terminal: Terminal, { resources, flags }: SimulationReport['current']): string {
   const rows = Object.entries(resources).map(([id, places]) => {
     const where = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
+    // The possible flags are failed, blocked, unmanaged and orphan.
     const labels = flags[id] ?? [];
     const tone: Tone =
       labels.includes('failed') || labels.includes('blocked') ? 'bad' : where.length === 0 ? 'quiet' : 'good';
@@ -88,6 +92,10 @@ function actionsText(terminal: Terminal, actions: readonly ActionEntry[]): strin
   return rows.length === 0 ? '' : table(terminal, rows);
 }
 
+/**
+ * Describes the nodes and roles between which an action moves a resource. `from` is null for a resource that is stopped
+ * before, and `to` for one that is stopped afterwards. For fencing, it returns the kind, such as `reboot`.
+ */
 function pathOf({ action, op, from, to, fromRole, toRole }: ActionEntry): string {
   if (action === 'fence') return op ?? '';
   const roles = [fromRole, toRole].filter((part) => part !== undefined).join(' -> ');
@@ -138,6 +146,7 @@ export function whyText(
   const contributions = contributionsOf(entries, only).map(({ resource, node, phase, amount, sum, reason }) => [
     { text: `  ${resource}` },
     { text: node },
+    // These scores choose the instance to promote, and not the node to run on.
     { text: phase === 'promotion' ? 'promotion' : '' },
     { text: `${amount >= 0 ? '+' : ''}${printScore(amount)}` },
     { text: `= ${printScore(sum)}` },

@@ -62,6 +62,7 @@ const collect = (value: string, before: string[]): string[] => [...before, value
 
 export async function runSimulate(options: SimulateOptions, session: SimulateSession): Promise<number> {
   const invocation = { request: 'pairbeat simulate', json: options.json === true, terminal: session.terminal };
+  // `seriesNamed` reduces a version such as 2.1.7 to `2.1` or `3`, and returns undefined for other versions.
   const asPacemaker = seriesNamed(options.asPacemaker ?? '');
   if (options.asPacemaker !== undefined && asPacemaker === undefined)
     return fail(invocation, {
@@ -94,6 +95,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     });
   // Actions that wait for each other in a cycle can never run.
   const cycles = orderCyclesIn(decision);
+  // The findings come from validating the CIB, so there are none without `--check`.
   const findings = prepared.value.findings.map(({ code, fields }) => ({ code, fields }));
   const warnings = [...findings, ...clusterWarnings(decision)];
   // The time at which the scheduler must run again, for example because a date rule changes.
@@ -109,6 +111,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     cycles,
     blocked: blockedActions(decision),
     warnings,
+    // Without the option, the Pacemaker version is inferred from the schema and feature set of the CIB as read.
     asPacemaker: asPacemaker ?? seriesOf(original),
     // The actions of the transition that were not carried out in the simulation.
     left: played.skipped.map((step) => ({
@@ -131,9 +134,11 @@ function blockedActions(decision: Decision): object[] {
   return decision.actions.flatMap((step) => {
     const { task, resource, node } = step;
     if (!roleChanges.has(task) || resource?.kind !== 'primitive' || node === undefined) return [];
+    // `resolutions` holds the scheduler's verdict on each action. A blocked one is needed but cannot be executed.
     if (decision.resolutions.get(step)?.outcome !== 'blocked') return [];
     // An unmanaged or blocked resource would not be started anyway.
     if (task !== 'stop' && (resource.blocked ?? resource.options.unmanaged) !== undefined) return [];
+    // `dueTo` words the cause of the action, if something else causes it.
     const reason = dueTo(decision, step);
     return [
       {
@@ -157,6 +162,7 @@ function requestOf(file: string, options: SimulateOptions): SimulationRequest {
     ...(options.quorum === undefined ? {} : { quorum: options.quorum }),
     operations: options.opInject,
     failures: options.opFail,
+    // This command has no options that grant or revoke the tickets of a multi-site cluster.
     tickets: [],
     validated: options.check === true,
   };

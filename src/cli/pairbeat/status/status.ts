@@ -69,6 +69,7 @@ async function watch(invocation: Invocation, runDir: string): Promise<number> {
  */
 async function follow(invocation: Invocation, runDir: string): Promise<Problem | undefined> {
   const { terminal, json } = invocation;
+  // `read` is the class of rights that is needed: the connection only queries the daemon.
   const connection = await connect(runDir, 'read');
   if (!connection.ok) return connection.problem;
   const close = () => connection.value.close();
@@ -81,6 +82,7 @@ async function follow(invocation: Invocation, runDir: string): Promise<Problem |
       const shown = json
         ? `${JSON.stringify({ request: invocation.request, ...item.value })}\n`
         : draw(invocation, item.value);
+      // A new status may differ only in fields that the text does not show.
       if (shown !== last) terminal.out(terminal.interactive && !json ? clearScreen + shown : shown);
       last = shown;
     }

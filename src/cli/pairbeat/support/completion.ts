@@ -36,6 +36,7 @@ export function addCompletion(program: Command, session: Session): void {
   withCommonOptions(command).action(async (shell: Shell, options: CommonOptions & { readonly names?: NameKind }) => {
     const invocation = invocationOf(session, 'completion', options);
     if (options.names === undefined) {
+      // `completedCommands` lists each command with its words, its options and the kinds of names that it takes.
       const script = shells[shell](completedCommands(program));
       return session.finish(succeed(invocation, { script }, () => script));
     }
@@ -74,6 +75,8 @@ const isPlain = (name: string): boolean => plainName.test(name);
  * haresources mode.
  */
 async function configuredIn(runDir: string): Promise<readonly string[]> {
+  // The value is undefined if no process serves a CIB on this node. Errors also give an empty list, so that the caller
+  // falls back to the status.
   const source = await liveCib(runDir);
   const reading = source.ok && source.value !== undefined ? await source.value.read() : undefined;
   const parsed = reading?.ok ? parseCib(reading.value.text) : undefined;

@@ -66,6 +66,7 @@ async function run(
   if (agent === undefined) return usageError(`Name an agent: pairbeat ra ${action} NAME.`);
   if (action === 'new') return writeNew(agent, options.dir, invocation);
   if (action === 'info') {
+    // The sheet is the agent's parsed meta-data: its description, parameters and actions.
     const sheet = await agents.describe(agent);
     if (!sheet.ok) return fail(invocation, sheet.problem);
     return succeed(invocation, { agent: sheet.value }, () => sheetText(session.terminal, sheet.value));
@@ -79,6 +80,7 @@ async function run(
   const report = await agents.walk(agent, parameters);
   if (!report.ok) return fail(invocation, report.problem);
   const { faults } = report.value;
+  // `describe` adds the texts of the message catalogue for the fault's code.
   const data = { ...report.value, faults: faults.map((fault) => ({ ...fault, ...describe(fault) })) };
   const code = faults.length === 0 ? exitCodes.ok : exitCodes.error;
   return succeed(invocation, data, () => reportText(session.terminal, report.value), code);
@@ -128,6 +130,7 @@ function sheetText(terminal: Terminal, { name, summary, description, parameters,
 function parameterText(terminal: Terminal, { name, required, type, usual, values, about }: MetaDataParameter): string {
   const facts = [
     required ? 'required' : '',
+    // Text is the usual type, and a `select` is evident from its list of values.
     type === 'string' || type === 'select' ? '' : type,
     values.length === 0 ? '' : values.join(' | '),
     usual === undefined ? '' : `default ${usual}`,
@@ -151,7 +154,7 @@ function reportText(terminal: Terminal, { agent, steps, faults }: ConformanceRep
 }
 
 function faultText(terminal: Terminal, fault: Problem): string {
-  const { what: action, meaning, advice } = describe(fault);
+  const { what, meaning, advice } = describe(fault);
   const arrow = advice === '' ? '' : wrap(`-> ${advice}`, terminal.columns, '     ', '  ');
-  return `${wrap(`${action} ${meaning}`.trim(), terminal.columns, '  ', '- ')}${arrow}`;
+  return `${wrap(`${what} ${meaning}`.trim(), terminal.columns, '  ', '- ')}${arrow}`;
 }

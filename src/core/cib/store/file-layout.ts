@@ -8,6 +8,9 @@
  *
  * A new version replaces the oldest file of the ring, and is committed from then on. It then also replaces cib.xml, so
  * one damaged file loses nothing. The set of names is fixed, so there is nothing to clean up after a crash.
+ *
+ * A divergence arises if both nodes commit while they are separated; one version then wins. A digest is the hash that
+ * identifies a version.
  */
 
 import { compareVersions, isAbove } from './version.ts';
@@ -56,7 +59,11 @@ export function entriesOf(files: StoredFiles, belongs: (name: string) => boolean
     .sort((left, right) => compareVersions(right.version, left.version));
 }
 
-/** Returns the file to write next: an unused name, or else the oldest version that is not in `kept`. */
+/**
+ * Returns the file to write next: an unused name, or else the oldest version that is not in `kept`. For the ring,
+ * `kept` has the digests of the versions that are still needed, such as the current one, the peer's, and the one to
+ * restore if a commit is not confirmed.
+ */
 export function nextFile(files: StoredFiles, names: readonly string[], kept: readonly Digest[]): string {
   const free = names.find((name) => !files.has(name));
   if (free !== undefined) return free;

@@ -24,7 +24,9 @@ export interface KnownVersion {
 /** Returns the versions of the ring (the files of the last 64 versions), newest first, followed by the lost ones. */
 export function versionsOf(state: StoreState): readonly KnownVersion[] {
   const lost = entriesOf(state.files, isLostFile);
+  // A lost version may still have its file in the ring. It is listed only once, as lost.
   const ring = entriesOf(state.files, isRingFile).filter(({ digest }) => !lost.some((item) => item.digest === digest));
+  // The current version is the newest one on this node's disk.
   const current = currentDigest(state);
   return [
     ...ring.map((entry): KnownVersion => ({ entry, place: entry.digest === current ? 'current' : 'earlier' })),
@@ -43,7 +45,11 @@ export function readVersion(bytes: Uint8Array, digest: Digest, sha256: Sha256): 
   return file?.entry.digest === digest ? file : undefined;
 }
 
-/** Returns a commit that restores the content of an earlier or lost version on top of the active one. */
+/**
+ * Returns a commit that restores the content of an earlier or lost version on top of the active one. The active version
+ * is the current one, unless a newer one from the peer is used from memory because it could not be written. Returns
+ * undefined if the document is not valid UTF-8.
+ */
 export function candidateFromVersion(
   { document }: VersionFile,
   state: StoreState,

@@ -51,11 +51,11 @@ function linesOf(part: string): readonly string[] {
 
 /** Returns the lines that `others` lacks. A repeated line is returned as often as it is missing there. */
 function without(lines: readonly string[], others: readonly string[]): readonly string[] {
-  const left = new Map<string, number>();
-  for (const line of others) left.set(line, (left.get(line) ?? 0) + 1);
+  const unmatched = new Map<string, number>();
+  for (const line of others) unmatched.set(line, (unmatched.get(line) ?? 0) + 1);
   return lines.filter((line) => {
-    const count = left.get(line) ?? 0;
-    if (count > 0) left.set(line, count - 1);
+    const count = unmatched.get(line) ?? 0;
+    if (count > 0) unmatched.set(line, count - 1);
     return count === 0;
   });
 }
@@ -64,6 +64,7 @@ function bounded(lines: readonly string[]): readonly string[] {
   const shown = lines.length <= linesMax ? lines : lines.slice(0, linesMax - 1);
   const more = lines.length - shown.length;
   return [
+    // `sanitizeText` replaces control characters with spaces, and cuts the line to `lineLength`.
     ...shown.map((line) => sanitizeText(withoutSecretValues(line), lineLength)),
     ...(more > 0 ? [`... and ${more} more lines`] : []),
   ];

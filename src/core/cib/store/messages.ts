@@ -4,6 +4,9 @@
  * Each message is self-contained, so any of them may be lost, repeated or reordered. Nodes compare their histories with
  * `head`, transfer version files with `offer`, `part`, `ask` and `want`, and report results with `accepted`, `refused`
  * and `outcome`. wire.ts encodes the messages for the cluster links.
+ *
+ * A digest is a hash. `digest` identifies a version, whereas `file` is the hash of all the bytes of one transferred
+ * file. Normally one node, the coordinator, creates the versions, and the other sends its commits to it as proposals.
  */
 
 import type { Version } from './version.ts';
@@ -24,7 +27,10 @@ export interface Head {
   readonly current: { readonly version: Version; readonly digest: Digest } | undefined;
   /** The current version and its known ancestors, newest first. */
   readonly chain: readonly ChainLink[];
-  /** The node's precedence facts since it was last in sync with its peer. */
+  /**
+   * The node's precedence facts since it was last in sync with its peer. They are always sent, in case the histories
+   * turn out to have diverged.
+   */
   readonly apart: PrecedenceFacts;
 }
 
@@ -66,9 +72,9 @@ export type StoreMessage =
   | { readonly kind: 'want'; readonly digest: Digest }
   /** The sender has this version on disk. */
   | { readonly kind: 'accepted'; readonly digest: Digest }
-  /** The sender could not store this version. */
+  /** The sender could not store this version. `code` is the problem code, and `reason` the file concerned, if any. */
   | { readonly kind: 'refused'; readonly digest: Digest; readonly code: string; readonly reason: string }
-  /** The result of a proposed commit. */
+  /** The result of a proposed commit. `request` is the `file` digest under which the proposal was offered. */
   | { readonly kind: 'outcome'; readonly request: Digest; readonly outcome: Outcome };
 
 export type Outcome =

@@ -16,6 +16,7 @@ export const partBytes = 32 * 1024;
 export const windowParts = 4;
 /** The maximum size of a CIB. A configuration with 5,000 primitives takes about 5 MiB. */
 export const documentBytesMax = 16 * 1024 * 1024;
+/** A version file is the CIB followed by its entry, an XML comment with the facts about that version. */
 export const fileBytesMax = documentBytesMax + entryBytesMax;
 const sumDigits = 16;
 
@@ -27,6 +28,7 @@ export interface Part {
   readonly bytes: Uint8Array;
 }
 
+/** Returns the number of parts for a file of this size. */
 export function partsOf(bytes: number): number {
   return Math.ceil(bytes / partBytes);
 }
@@ -38,7 +40,9 @@ export function cutPart(file: Uint8Array, number: number, sha256: Sha256): Part 
 
 /** The parts of one file that have arrived. The size was announced in the offer, which bounds the memory used. */
 export interface Reassembly {
+  /** The SHA-256 of the whole file. */
   readonly file: Digest;
+  /** The size of the whole file. */
   readonly bytes: number;
   readonly parts: (Uint8Array | undefined)[];
   missing: number;

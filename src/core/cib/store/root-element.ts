@@ -57,6 +57,7 @@ export function withRootVersion(document: string, version: Version): string {
   return result + document.slice(at);
 }
 
+/** Removes the version attributes, so that two documents can be compared by their content alone. */
 export function withoutRootVersion(document: string): string {
   let result = '';
   let at = 0;
@@ -91,6 +92,7 @@ function findRoot(document: string): RootElement | undefined {
  * has one is rejected.
  */
 function startOfRoot(document: string): number {
+  // U+FEFF is a byte order mark.
   let at = document.charCodeAt(0) === 0xfeff ? 1 : 0;
   for (;;) {
     const whitespace = /\s*/y;

@@ -7,6 +7,9 @@
  *
  * `versionsToKeep` are older versions that must be saved with the new one, such as the one to restore if a commit made
  * with `--confirm` is not confirmed in time.
+ *
+ * The store performs no I/O itself. A `StoreStep` is its handling of one event: the state, the time, and the effects
+ * that the caller will carry out. `report` adds a problem to those effects, and `send` a message to the peer.
  */
 import type { Problem } from '../../base/result.ts';
 import type { LoadedVersion } from './load.ts';
@@ -32,8 +35,10 @@ export function keepUnwritten(
   const delayUs = before === undefined ? quickRetryUs : Math.min(2 * before.delayUs, slowRetryUs);
   state.unwritten = { version: next, versionsToKeep, problem, delayUs, retryAtUs: nowUs + delayUs };
   const { version, digest } = next.entry;
+  // This effect announces that the version is now active. A failed retry of the same version does not repeat it.
   if (before?.version.entry.digest !== digest)
     effects.push({ type: 'unwritten', version, digest, document: next.document });
+  // Only the first failure is reported, so that the retries do not repeat the messages.
   if (before === undefined) {
     report(step, problem);
     const fields = { node: state.options.node, version: versionText(version) };
@@ -58,5 +63,6 @@ export function catchUpNow({ state, nowUs }: StoreStep): void {
 export function catchUpIfDue(step: StoreStep, isWaitedFor: boolean): void {
   const { unwritten } = step.state;
   if (unwritten === undefined || (step.nowUs < unwritten.retryAtUs && !isWaitedFor)) return;
+  // A write job is the sequence of file writes for one version. `catch-up` marks it as a retry of this kind.
   beginWriteJob(step, { kind: 'catch-up' }, unwritten.version, unwritten.versionsToKeep);
 }

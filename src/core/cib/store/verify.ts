@@ -3,6 +3,8 @@
  *
  * version-file.ts verifies the checksums. This file also checks the document: its size, its encoding, and that its
  * `<cib>` element has the same version number as the file's entry.
+ *
+ * The entry is an XML comment after the document, which records the version's number, digest and origin.
  */
 import { decodeText } from '../../transport/codec/bytes.ts';
 import { documentBytesMax } from './parts.ts';

@@ -50,7 +50,10 @@ export interface Numbering {
    * number.
    */
   readonly parity: 0 | 1;
-  /** The number of versions that this node may have created but can no longer read. Their numbers are skipped. */
+  /**
+   * The number of newer versions that may have existed in damaged files or failed writes. Their numbers are skipped, so
+   * that one number never stands for two contents.
+   */
   readonly skipped: number;
 }
 
@@ -69,6 +72,7 @@ export function nextVersion(
   const epoch = ofParity(isRaised ? requestedVersion.epoch : highest.epoch + 1, numbering);
   const adminEpoch = isRaised ? requestedVersion.adminEpoch : highest.adminEpoch;
   if (epoch <= partMax) return { adminEpoch, epoch, numUpdates: 0 };
+  // The epoch would overflow, so it starts again under the next `admin_epoch`.
   return adminEpoch < partMax
     ? { adminEpoch: adminEpoch + 1, epoch: ofParity(1, numbering), numUpdates: 0 }
     : undefined;

@@ -18,7 +18,7 @@ export function checkReferences(root: RawElement, idUsage: IdUsage, findings: Fi
     else reportRepeated(found, first.element, findings);
   }
   for (const reference of idUsage.references) {
-    // Stop at the limit, because searching thousands of IDs for a suggestion is expensive.
+    // Stop at the limit on the number of findings, because searching thousands of IDs for a suggestion is expensive.
     if (findings.full) return;
     checkReference(reference, definitions, findings);
   }
@@ -106,6 +106,7 @@ function checkNodes(root: RawElement, findings: Findings): void {
   const names = childrenOf(childrenOf(configuration, 'nodes'), 'node').map(
     ({ attributes }) => attributes['uname'] ?? '',
   );
+  // Without any nodes, every name would be reported. The check of the fence devices is then skipped too.
   if (names.length === 0) return;
   const known = new Set(names.map((name) => name.toLowerCase()));
   const report = (element: RawElement, attribute: string) => {

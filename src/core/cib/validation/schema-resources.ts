@@ -6,6 +6,9 @@
  *
  * A child is `[type, count]`, where `any` is zero or more and `some` one or more. In `exactlyOne`, each inner list is
  * one alternative, and `<name>` is a child. The type `nvset` is a set of nvpairs (schema-sections.ts).
+ *
+ * An attribute of type `id` defines an ID, and one of type `idref` refers to one. `atMostOne` lists attributes that
+ * exclude each other, and `onlyWith` allows an attribute only together with one of the listed ones.
  */
 import type { RawElement } from '../model.ts';
 import type { CustomViolation, ElementType } from './schema.ts';
@@ -24,6 +27,7 @@ const agentParts = { ...sets, utilization: ['nvset', 'any'], operations: ['opera
 function provider({ attributes }: RawElement): readonly CustomViolation[] {
   const { class: agentClass } = attributes;
   const given = attributes['provider'] !== undefined;
+  // The message quotes `where` as the circumstance that requires or forbids the attribute.
   const where = `class ${agentClass ?? 'is not given'}`;
   if (agentClass === 'ocf' && !given) return [{ code: 'cib-attribute-missing', name: 'provider', where }];
   if (agentClass !== 'ocf' && given) return [{ code: 'cib-attribute-misplaced', name: 'provider', where }];
@@ -37,6 +41,7 @@ const cloneType: ElementType = {
   children: { ...sets, primitive: ['primitive', 'optional'], group: ['group', 'optional'] },
 };
 
+/** The `<docker>`, `<rkt>` or `<podman>` element of a bundle, which is a resource that runs in containers. */
 const containerType: ElementType = {
   attributes: {
     image: 'text',
@@ -60,6 +65,7 @@ export const resourceTypes: Readonly<Record<string, ElementType>> = {
       template: ['template', 'any'],
       group: ['group', 'any'],
       clone: ['clone', 'any'],
+      // `<master>` is the older notation for a promotable clone.
       master: ['clone', 'any'],
       bundle: ['bundle', 'any'],
     },

@@ -6,6 +6,10 @@
  *
  * A child is `[type, count]`, where `any` is zero or more and `some` one or more. In `exactlyOne`, each inner list is
  * one alternative. `byReference` allows the element to be only an `id-ref`, with the listed attributes.
+ *
+ * An attribute of type `id` defines a unique ID, one of type `idref` refers to one, and an `id` of type `text` is not
+ * checked. `someOf` requires at least one of the listed children, `atMostOne` lists attributes that exclude each other,
+ * and `onlyWith` allows an attribute only together with one of the listed ones.
  */
 import type { RawElement } from '../model.ts';
 import type { CustomViolation, ElementType, ValueType } from './schema.ts';
@@ -46,6 +50,10 @@ const rule: ElementType = {
   someOf: ['expression', 'date_expression', 'rsc_expression', 'op_expression', 'rule'],
 };
 
+/**
+ * The attributes that `<duration>` and `<date_spec>` share. Both `yearsdays` and, in a date_spec, `yeardays` are
+ * accepted.
+ */
 const dateParts = {
   id: 'id',
   years: 'text',
@@ -111,6 +119,7 @@ export const sectionTypes: Readonly<Record<string, ElementType>> = {
       'execution-date': 'text',
     },
     required: ['admin_epoch', 'epoch', 'num_updates'],
+    // The type `status` has no entry, because the contents of that section are not validated.
     children: { configuration: ['configuration', 'one'], status: ['status', 'optional'] },
   },
   configuration: {

@@ -15,6 +15,7 @@ export interface IdOccurrence {
   readonly element: RawElement;
   readonly attribute: string;
   readonly id: string;
+  /** The ID of the nearest enclosing element that has one, by which a message locates this element. */
   readonly owner: string | undefined;
 }
 
@@ -24,7 +25,10 @@ export interface IdUsage {
   readonly references: IdOccurrence[];
 }
 
-/** @param versioned - if false, the attributes of `<cib>` itself are not checked. */
+/**
+ * @param versioned - false for a new configuration, whose `<cib>` has no attributes until the store numbers it. The
+ * required version attributes are then not reported as missing.
+ */
 export function checkStructure(root: RawElement, findings: Findings, versioned: boolean): IdUsage {
   const idUsage: IdUsage = { ids: [], references: [] };
   const context: Context = { findings, idUsage };
@@ -59,6 +63,7 @@ function checkAttributes(
     const value = element.attributes[attribute]!;
     const valueType = type.attributes[attribute];
     if (valueType === undefined) {
+      // The attribute is kept, so this is only a warning. The final `true` records that Pacemaker would reject it.
       findings.warning(
         'cib-attribute-unknown',
         { ...subject, attribute },
@@ -130,6 +135,7 @@ function visitChildren(type: ElementType, subject: FindingTarget, reference: boo
   const counts = new Map<string, number>();
   for (const child of element.children) {
     if (child.name === commentName) continue;
+    // An entry is `[type, count]`. A child that may occur only once is reported at its second occurrence only.
     const known = type.children?.[child.name];
     if (known === undefined) {
       reportUnexpectedChild(child, element, type, owner, findings);
@@ -140,6 +146,7 @@ function visitChildren(type: ElementType, subject: FindingTarget, reference: boo
     if (reference) findings.error('cib-element-misplaced', { element: child, owner }, { where: 'id-ref' });
     else if (count === 2 && (known[1] === 'one' || known[1] === 'optional'))
       findings.error('cib-element-repeated', { element: child, owner }, { parent: element.name });
+    // The status section is not configuration, so its contents are not validated.
     if (known[0] !== 'status') visit(child, known[0], owner, context);
   }
   if (!reference) checkCounts(type, subject, counts, findings);

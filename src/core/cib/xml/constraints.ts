@@ -3,6 +3,11 @@
  *
  * Each codec maps the XML attributes of one kind of constraint, or of a resource set, to the fields of its type in
  * ../model.ts. codec.ts explains the tables, and document.ts uses `constraintSlots` for the section.
+ *
+ * In a table, `attributes` maps XML names to field names, `constant` has fields with a fixed value, and an element that
+ * lacks a `required` field is kept as uninterpreted XML. A slot stores child elements: `many` and `manyOf` as a list of
+ * objects in the named field, and `references` as a list of IDs. `lifetime` is the slot for the obsolete `<lifetime>`
+ * child, whose rules say when a constraint applies.
  */
 import type {
   ColocationConstraint,

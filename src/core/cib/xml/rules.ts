@@ -4,6 +4,10 @@
  * Attribute sets (`instance_attributes`, `meta_attributes` and others) occur in nearly every section, and a rule can
  * make a set or a constraint conditional. The other codecs of this folder use the slots that this file exports.
  * codec.ts explains the tables.
+ *
+ * In a table, `attributes` maps XML names to field names, `constant` has fields with a fixed value, and decoding fails
+ * without a `required` field. A slot stores child elements in a field: `many` and `manyOf` as a list, `oneOf` as a
+ * single object, and `attributesOf` as the child's attributes.
  */
 import type {
   AttributeExpression,
@@ -112,6 +116,7 @@ export function nvSets(name: string, field: string): Slot {
 export const lifetime: Slot = {
   names: ['lifetime'],
   decodeChild(child, fields) {
+    // Returning false keeps the child as uninterpreted XML, so that nothing is lost that the field cannot hold.
     if (fields['lifetime'] !== undefined || Object.keys(child.attributes).length > 0) return false;
     const rules = child.children.map((element) => (element.name === 'rule' ? ruleCodec.decode(element) : undefined));
     if (rules.includes(undefined)) return false;

@@ -4,6 +4,10 @@
  * A slot describes how child elements with certain names are stored in the fields of a model object, and how they are
  * written again: as a list, a single value, a list of IDs or a plain element. codec.ts defines the `Slot` interface and
  * uses it.
+ *
+ * `initial` has the values of the fields when there is no such child. `decodeChild` returns false for a child that the
+ * fields cannot hold. That child is then kept in the object's `rest`, with all other XML that the model has no field
+ * for.
  */
 import type { RawElement, Rest } from '../model.ts';
 import { type Codec, decodeInto, encodeFrom, type Fields, layoutOf, type Shape, type Slot } from './codec.ts';
@@ -107,7 +111,9 @@ export function whole(name: string, field: string): Slot {
 
 /**
  * A child that only wraps others, such as `<operations>`, `<lrm>` or a section. Its contents become fields of the
- * parent's object, and its unknown parts go into that object's `rest.within`.
+ * parent's object, and its unknown parts go into that object's `rest.within`. The flag `wrapper` has the element
+ * written only if it has contents or the original document had it. With `always`, a new document has it even when it is
+ * empty.
  */
 export function wrapper(name: string, shape: Shape, always = false): Slot {
   const layout = layoutOf(shape);

@@ -40,6 +40,7 @@ function checkNodes({ nodes, pingNodes }: ParsedDirectives, host: HostFacts, rep
   const names = nodes.map((node) => node.name);
   const first = nodes[0];
   if (first === undefined) {
+    // If this node's name is on a `ping` line instead of a `node` line, the message points that out.
     const known = pingNodes.some(({ name }) => name.toLowerCase() === host.nodeName);
     const code = known ? 'nodes-missing-but-pinged' : 'nodes-missing';
     reporter.report(code, wholeFile('ha.cf'), { node: host.nodeName });
@@ -60,6 +61,7 @@ function checkLinks(haCf: ParsedDirectives, reporter: Reporter): void {
   if (links.length === 1) {
     reporter.report('link-single', links[0]!.place, { link: links[0]!.link.id });
   } else if (unsupported.length > 0) {
+    // The only link lines are of types that Pairbeat cannot open.
     const media = [...new Set(unsupported.map((medium) => medium.name))].join(', ');
     reporter.report('links-unsupported-only', unsupported[0]!.place, { media });
   } else {
@@ -68,11 +70,17 @@ function checkLinks(haCf: ParsedDirectives, reporter: Reporter): void {
 }
 
 function whyNoLink({ ownAddressLinks, pingNodes }: ParsedDirectives): FindingCode {
+  // A `ucast` line with this node's own address is meant for the peer, and makes no link here.
   if (ownAddressLinks > 0) return 'links-own-only';
   return pingNodes.length > 0 ? 'links-ping-only' : 'links-missing';
 }
 
+/**
+ * Reports the outdated ways to configure failback. `nice_failback` is the predecessor of `auto_failback`. The mode
+ * `legacy` acts like `on`, but disables ipfail and uses the old protocol with a Heartbeat 3 peer.
+ */
 function checkFailback({ scalars, invalid }: ParsedDirectives, reporter: Reporter): void {
+  // An invalid value has been reported already, and the intended mode is unknown.
   if (invalid.has('auto_failback') || invalid.has('nice_failback')) return;
   const failback = scalars.get('auto_failback');
   const nice = scalars.get('nice_failback');

@@ -37,11 +37,18 @@ export function effectiveTiming({ scalars }: ParsedDirectives): Timing {
   };
 }
 
+/**
+ * `initdead` replaces the deadtime just after a start. A short deadtime gets at least 12 s, so that the network has
+ * time to come up.
+ */
 function defaultInitdead(deadtimeMs: number): number {
   if (deadtimeMs > 10_000) return deadtimeMs;
   return deadtimeMs < 6000 ? 12_000 : 2 * deadtimeMs;
 }
 
+/**
+ * Reports combinations of times that cannot work. It does nothing if one of them has already been reported as invalid.
+ */
 export function checkTiming(haCf: ParsedDirectives, tuning: ParsedDirectives, reporter: Reporter): void {
   if (timeDirectives.some((name) => haCf.invalid.has(name)) || tuning.invalid.has('guardian_margin')) return;
   const timing = effectiveTiming(haCf);
@@ -81,7 +88,7 @@ const waitsForPeer = ({ fenceLines }: ParsedDirectives, tuning: ParsedDirectives
 
 /**
  * Warns if the guardian's margin is too short to stop script resources. Addresses are released at once, but a script
- * needs time.
+ * needs time. `scripts` are the positions of those resources in haresources.
  */
 export function checkGuardianStopTime(
   haCf: ParsedDirectives,
@@ -94,6 +101,7 @@ export function checkGuardianStopTime(
   // With fence devices, the peer starts nothing until this machine is off.
   if (first === undefined || unknown || haCf.fenceLines.length > 0) return;
   const { deadtimeMs } = effectiveTiming(haCf);
+  // The automatic margin is a tenth of the deadtime, but at least 2 ms and at most 2 s.
   const marginMs = numberValue(tuning, 'guardian_margin') || guardianMarginMs(deadtimeMs);
   if (marginMs >= shortReleaseMs) return;
   const resource = first.source.slice(first.column - 1, first.column - 1 + first.length);

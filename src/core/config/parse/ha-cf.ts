@@ -3,6 +3,9 @@
  * are case-sensitive, and of several values the last one applies. Each line is looked up in the directive table, and
  * passed to the parser for its shape (scalar, list or line). Parsing continues after an error, so that all findings are
  * reported at once.
+ *
+ * A scalar directive has one value, a list directive any number of independent values, and a line directive several
+ * arguments that belong together.
  */
 import type { Directive } from '../directives.ts';
 import { directiveNames, findDirective, isScalar } from '../directives.ts';
@@ -37,6 +40,7 @@ export function parsePairbeatConf(text: string, host: HostFacts, reporter: Repor
 
 function parseDirectives(file: Directive['file'], text: string, host: HostFacts, reporter: Reporter): ParsedDirectives {
   const context: ParserContext = { host, reporter, result: emptyParsedDirectives() };
+  // `withoutSecrets` masks passwords in `source`, the copy of a line that messages quote. `text` is what is parsed.
   for (const line of splitLines(file, text).map(withoutSecrets)) {
     if (isReadable(line, reporter)) parseLine(context, withoutComment(line), file);
     else if (line.text.length <= maxLineLength) parseLine(context, withoutComment(asHeartbeatReads(line)), file);
@@ -50,6 +54,7 @@ function asHeartbeatReads(line: Line): Line {
   return { ...line, text: cleanText(text), source: cleanText(sourceOf(line)) };
 }
 
+/** Returns false for a line that is too long or contains a control character, and reports it. */
 export function isReadable(line: Line, reporter: Reporter): boolean {
   const source = cleanText(sourceOf(line));
   if (line.text.length > maxLineLength) {
@@ -84,6 +89,7 @@ function parseLine(context: ParserContext, line: Line, file: Directive['file']):
     reportUnknown(context.reporter, name, file);
     return;
   }
+  // The directive works here, but the packaged Heartbeat 3.0.6 would refuse the file.
   if (directive.unknownToHeartbeat) {
     context.reporter.report('directive-unknown-to-heartbeat', name, { directive: name.text });
   }
@@ -107,6 +113,7 @@ function parseLine(context: ParserContext, line: Line, file: Directive['file']):
     parseScalar(context, directive, name, values);
   } else {
     for (const value of values) parseListItem(context, directive, value);
+    // This reports a directive that Pairbeat ignores or refuses, and is silent for a supported one.
     reportDirectiveStatus(context.reporter, directive, name);
   }
 }
@@ -117,6 +124,7 @@ function reportUnknown(reporter: Reporter, name: Word, file: Directive['file']):
     reporter.report('directive-in-other-file', name, { directive: name.text, other });
     return;
   }
+  // In `deadtime=10`, the name and the value have been read as one word.
   const [, bare = '', value = ''] = /^([^=:]+)[=:]+(.*)$/.exec(name.text) ?? [];
   if (findDirective(file, bare) !== undefined) {
     reporter.report('directive-sign', name, { directive: bare, value });

@@ -24,6 +24,7 @@ export function parseLineDirective(
   line: Line,
 ): void {
   const { reporter, result } = context;
+  // `watchdog` has no named arguments, so it gets the same message as any directive without its value.
   if (directive.name === 'watchdog' && words.length === 0) {
     reporter.report('value-missing', name, { directive: name.text, usage: directive.usage });
     return;
@@ -35,9 +36,11 @@ export function parseLineDirective(
       missing,
       usage: directive.usage,
     });
+    // Counting the error keeps a later check from also reporting that there are no links.
     if (directive.name in linkArguments) result.linkErrors += 1;
     return;
   }
+  // These are Heartbeat's link types that Pairbeat cannot open. A later check names them if no other link exists.
   if (unsupportedMedia.includes(directive.name)) result.unsupported.push({ name: directive.name, place: name });
   if (directive.name === 'ping_group') parsePingGroup(context, words);
   if (directive.name in linkArguments)
@@ -48,6 +51,7 @@ export function parseLineDirective(
   else if (directive.name === 'monitor_interval_of') parseMonitorInterval(context, directive, words);
   else if (directive.name.startsWith('alert_')) parseAlert(context, directive, words);
   else if (directive.name.startsWith('stonith')) parseFenceLine(context, directive, words);
+  // This reports a directive that Pairbeat ignores or refuses, unless its first argument makes it harmless.
   reportDirectiveStatus(reporter, directive, name, words[0]?.text);
 }
 
@@ -77,6 +81,7 @@ function requiredArguments(directive: Directive): readonly string[] {
   }
 }
 
+/** Stores the first watchdog device. Any further one, on this line or another, is reported. */
 function parseWatchdog({ host, reporter, result }: ParserContext, words: readonly Word[]): void {
   for (const device of words) {
     const first = result.firstPlaces.get('watchdog');

@@ -1,6 +1,9 @@
 /**
  * Parses the link lines of ha.cf that have several arguments: `ucast`, `mcast`, `ucast6` and `mcast6`. A link is one
  * path for keepalives between the two nodes. `bcast` and `serial` are in `list-directive.ts`.
+ *
+ * `checkDevice` reports a network device that this machine lacks. If that is an error, it counts it and returns false.
+ * `linkErrors` counts the errors, so that a later check does not also report that there are no links.
  */
 import { linkId } from '../../base/types.ts';
 import { printIPv6, readIPv6 } from '../syntax/ipv6.ts';
@@ -32,6 +35,7 @@ export function parseLink(context: ParserContext, name: string, words: readonly 
 function parseUnicast(context: ParserContext, words: readonly Word[]): void {
   const { host, reporter, result } = context;
   const [device, target] = [words[0]!, words[1]!];
+  // A host name is looked up in /etc/hosts.
   const address = isIPv4Address(target.text) ? target.text : host.addressOf?.(target.text);
   if (address === undefined || !isIPv4Address(address)) {
     const code = isAbbreviatedIPv4(target.text) ? 'address-abbreviated' : 'link-address';
@@ -63,11 +67,13 @@ function addUnicast(
   target: Word,
   address: string,
 ): void {
+  // Both nodes may use the same ha.cf, with one line for each. The line with this node's address is for the peer.
   if (context.host.addresses?.includes(address)) {
     context.reporter.report('link-own-address', target, { address });
     context.result.ownAddressLinks += 1;
     return;
   }
+  // `currentPort` is the `udpport` that applies at this line of the file.
   const id = linkId(`${kind}/${device.text}/${address}`);
   addLink(context, { id, kind, device: device.text, port: currentPort(context), peerAddress: address }, target);
 }
@@ -148,6 +154,7 @@ function readNumber(
   if (!reading.ok && what === 'port' && /^\d{5,}$/.test(word.text))
     reporter.report('value-port', word, { value: word.text });
   else if (!reading.ok) reporter.report('mcast-number', word, { directive, what, value: word.text, minimum, maximum });
+  // A malformed number such as `1x` is read as Heartbeat reads it, and reported.
   else if (reading.isIrregular)
     reporter.report('value-odd', word, { directive: what, value: word.text, readAs: reading.value });
   return reading.ok ? reading.value : undefined;

@@ -43,6 +43,7 @@ export function parseListItem(context: ParserContext, directive: Directive, word
 }
 
 function parseNode({ result, reporter }: ParserContext, word: Word): void {
+  // `nodeName` converts the name to lower case.
   const name = nodeName(word.text);
   if (!/^[a-z0-9._-]{1,100}$/.test(name)) {
     reporter.report('node-name', word, { node: word.text.slice(0, 120) });
@@ -77,6 +78,7 @@ export function checkDevice(
   code: 'device-missing' | 'device-missing-later',
 ): boolean {
   const { interfaces } = context.host;
+  // The devices are unknown if the files are checked for another node.
   if (interfaces === undefined || interfaces.includes(word.text)) return true;
   const fields = {
     device: word.text,
@@ -92,6 +94,10 @@ export function checkDevice(
 /** Linux allows 15 characters, without a slash. A name made of digits and dots is an address written by mistake. */
 const isDeviceName = (text: string): boolean => /^[^/]{1,15}$/.test(text) && !/^[\d.]+$/.test(text);
 
+/**
+ * Returns whether a missing device may still appear, so that its absence is only a warning. The daemon allows that for
+ * any device at its start, and for the devices already configured at a reload.
+ */
 function isAwaited({ host: { awaitedDevices = [] } }: ParserContext, device: string): boolean {
   return awaitedDevices === 'any' || awaitedDevices.includes(device);
 }
@@ -99,6 +105,7 @@ function isAwaited({ host: { awaitedDevices = [] } }: ParserContext, device: str
 /** Returns the port for a link at this point of the file, because `udpport` applies only to the lines below it. */
 export function currentPort({ result, host }: ParserContext): number {
   const written = result.scalars.get('udpport')?.value;
+  // `servicePort` is the port of ha-cluster/udp in /etc/services.
   return typeof written === 'number' ? written : (host.servicePort ?? defaultPort);
 }
 

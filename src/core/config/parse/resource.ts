@@ -2,6 +2,9 @@
  * Parses one resource of a haresources line: `script::arg::arg`, `OCF::type::instance`, `systemd::unit`, or a bare
  * address, which means IPaddr. It also warns if the resource could not start on this machine, for example because its
  * script is missing.
+ *
+ * The functions of `host` inspect this machine. They are absent if the files are checked for another node, and those
+ * checks are then skipped. `suggestResource` guesses what a mistyped resource was meant to be.
  */
 
 import type { ResourceConfiguration } from '../configuration.ts';
@@ -44,6 +47,7 @@ export function parseResource(word: Word, host: HostFacts, reporter: Reporter): 
 
 function checkScript(word: Word, resource: ResourceConfiguration, host: HostFacts, reporter: Reporter): void {
   const { type } = resource;
+  // The script exists, but is not executable or has the wrong line endings.
   const fault = host.scriptFault?.(type);
   if (fault !== undefined) {
     reporter.report(`resource-script-${fault.kind}`, word, { file: fault.file });
@@ -79,6 +83,7 @@ function checkUnit(word: Word, args: readonly string[], host: HostFacts, reporte
   if (host.scriptExists?.('systemd') === true) reporter.report('resource-unit-script', word, { resource: word.text });
   else if (args.length !== 1 || !isUnitName(args[0]!))
     reporter.report('resource-unit-name', word, { resource: word.text.slice(0, 120) });
+  // The resource is valid. This finding only says that the original Heartbeat could not run it.
   else reporter.report('resource-unit-heartbeat', word, { unit: args[0]! });
 }
 
@@ -106,6 +111,7 @@ function parseOcf(
     return undefined;
   }
   const resource = word.text.slice(0, 120);
+  // If the type has a built-in agent, the instance's parameters are checked for unknown, ineffective or invalid ones.
   for (const { kind, ...fault } of host.parameterFaults?.(type, instance) ?? [])
     reporter.report(`resource-parameter-${kind}`, word, { resource, type, instance, ...fault });
   return { written: word.text, kind: 'ocf', type, args: args.slice(1) };
@@ -118,6 +124,7 @@ function checkAddress(word: Word, args: readonly string[], host: HostFacts, repo
     reporter.report('address-invalid', word, { address: word.text.slice(0, 120), reason, meant });
     return;
   }
+  // This reports an address that belongs to the machine permanently, and so must not move to the peer.
   checkOwnAddress(word, args, host, reporter);
   const refusal = host.addressRefusal?.(args);
   if (refusal !== undefined) reporter.report('address-cannot-start', word, { reason: refusal });
@@ -140,6 +147,7 @@ function checkClusterAddress(word: Word, args: readonly string[], host: HostFact
     };
     reporter.report('cluster-address-invalid', word, fields);
   } else if (address.ok) {
+    // The resource is valid. This finding only says that the original Heartbeat could not run it.
     reporter.report('cluster-address-heartbeat', word, { address: address.value.ip });
     const refusal = host.addressRefusal?.([address.value.place]);
     if (refusal !== undefined) reporter.report('address-cannot-start', word, { reason: refusal });

@@ -2,6 +2,9 @@
  * Parses a directive of ha.cf or pairbeat.conf that takes a single value, such as a time, a number, a boolean or a
  * choice. The value is validated against the shape in the directive table. As in Heartbeat, the last of several values
  * applies.
+ *
+ * `reportDirectiveStatus` reports a directive that Pairbeat ignores or refuses. A reading is `isIrregular` if the value
+ * is malformed but Heartbeat accepts it, such as `10x` for 10.
  */
 
 import { baudRates } from '../directives/links.ts';
@@ -17,6 +20,7 @@ export function parseScalar(context: ParserContext, directive: Directive, name: 
   let valid = true;
   for (const word of values) {
     const first = result.firstPlaces.get(directiveKey(directive));
+    // For a directive marked `once`, a second value is an error instead of replacing the first.
     if (directive.once && first !== undefined) {
       reporter.report('directive-once', word, { directive: directive.name, line: first.line });
       return;
@@ -24,6 +28,7 @@ export function parseScalar(context: ParserContext, directive: Directive, name: 
     if (directive.once) result.firstPlaces.set(directiveKey(directive), word);
     const value = readValue(context, directive, word);
     valid &&= value !== undefined;
+    // Later checks that depend on an invalid directive are skipped.
     if (value === undefined) result.invalid.add(directive.name);
     if (value !== undefined && word === values.at(-1)) storeValue(context, directive, word, value);
   }
@@ -105,6 +110,7 @@ function readValue(context: ParserContext, directive: Directive, word: Word): Sc
 export function readTimeValue(context: ParserContext, directive: Directive, word: Word): number | undefined {
   const { shape } = directive;
   if (shape.kind !== 'time') return undefined;
+  // Some times may be `auto`. That is stored as 0, and the code that uses the time computes the value.
   if (shape.auto && word.text === 'auto') return 0;
   const { reporter } = context;
   const fields = { directive: directive.name, value: word.text };

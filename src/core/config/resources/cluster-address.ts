@@ -22,6 +22,7 @@ export interface ClusterAddress {
   readonly place: string;
   readonly ip: string;
   readonly shares: number;
+  /** The fields of a packet from which its share is computed. */
   readonly hash: ClusterAddressHash;
   /**
    * The hardware address at which both nodes receive every packet; `auto` derives one from the IP address. If absent, a
@@ -30,7 +31,10 @@ export interface ClusterAddress {
   readonly mac?: string;
   /** The part that this resource stands for. Present only in the groups that were generated from the line. */
   readonly part?: ClusterAddressPart;
-  /** Present on a share written `share=N+director`: the node that has this share is also the director. */
+  /**
+   * Present on a share written `share=N+director`: the node that has this share is also the director. Such shares are
+   * generated in crm mode for a cloned address, which has no separate resource for the director.
+   */
   readonly leads?: true;
 }
 
@@ -77,7 +81,7 @@ function readOption(word: string): Partial<ClusterAddress> | undefined {
 
 /**
  * Returns one group for each part. The node named in the line gets the director and the odd shares, and its peer gets
- * the even shares.
+ * the even shares. `firstIndex` is the position of the first of these groups among all groups of haresources.
  */
 export function clusterAddressGroups(
   resource: ResourceConfiguration,
@@ -88,6 +92,7 @@ export function clusterAddressGroups(
 ): GroupConfiguration[] {
   const other = nodes.find((node) => node !== owner) ?? owner;
   const shares = Array.from({ length: address.shares }, (_, at) => at + 1);
+  // With a shared hardware address, both nodes receive every packet, so no director is needed.
   const parts: readonly ClusterAddressPart[] = address.mac === undefined ? ['director', ...shares] : shares;
   return parts.map((part, at) => ({
     key: groupKey(clusterAddressKey(address.ip, part)),

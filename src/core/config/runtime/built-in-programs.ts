@@ -2,6 +2,9 @@
  * Recognises Heartbeat's own programs in `respawn` lines of ha.cf. The daemon has ipfail, pingd and dopd built in: a
  * line that names one of them, under any path, enables the built-in version, and no process is started. Heartbeat's
  * other programs are not started at all. This file also parses the options of pingd.
+ *
+ * ipfail moves the resources to the node that reaches more ping nodes. pingd publishes the number of reachable ping
+ * nodes as a node attribute. dopd marks the peer's DRBD data as outdated when replication is interrupted.
  */
 import type { BuiltInProgramConfiguration, PingdConfiguration } from '../configuration.ts';
 
@@ -38,6 +41,7 @@ export function isManagerProgram(path: string): boolean {
 }
 
 export interface BuiltInProgramReading {
+  /** The program that the line enables, with its options. */
   readonly helper: BuiltInProgramConfiguration;
   /** The arguments that the built-in program does not understand. */
   readonly ignored: readonly string[];
@@ -87,6 +91,7 @@ const ignoredFlags: ReadonlySet<string> = new Set(['-D', '-V']);
 function readPingd(args: readonly string[]): BuiltInProgramReading {
   let program = pingdDefaults;
   const ignored: string[] = [];
+  // A value may be attached to its option, as in `-m100`.
   const words = args.flatMap((word) => (/^-[a-zA-Z]./.test(word) ? [word.slice(0, 2), word.slice(2)] : [word]));
   for (let index = 0; index < words.length; index++) {
     const option = longNames[words[index]!] ?? words[index]!;
@@ -142,5 +147,6 @@ const unitsMs: Readonly<Record<string, number>> = {
 function readInterval(text: string): number | undefined {
   const match = /^(\d{1,9})([a-z]*)$/.exec(text);
   const unit = match !== null && Object.hasOwn(unitsMs, match[2]!) ? unitsMs[match[2]!] : undefined;
+  // The limit is the longest delay that a Node.js timer accepts.
   return match === null || unit === undefined ? undefined : Math.min(Number(match[1]) * unit, 2_147_483_647);
 }

@@ -1,9 +1,9 @@
 /**
- * Lets `pairbeat replay` follow a journal of release 0373321f or earlier. A replay feeds the recorded events to the
- * node machine (the daemon's pure logic), and compares the effects that it returns with the recorded ones. The machine
- * has gained two effects since that release: at boot it asks a fence device for the peer's power state, and it writes
- * what it knows of the peer to peer-contact.json. An older journal cannot contain them, so replay.ts leaves them out of
- * the comparison. Otherwise every such replay would stop at its first step.
+ * Lets `pairbeat replay` follow a journal written by the build of commit 0373321f or earlier. A replay feeds the
+ * recorded events to the node machine (the daemon's pure logic), and compares the effects that it returns with the
+ * recorded ones. The machine has gained two effects since then: at boot it asks a fence device for the peer's
+ * power state, and it writes what it knows of the peer to peer-contact.json. An older journal cannot contain them, so
+ * replay.ts leaves them out of the comparison. Otherwise every such replay would stop at its first step.
  */
 
 import type { NodeEffect } from '../../node/effects.ts';
@@ -22,8 +22,8 @@ export function predatesAddedEffects(checkpoint: unknown): boolean {
 export function withoutAddedEffects(step: typeof stepNode): typeof stepNode {
   return (state, event) => {
     const effects = step(state, event);
-    // Each `persist` effect takes the next record ID. Counting back for the dropped effects keeps the later IDs equal
-    // to the recorded ones.
+    // A `persist` effect writes a state file, and takes the next record ID to identify that write. Counting back for
+    // the dropped effects keeps the later IDs equal to the recorded ones.
     state.nextRecordId -= effects.filter(isContactRecord).length;
     return effects.filter((effect) => !isContactRecord(effect) && !isPowerQueryAtBoot(effect, event));
   };

@@ -26,13 +26,20 @@ export function restoreNode(plain: unknown): NodeState {
   const graph = restoreGraph(plain);
   applyRenames(graph, formerNames.slice(namesVersionOf(plain)));
   const { namesVersion: _, ...held } = graph as RecordedNode;
+  // A newly created state supplies the initial values. `generation` is the number of the daemon's run.
   const fresh = createNode(held.options, held.generation);
   const state = { ...fresh, ...held, groups: held.groups.map(withDerivedFields).flatMap(withResources) };
   for (const part of parts) Object.assign(state, { [part]: { ...fresh[part], ...held[part] } });
+  // `crm` exists only in crm mode, so its initial values are added only if it was recorded.
   return held.crm === undefined ? state : { ...state, crm: { ...createCrm(), ...held.crm } };
 }
 
-/** The sub-objects of the state whose missing fields also get their initial values. */
+/**
+ * The sub-objects of the state whose missing fields also get their initial values. `reach` is about the ping nodes,
+ * `carrier` about the link signal of the network devices, and `dopd` about requests to outdate DRBD data. `exchange`
+ * compares the nodes' configuration files, and `questions` are open queries to the peer. `published` is what was last
+ * sent to the peer, and `persisted` what was last written to disk.
+ */
 const parts = [
   'peer',
   'reach',
@@ -64,6 +71,7 @@ export function digestInFormerNames(state: NodeState, namesVersion: number): str
   if (namesVersion >= formerNames.length) return digestOfNode(state);
   const copy = restoreGraph(dumpNode(state)) as RecordedNode;
   revertRenames(copy, formerNames.slice(namesVersion));
+  // Releases from before the first rename had no such field, and the digest ignores an undefined one.
   return digestOf({ ...copy, namesVersion: namesVersion === 0 ? undefined : namesVersion });
 }
 
@@ -111,6 +119,7 @@ function withResources(group: GroupState): GroupState[] {
   group.isPending ??= false;
   if (group.configuration.resources.length > 0) return [group];
   if (group.wanted === undefined) return [];
+  // This also adapts the group's monitors and state machine to the new list.
   setResources(group, group.wanted.resources);
   group.isPending = true;
   return [group];

@@ -8,6 +8,7 @@ import { secret } from './graph.ts';
 
 /** Returns 16 hexadecimal digits. */
 export function digestOf(value: unknown): string {
+  // The start value and multiplier of `a` are those of FNV-1a. The multiplier of `b` is that of MurmurHash2.
   const lanes = { a: 0x811c9dc5 | 0, b: 0x9747b28c | 0 };
   mix(lanes, value);
   return hex(finish(lanes.a)) + hex(finish(lanes.b ^ lanes.a));
@@ -19,6 +20,7 @@ interface Lanes {
   b: number;
 }
 
+/** Adds a value to the hashes. A prefix such as `#` or `[` marks its type, so that 1 and [1] differ. */
 function mix(lanes: Lanes, value: unknown): void {
   if (typeof value === 'string') return mixText(lanes, value);
   if (typeof value === 'number') return mixText(lanes, Object.is(value, -0) ? '#0' : `#${value}`);
@@ -69,6 +71,7 @@ function mixUnit(lanes: Lanes, unit: number): void {
   lanes.b = Math.imul(lanes.b ^ unit, 0x5bd1e995) ^ (lanes.b >>> 15);
 }
 
+/** Scrambles a hash once more, so that the last input affects all of its bits. */
 function finish(lane: number): number {
   let mixed = lane ^ (lane >>> 16);
   mixed = Math.imul(mixed, 0x7feb352d);

@@ -124,8 +124,9 @@ export const formerNames: readonly Rename[] = [
 ];
 
 /**
- * Returns the lines for a decoded report, which used to hold the letters of the wire format. Like a released line, it
- * must never change.
+ * Returns the renames for a report at this path. A report is what a node tells its peer about the state of each
+ * resource group. It used to hold the one-letter codes of the wire format, and now holds their names. Like a released
+ * line, this function must never change.
  */
 function reportRenames(report: string): Rename[] {
   const statements = `${report}.groups.*`;
@@ -156,7 +157,8 @@ function reportRenames(report: string): Rename[] {
 }
 
 /**
- * Returns the lines that turn the letter of a probe result into its name. Like a released line, it must never change.
+ * Returns the lines that turn the letter of a probe result into its name. Like a released line, it must never change. A
+ * probe checks whether a group's resources are already running on a node.
  */
 function probeResultRenames(path: string, property: string): Rename[] {
   const results = { '?': 'probing', a: 'address', s: 'service', '-': 'nothing' };

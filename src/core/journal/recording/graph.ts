@@ -7,10 +7,11 @@ import { assert } from '../../base/assert.ts';
 
 /** `{"~": kind, "v": content}` encodes a value that JSON lacks. No field of the state is named `~`. */
 const tag = '~';
-/** A field with this name is left out of every record. */
+/** A field with this name holds confidential data. It is left out of every record, and so is not restored. */
 export const secret = 'secret';
 
 export function dumpGraph(value: unknown): unknown {
+  // Objects are numbered in the order of their first visit, and a repeated one is written as `same` with its number.
   const seen = new Map<object, number>();
   const dump = (part: unknown): unknown => {
     if (part === undefined) return { [tag]: 'undefined' };
@@ -37,6 +38,7 @@ export function dumpGraph(value: unknown): unknown {
 
 /** Rebuilds the graph from the result of `dumpGraph`. Only byte arrays are shared with `plain`. */
 export function restoreGraph(plain: unknown): unknown {
+  // Each object is remembered before its contents, so that its index is the number that `dumpGraph` gave it.
   const made: object[] = [];
   const remember = <Made extends object>(one: Made): Made => {
     made.push(one);

@@ -15,23 +15,28 @@ import type { QuietStep } from '../records.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
-/** The last keepalive of the segment. The writer and the reader both track it. */
+/**
+ * The last keepalive in the current segment, which is one file of the journal. The writer and the reader both track it,
+ * because the next keepalive is recorded as its differences from this one.
+ */
 export interface LastStatus {
   event: MessageEvent | undefined;
 }
 
+/** Returns whether the event can be part of a quiet step. Its effects must also pass `areQuiet`. */
 export function mayBeQuiet(event: NodeEvent): boolean {
   if (event.type === 'operationResult') return event.result.outcome === 'running';
   return event.type === 'timer' || event.type === 'pingAnswer' || isStatus(event);
 }
 
-/** Returns whether the effects are only pings and status operations. */
+/** Returns whether the effects are only pings and monitors. A monitor is a resource agent's `status` action. */
 export function areQuiet(effects: readonly NodeEffect[]): boolean {
   return effects.every(
     (effect) => effect.type === 'ping' || (effect.type === 'operation' && effect.operation.action === 'status'),
   );
 }
 
+/** Remembers a keepalive as the base for the differences of the next one. Other events are ignored. */
 export function noteStatus(last: LastStatus, event: NodeEvent): void {
   if (isStatus(event)) last.event = event;
 }

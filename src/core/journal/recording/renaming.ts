@@ -51,7 +51,10 @@ function moveProperty(owner: Fields, from: string, to: string): void {
   if (removed !== undefined) setProperty(owner, to.split('.'), removed.value);
 }
 
-/** Returns `undefined` if the property is absent. A sub-object that loses its last property is removed too. */
+/**
+ * Returns `undefined` if the property is absent. A sub-object that loses its last property is removed too. That way,
+ * reverting a move into a new sub-object leaves no empty object behind, which would change the state's digest.
+ */
 function removeProperty(owner: Fields, [name = '', ...rest]: readonly string[]): { value: unknown } | undefined {
   if (!Object.hasOwn(owner, name)) return undefined;
   const value = owner[name];

@@ -46,6 +46,7 @@ export function unpackReconfigure(state: NodeState, event: Reconfigure): Reconfi
  */
 function knownObjects({ options, groups }: NodeState): object[] {
   const all = new Set<object>();
+  // `options.groups` are the definitions in the node's settings, and `groups` are the groups' runtime states.
   const configurations = [...options.groups, ...groups.flatMap(({ configuration, wanted }) => [configuration, wanted])];
   for (const configuration of configurations) {
     if (configuration === undefined) continue;

@@ -52,6 +52,7 @@ export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
     const period = Math.floor(ourUs / periodUs);
     const known = answers.get(period);
     if (known !== undefined) return known;
+    // Without messages in both directions, the wall clocks are used. Their uncertainty of one second is nominal.
     const answer = differenceAt(upper, lower, period * periodUs + periodUs / 2) ?? {
       ...{ offsetUs: wallOffset(ours, theirs), uncertaintyUs: usPerSecond, by: 'wall' as const },
       messages: upper.length + lower.length,
@@ -75,12 +76,15 @@ function differenceAt(upper: readonly Bound[], lower: readonly Bound[], us: Micr
   const lowUs = -tightest(lower, us) - slackUs;
   return {
     offsetUs: Math.round((highUs + lowUs) / 2),
+    // The estimate is for the middle of a period, so the drift over half a period is added. The bounds can cross if the
+    // clocks drift more than assumed, hence the absolute value.
     uncertaintyUs: Math.ceil(Math.abs(highUs - lowUs) / 2 + (periodUs / 2) * driftRate),
     by: 'messages',
     messages: upper.length + lower.length,
   };
 }
 
+/** Returns the smallest bound, after each has been loosened by the possible drift between its time and `aroundUs`. */
 function tightest(bounds: readonly Bound[], aroundUs: Microseconds): Microseconds {
   let best = Number.POSITIVE_INFINITY;
   for (const { us, bound } of bounds) best = Math.min(best, bound + Math.abs(us - aroundUs) * driftRate);
