@@ -1,6 +1,6 @@
 /**
- * Locates the Pairbeat programs that `crm` starts, in the directory of the running program. So `crm` never runs a
- * program of the same name from Pacemaker or from another installation.
+ * Locates the Pairbeat programs that `crm` starts, in the directory of the running program. So `crm` prefers them to
+ * programs of the same name from Pacemaker or from another installation.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';

@@ -1,7 +1,10 @@
 /**
  * Message texts for the daemon's tasks other than managing resources: the programs of `respawn` and `failfast` lines in
- * ha.cf (the `service-` codes), the watchdog device, `apiauth` rules, debug output and `ha_logger`. Each key is a
- * problem code; `catalogue.ts` fills in the placeholders.
+ * ha.cf (the `service-` codes), the watchdog device, `apiauth` rules, debug output and `ha_logger`. It also has the
+ * protection text of crm mode without a CIB. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ *
+ * Some events have two texts. The one with `{program}` or `{device}` is logged when the event happens. The one with
+ * `{subject}` is the alarm that the status shows afterwards.
  */
 import type { MessageTable } from './template.ts';
 

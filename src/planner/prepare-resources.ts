@@ -210,7 +210,10 @@ function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unkn
   return pairs.sort((left, right) => compareText(left.name, right.name));
 }
 
-/** The scheduler also evaluates defaults that a rule selects by agent. */
+/**
+ * Returns whether the scheduler finds the resource unmanaged through the option `maintenance` or `is-managed`, which
+ * `unmanaged.rule` names. Unlike this file, the scheduler also sees defaults that a CIB rule selects by agent.
+ */
 const isUnmanagedByRule = (cluster: ClusterState, id: string): boolean =>
   ['maintenance', 'is-managed'].includes(primitiveFor(cluster, id)?.options.unmanaged?.rule ?? '');
 

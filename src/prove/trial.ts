@@ -1,10 +1,11 @@
 /**
- * Runs one trial of `pairbeat prove` in the simulator: the user's pair boots, one failure occurs, the fault ends, and
+ * Runs one trial of `pairbeat prove` in the simulator: the user's pair boots, one failure occurs and ends, and
  * the pair gets time to recover. The result has the outages, any resource that ran on both nodes, and the groups that
  * stayed down. The seed determines the failure and all timing, so a trial can be repeated exactly.
  *
- * `world` is the simulation of both machines, and `setup` its timing, links, groups and fencing. `draw` is a seeded
- * source of random numbers.
+ * `world` is the simulation of both machines, and `setup` its timing, links, groups and fencing at the start. `files`
+ * has the same form, and is what the configuration files contain now. `mute` lists scripts without a status action.
+ * `draw` is a seeded source of random numbers.
  */
 
 import type { Problem } from '../core/base/result.ts';
@@ -31,9 +32,9 @@ export interface Trial {
   readonly outages: readonly Outage[];
   /** The resources that ran on both nodes at once, and for how long. */
   readonly twice: DoubleRun | undefined;
-  /** The groups that were still down long after the fault had ended, and so need an administrator. */
+  /** The groups that were still down long after the failure had ended, and so need an administrator. */
   readonly stillDown: readonly DownGroup[];
-  /** A violated invariant or an exception. This is a bug in Pairbeat, which no configuration change fixes. */
+  /** A failed assertion in the core, or another exception. This is a bug in Pairbeat, which no configuration fixes. */
   readonly fault: string | undefined;
 }
 
@@ -54,6 +55,7 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   const kinds = failuresFor(pair);
   const kind = kinds[(seed - 1) % kinds.length]!;
   const draw = new Draw(seed, 'failure');
+  // The simulator's invariant checkers are off. A trial measures outages and double runs, and reports them as results.
   const world = new World({ seed, setup, checkers: [] });
   // By default, a simulated script can hang for an hour, which would slow the trial and show nothing.
   for (const { agents } of world.machines) Object.assign(agents.faults, { hangs: 0, slowest: scriptSlowdownMax });

@@ -20,7 +20,9 @@ export function effectiveParameters({ scalars, ...haCf }: ParsedDirectives, host
     warntime: `${timing.warntimeMs}ms`,
     initdead: `${timing.initdeadMs}ms`,
     deadping: `${timing.deadpingMs}ms`,
+    // `servicePort` is the port of `ha-cluster` in /etc/services, if it is listed.
     udpport: String(host.servicePort ?? defaultPort),
+    // This directive has no fixed default, because it depends on whether ha.cf names a log. An empty value is left out.
     use_logd: '',
   };
   const parameters: Record<string, string> = {};
