@@ -17,6 +17,7 @@ import { upgradeOldOptions } from '../core/scheduler/cluster-state/upgrade.ts';
 import type { ClusterState } from '../core/scheduler/model.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';
 import { type PreparedFencing, prepareFencing } from './fence-devices.ts';
+import { fencePrioritiesOf } from './fence-priorities.ts';
 import { type PreparationEnvironment, type PreparedResources, prepareResources } from './prepare-resources.ts';
 import { localPrerequisites, stopPrerequisites } from './stop-order.ts';
 
@@ -74,6 +75,7 @@ export function prepareConfiguration(
       ...(isClusterWide || maintenanceNodes.length > 0 ? { maintenance } : {}),
       // `locksOnShutdown`: the resources of a node that was shut down stay stopped until it returns (`shutdown-lock`).
       ...(options.shutdownLock ? { locksOnShutdown: true } : {}),
+      ...fencePrioritiesOf(cibReader, cluster, resources),
     },
     calls,
     fencing,

@@ -83,6 +83,11 @@ export interface CrmConfiguration {
   readonly keepsRemoved?: true;
   /** Present with `shutdown-lock=true`: the resources of a node that was shut down stay stopped until it returns. */
   readonly locksOnShutdown?: true;
+  /**
+   * What each resource adds to its node's priority in a fencing race. It is present with `priority-fencing-delay`, if
+   * any resource has a `priority`.
+   */
+  readonly fencePriorities?: Readonly<Record<string, number>>;
   /** Absent when no node is in maintenance and at least one resource is managed. */
   readonly maintenance?: CrmMaintenance;
 }

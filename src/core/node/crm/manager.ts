@@ -25,6 +25,7 @@ import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import { cleanup } from '../commands.ts';
 import type { CrmPlan, CrmQuestion } from '../crm-plan.ts';
+import { ownFencePriority } from '../fencing/precedence.ts';
 import { sendToGroup } from '../groups/group-driver.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
 import { needsRestart } from '../groups/reload-parameters.ts';
@@ -214,6 +215,7 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
     ...suspendedMonitorsAtPeer(state, crm),
     ...formerNamesHere(state),
     ...(requestsOwnFencing(state, crm) ? { requestsFencing: true } : {}),
+    ...ownFencePriority(state),
   };
 }
 

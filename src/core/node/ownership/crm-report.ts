@@ -6,7 +6,7 @@
  *   pbcrs   starts that it orders              pbcrg   migrations that it orders
  *   pbcrf   its failures                       pbcro   resources that run with outdated parameters
  *   pbcrq   monitors to suspend                pbcrk   former names that agents receive, as CURRENT/FORMER
- *   pbcre   a request to be fenced
+ *   pbcre   a request to be fenced             pbcrw   its priority in a fencing race
  *
  * notification-fields.ts adds the fields for clone notifications.
  *
@@ -59,6 +59,7 @@ export function encodeCrmReport(report: CrmReport): Field[] {
     fields.push({ name: 'pbcrk', value: Object.entries(formerNames).map(pairText).join(' ') });
   // The coordinator asks the receiver to fence it if its own plan demands that, for example after a failed stop.
   if (report.requestsFencing === true) fields.push({ name: 'pbcre', value: 'fence' });
+  if (report.fencePriority !== undefined) fields.push({ name: 'pbcrw', value: String(report.fencePriority) });
   return [...fields, ...encodeNotifications(report)];
 }
 
@@ -74,6 +75,7 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
   const outdated = textOf(message, 'pbcro');
   const suspendedMonitors = listField(message, 'pbcrq');
   const formerNames = listField(message, 'pbcrk').map((text) => text.split('/'));
+  const fencePriority = textOf(message, 'pbcrw') ?? '';
   if (failures.length > failuresMax || failures.includes(undefined)) return undefined;
   return {
     coordinator: nodeName(coordinator),
@@ -90,6 +92,7 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
       ? {}
       : { formerNames: Object.fromEntries(formerNames.map(([name, former = '']) => [name, former])) }),
     ...(textOf(message, 'pbcre') === 'fence' ? { requestsFencing: true } : {}),
+    ...(/^-?\d{1,15}$/.test(fencePriority) ? { fencePriority: Number(fencePriority) } : {}),
   };
 }
 

@@ -149,6 +149,8 @@ export interface CrmReport {
    * stop.
    */
   readonly requestsFencing?: true;
+  /** With `priority-fencing-delay`, the total priority of the resources that the sender holds. */
+  readonly fencePriority?: number;
 }
 
 /** The part of a manager's state that remembers the peer's unmanaged resources. */
