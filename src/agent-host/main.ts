@@ -26,6 +26,7 @@ import { agentEnvironment } from '../io/agents/agent-environment.ts';
 import { createBuiltInRunner } from '../io/agents/built-in/runner.ts';
 import { type HostSettings, initialHostSettings } from '../io/agents/host-settings.ts';
 import { inventoryKey } from '../io/agents/inventory-key.ts';
+import { runtimeUnitDirectory } from '../io/agents/unit-drop-in.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
 import { listenToNetwork } from '../io/netlink/listen.ts';
 import { createNetworkTools, nativeNetwork } from '../io/netlink/network-tools.ts';
@@ -124,7 +125,7 @@ function serve(
     net,
     nowUs: clock.nowUs,
     haDir: () => settings?.haDir ?? '',
-    settings: () => settings ?? initialHostSettings,
+    settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir: runtimeUnitDirectory }),
     conflictCheck: () => settings?.conflictCheck ?? true,
     entries: inventory.entries,
     peerAddresses: () => networkRefresher.peerAddresses(),

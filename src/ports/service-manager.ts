@@ -6,6 +6,10 @@ export interface ServiceManager {
   start(unit: string): Promise<JobResult>;
   stop(unit: string): Promise<JobResult>;
   state(unit: string): Promise<UnitState | UnitUnknown>;
+  /** Returns the units that this unit is ordered after, or undefined if they cannot be read. */
+  orderedAfter(unit: string): Promise<readonly string[] | undefined>;
+  /** Makes the service manager read all unit files and drop-ins again. Returns whether it did. */
+  reload(): Promise<boolean>;
 }
 
 export interface JobResult {

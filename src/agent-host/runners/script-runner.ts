@@ -19,7 +19,8 @@ import { explainLookupFailure } from '../../io/agents/lookup-failures.ts';
 import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
 import { type AgentFile, findAgentFile, findCalledAgent } from '../../io/agents/script-lookup.ts';
 import { explainShebangFault } from '../../io/agents/shebang.ts';
-import { createSystemctl } from '../../io/agents/systemctl.ts';
+import { createSystemctl, unitName } from '../../io/agents/systemctl.ts';
+import { unitDropIn } from '../../io/agents/unit-drop-in.ts';
 import { type AgentProcess, type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
 import type { Operation, OperationOutcome } from '../../ports/agents.ts';
@@ -154,12 +155,14 @@ async function perform(
     );
     if (unit !== undefined) return runUnit(operation, unit, manager);
   }
-  if (convention === 'unit')
-    return runUnit(
-      operation,
-      found.value.file,
-      createSystemctl((args) => call(agent, args)),
-    );
+  if (convention === 'unit') {
+    const { file } = found.value;
+    const { runtimeUnitDir } = settings;
+    // In crm mode the name may lack its suffix, which systemctl adds but the drop-in's directory needs.
+    const dropIn = runtimeUnitDir === undefined ? undefined : unitDropIn(runtimeUnitDir, unitName(file) ?? file);
+    const manager = createSystemctl((args) => call(agent, args));
+    return runUnit(operation, file, manager, dropIn);
+  }
   if (convention === 'ocf' && isRole(operation)) {
     // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.
     // `actionVariable` is OCF_RESKEY_CRM_meta_name, which must name the action that the agent is really called with.

@@ -3,19 +3,56 @@
  * unit is active after its job, and a stop if it is inactive or failed, and has no main or control process left. A unit
  * in transition (`activating` or `deactivating`) counts as neither running nor stopped
  * (docs/configure/systemd-units.md).
+ *
+ * A unit has a runtime drop-in (`unit-drop-in.ts`) from the moment it is started or found running until its stop
+ * begins. The drop-in orders it against heartbeat.service, and ordered jobs wait for each other. So it must be absent
+ * during the unit's own jobs: the stop would wait for a `systemctl stop heartbeat` that waits for this stop, and a
+ * slow start would delay the restart of a crashed daemon.
  */
+import type { UnitDropIn } from '../../io/agents/unit-drop-in.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
 import type { ScriptResult } from './script-runner.ts';
 
-export async function runUnit(operation: Operation, unit: string, manager: ServiceManager): Promise<ScriptResult> {
-  switch (operation.action) {
-    case 'start':
-      return startUnit(unit, manager);
-    case 'stop':
-      return stopUnit(unit, manager);
-    default:
-      return statusOf(await manager.state(unit));
+/** Without `dropIn`, the unit's configuration is left as it is. */
+export async function runUnit(
+  { action }: Operation,
+  unit: string,
+  manager: ServiceManager,
+  dropIn?: UnitDropIn,
+): Promise<ScriptResult> {
+  // A start finds a drop-in if the unit has ended without a stop by the cluster, as during maintenance.
+  if ((action === 'start' || action === 'stop') && dropIn?.exists()) await removeDropIn(dropIn, unit, manager);
+  if (action === 'stop') return stopUnit(unit, manager);
+  const result = action === 'start' ? await startUnit(unit, manager) : statusOf(await manager.state(unit));
+  const isUp = result.outcome === 'done' || result.outcome === 'running';
+  if (!isUp || dropIn === undefined || dropIn.exists()) return result;
+  // The unit runs, so a missing drop-in is no failure. The next monitor tries again.
+  const fault = await addDropIn(dropIn, unit, manager);
+  return fault === undefined ? result : { ...result, reason: `${unit} runs without its drop-in: ${fault}` };
+}
+
+/** Returns the reason if it fails. No file is left then, because its presence means that systemd has read it. */
+async function addDropIn(dropIn: UnitDropIn, unit: string, manager: ServiceManager): Promise<string | undefined> {
+  const after = await manager.orderedAfter(unit);
+  if (after === undefined) return 'systemctl show failed';
+  try {
+    dropIn.write(after);
+    if (await manager.reload()) return undefined;
+    dropIn.remove();
+    return 'systemctl daemon-reload failed';
+  } catch (error) {
+    return String(error);
+  }
+}
+
+async function removeDropIn(dropIn: UnitDropIn, unit: string, manager: ServiceManager): Promise<void> {
+  try {
+    dropIn.remove();
+    // systemd still applies the drop-in if the reload fails. The file is restored, so that the next job tries again.
+    if (!(await manager.reload())) dropIn.write((await manager.orderedAfter(unit)) ?? []);
+  } catch {
+    // The job is attempted anyway. It waits only if heartbeat.service is stopping.
   }
 }
 

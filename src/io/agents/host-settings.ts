@@ -43,6 +43,11 @@ export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly stopOrder?: StopOrderTable;
   /** The directory for the helper tools that fence scripts expect. It must allow execution. */
   readonly fenceToolsDir?: string;
+  /**
+   * The directory for the drop-ins of systemd resources. The agent host adds it itself. Commands that only probe
+   * resources leave it out, and so change no unit.
+   */
+  readonly runtimeUnitDir?: string;
 }
 
 /** The settings of a host to which no daemon has connected yet. */

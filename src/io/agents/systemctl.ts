@@ -46,6 +46,18 @@ export function createSystemctl(run: (args: readonly string[]) => Promise<Proces
         end.kind === 'not-started' ? end.reason : (summarizeOutput(end.output, end.errorOutput) ?? end.kind);
       return { kind: 'unknown', timedOut, reason };
     },
+    async orderedAfter(unit) {
+      const end = await run([...nonInteractive, 'show', '--property=After', '--', unit]);
+      if (end.kind !== 'exited' || end.exitCode !== 0) return undefined;
+      return end.output
+        .replace(/^After=/, '')
+        .trim()
+        .split(/\s+/);
+    },
+    async reload() {
+      const end = await run([...nonInteractive, 'daemon-reload']);
+      return end.kind === 'exited' && end.exitCode === 0;
+    },
   };
 }
 

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -22,10 +22,15 @@ function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000):
     ocfRoot: '/nonexistent',
     agentStateDir: directory,
     environment: { PATH: `${join(directory, 'bin')}:/usr/bin:/bin` },
+    runtimeUnitDir: join(directory, 'run'),
+    calls: { web: { resource: 'web', class: 'systemd', type: 'web', parameters: {} } },
     conflictCheck: false,
     stopTimeoutMs: 5000,
   };
-  const resource = { written, kind: 'script', type, args } as const;
+  const resource =
+    written === 'systemd:web'
+      ? ({ written: 'web', kind: 'call', type, args: ['web'] } as const)
+      : ({ written, kind: 'script', type, args } as const);
   const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs };
   return runScript(operation, settings, 'test', false, () => undefined).result;
 }
@@ -113,5 +118,72 @@ describe('a unit', () => {
 
   it.each(['systemd', 'systemd::-H', 'systemd::../x', 'systemd::a::b'])('%s is not a unit name', async (written) => {
     expect(await run('start', written)).toMatchObject({ outcome: 'failed', notCalled: true });
+  });
+});
+
+describe('the runtime drop-in', () => {
+  beforeEach(() => mkdirSync(join(directory, 'run')));
+  const path = (unit = 'web.service'): string => join(directory, 'run', `${unit}.d`, 'zz-pairbeat.conf');
+  const lines = (unit?: string): string[] => readFileSync(path(unit), 'utf8').trim().split('\n').slice(1);
+  const changes = (): string[] =>
+    calls()
+      .map((call) => call.split(' ')[2]!)
+      .filter((verb) => verb !== 'show');
+
+  it.each(['systemd::web', 'systemd:web'])(
+    'of %s is loaded after its start and unloaded before its stop',
+    async (name) => {
+      setUnit(directory, 'web.service', {});
+      setUnit(directory, 'web', {});
+      expect(await run('start', name)).toEqual({ outcome: 'done' });
+      expect(lines()).toEqual(['[Unit]', 'Before=heartbeat.service', '[Service]', 'Restart=no']);
+      await run('status', name);
+      expect(await run('stop', name)).toEqual({ outcome: 'done' });
+      expect(changes()).toEqual(['start', 'daemon-reload', 'daemon-reload', 'stop']);
+      expect(readdirSync(join(directory, 'run'))).toEqual([]);
+    },
+  );
+
+  it('is written for a unit that is found running, and not for a stopped one', async () => {
+    setUnit(directory, 'web.service', {});
+    await run('status');
+    expect(existsSync(path())).toBe(false);
+    setUnit(directory, 'web.service', { ActiveState: 'active' });
+    await run('status');
+    expect(lines()).toContain('Restart=no');
+  });
+
+  it('has no Service section for another kind of unit', async () => {
+    setUnit(directory, 'data.mount', {});
+    await run('start', 'systemd::data.mount');
+    expect(lines('data.mount')).toEqual(['[Unit]', 'Before=heartbeat.service']);
+  });
+
+  it('forms no ordering cycle', async () => {
+    setUnit(directory, 'web.service', {});
+    writeFileSync(join(directory, 'after'), 'multi-user.target basic.target');
+    await run('start');
+    expect(lines()).toEqual(['[Service]', 'Restart=no']);
+  });
+
+  it('fails no start or stop when systemd does not reload, and is tried again', async () => {
+    setUnit(directory, 'web.service', {});
+    writeFileSync(join(directory, 'reload-fails'), '');
+    expect(await run('start')).toEqual({ outcome: 'done', reason: expect.stringContaining('without its drop-in') });
+    expect(existsSync(path())).toBe(false);
+    rmSync(join(directory, 'reload-fails'));
+    await run('status');
+    expect(existsSync(path())).toBe(true);
+    writeFileSync(join(directory, 'reload-fails'), '');
+    expect(await run('stop')).toEqual({ outcome: 'done' });
+    expect(existsSync(path())).toBe(true);
+  });
+
+  it('leaves other drop-ins of the unit in place', async () => {
+    setUnit(directory, 'web.service', {});
+    await run('start');
+    writeFileSync(join(directory, 'run', 'web.service.d', 'limits.conf'), '');
+    await run('stop');
+    expect(readdirSync(join(directory, 'run', 'web.service.d'))).toEqual(['limits.conf']);
   });
 });
