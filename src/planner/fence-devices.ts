@@ -8,6 +8,7 @@
  * runs fence agents and resource agents.
  */
 
+import { compilePosixPattern } from '../core/base/posix-pattern.ts';
 import { nodeName } from '../core/base/types.ts';
 import type { Cib, FencingLevel, Primitive } from '../core/cib/model.ts';
 import { infinity, parseDurationMs, parseRole, parseScore } from '../core/cib/values.ts';
@@ -143,18 +144,10 @@ function levelsFor(cibReader: CibReader, target: string): FencingLevel[] {
   return fencingTopology
     .filter(({ target: name, targetPattern, targetAttribute, targetValue }) => {
       if (name !== undefined) return name.toLowerCase() === target.toLowerCase();
-      if (targetPattern !== undefined) return matches(targetPattern, target);
+      if (targetPattern !== undefined) return compilePosixPattern(targetPattern, 'i')?.test(target) === true;
       return targetAttribute !== undefined && attributes.get(targetAttribute) === targetValue;
     })
     .sort((left, other) => Number(left.index) - Number(other.index));
-}
-
-function matches(pattern: string, name: string): boolean {
-  try {
-    return new RegExp(pattern, 'i').test(name);
-  } catch {
-    return false;
-  }
 }
 
 function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair): UsableDevice | undefined {

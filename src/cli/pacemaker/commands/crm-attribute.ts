@@ -6,6 +6,7 @@
  * The section (`scope`) `nodes` holds permanent node attributes, `status` transient ones, and `crm_config` the cluster
  * options. The `mistakeIn...` functions return the reason to refuse a command line, or undefined.
  */
+import { compilePosixPattern } from '../../../core/base/posix-pattern.ts';
 import type { Scope } from '../../../core/cib/nvpairs.ts';
 import type { OptionTable } from '../../common/options.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
@@ -82,7 +83,7 @@ export const crmAttribute: CrmCommand = {
         '-p/--promotion must be called from an OCF resource agent or with a resource ID specified',
       );
     const patternText = options.get('pattern');
-    const pattern = patternText === undefined ? undefined : compilePattern(patternText);
+    const pattern = patternText === undefined ? undefined : compilePosixPattern(patternText);
     if (patternText !== undefined && pattern === undefined)
       return usageError(call, `"${patternText}" is not a valid regular expression`);
     const scope = scopeOf(call);
@@ -127,12 +128,4 @@ function mistakeInScope(call: Call): string | undefined {
     return `--type ${type} contradicts --lifetime ${options.get('lifetime')}`;
   if (options.has('utilization') && scope !== 'nodes') return '--utilization applies only to permanent node attributes';
   return undefined;
-}
-
-function compilePattern(text: string): RegExp | undefined {
-  try {
-    return new RegExp(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -4,6 +4,7 @@
  * c` becomes the orders `a` then `b` and `b` then `c`, each followed by its reverse for stopping.
  */
 
+import { compilePosixPattern } from '../../base/posix-pattern.ts';
 import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type {
   ColocationConstraint,
@@ -133,7 +134,7 @@ class ConstraintReader {
   #matching(pattern: string | undefined): Resource[] {
     if (pattern === undefined) return [];
     const inverted = pattern.startsWith('!');
-    const expression = asPattern(inverted ? pattern.slice(1) : pattern);
+    const expression = compilePosixPattern(inverted ? pattern.slice(1) : pattern);
     if (expression === undefined) return [];
     return [...this.#resourceById.values()].filter(
       ({ id, parent, removed }) => parent === undefined && !removed && expression.test(id) !== inverted,
@@ -377,12 +378,4 @@ const isGroup = (resource: Resource): boolean =>
 function roleLimitOf(roleName: string | undefined): Role | undefined {
   const known = parseRole(roleName);
   return known === undefined || known === 'Started' ? undefined : rolesByName[known];
-}
-
-function asPattern(text: string): RegExp | undefined {
-  try {
-    return new RegExp(text);
-  } catch {
-    return undefined;
-  }
 }
