@@ -21,7 +21,8 @@ const characterClasses: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** An escaped character, or a whole bracket expression with its `^` and its members. */
-const escapeOrBrackets = /\\.|\[(\^?)(\]?(?:\[:[a-z]*:\]|\[\..\.\]|\[=.=\]|(?!\[:[a-z]*:\]|\[\..\.\]|\[=.=\])[^\]])*)\]/gs;
+const escapeOrBrackets =
+  /\\.|\[(\^?)(\]?(?:\[:[a-z]*:\]|\[\..\.\]|\[=.=\]|(?!\[:[a-z]*:\]|\[\..\.\]|\[=.=\])[^\]])*)\]/gs;
 
 /**
  * The members that need translation: a class, one character written as `[.c.]` or `[=c=]`, or a bracket. An escape such

@@ -44,6 +44,7 @@ import {
   representativesOf,
 } from './placement-state.ts';
 import { reasonToStayStopped, restrictionOn } from './restrictions.ts';
+import { isEligible } from './score-table.ts';
 
 /** A mandatory colocation, with the primitive that it binds. */
 type MandatoryColocation = readonly [dependent: Primitive, colocation: Colocation];
@@ -51,18 +52,55 @@ type MandatoryColocation = readonly [dependent: Primitive, colocation: Colocatio
 /**
  * Returns the placement of all resources.
  *
+ * With placement by utilization, a resource that is assigned early can take the room of one that runs. A healthy
+ * resource must not stop for another of equal priority. So if one would stop, the assignment is repeated with capacity
+ * reserved for those that run, and that result is taken if it saves some of them and stops no other.
+ */
+export function assignResources(cluster: ClusterState): Placement {
+  const placement = assignAll(cluster, []);
+  if (cluster.options.placementStrategy === 'default') return placement;
+  const residents = residentsOf(cluster);
+  const stoppedBy = ({ assignments }: Placement): Primitive[] =>
+    residents.filter((resident) => assignments.get(resident)?.node === undefined);
+  const evicted = stoppedBy(placement);
+  if (evicted.length === 0) return placement;
+  const repeated = assignAll(cluster, residents);
+  const stillEvicted = stoppedBy(repeated);
+  const isBetter = stillEvicted.length < evicted.length && stillEvicted.every((resident) => evicted.includes(resident));
+  return isBetter ? repeated : placement;
+}
+
+/** Returns the healthy primitives that run on a node where they may stay. */
+function residentsOf(cluster: ClusterState): Primitive[] {
+  const state = createPlacementState(cluster);
+  return cluster.primitives.filter((primitive) => {
+    if (primitive.active.length !== 1 || hasFailed(primitive)) return false;
+    if (reasonToStayStopped(primitive, cluster) !== undefined) return false;
+    const scores = state.table.withUnavailableBanned(state.colocations.ownScores(primitive));
+    return isEligible(scores[currentNodeIndex(state, primitive)] ?? -infinity);
+  });
+}
+
+/**
+ * Assigns every resource once, with capacity reserved for `residents`.
+ *
  * In a cycle of mandatory colocations, one dependent is assigned before its primary. If that primary then runs nowhere,
  * the assignment is repeated with the dependent in `banned`. Each repetition bans at least one more resource, so this
  * terminates.
  */
-export function assignResources(cluster: ClusterState, banned: readonly MandatoryColocation[] = []): Placement {
+function assignAll(
+  cluster: ClusterState,
+  residents: readonly Primitive[],
+  banned: readonly MandatoryColocation[] = [],
+): Placement {
   const state = createPlacementState(cluster);
+  for (const resident of residents) state.capacity?.reserve(resident);
   for (const [dependent, colocation] of banned) state.table.banEverywhere(dependent, colocationReason(colocation));
   const placer = new Placer(state);
   for (const resource of assignmentOrder(state)) placer.assign(resource);
 
   const unmet = placer.unmetColocations().filter(([dependent]) => !banned.some(([other]) => other === dependent));
-  if (unmet.length > 0) return assignResources(cluster, [...banned, ...unmet]);
+  if (unmet.length > 0) return assignAll(cluster, residents, [...banned, ...unmet]);
   const { assignments, table, finalScores, promotionScores } = state;
   return { assignments, scoreEntries: table.entries, scores: finalScores, promotionScores };
 }
@@ -164,6 +202,7 @@ class Placer {
 
     const assignment = assignmentFor(state, primitive, evaluation, context);
     state.assignments.set(primitive, assignment);
+    state.capacity?.release(primitive);
     if (assignment.node === undefined) return undefined;
 
     const nodeIndex = cluster.nodes.indexOf(assignment.node);

@@ -2,19 +2,27 @@
  * Tracks the free capacity of each node during placement, when `placement-strategy` is not `default`. Nodes and
  * resources declare amounts, such as `cpu=4`, as utilization attributes. A node without enough left for a resource is
  * ineligible for it. Nodes are identified by their index in `ClusterState.nodes`.
+ *
+ * Capacity can be reserved for a resource on the node where it runs, until that resource is assigned. A reservation
+ * keeps out resources that do not run on that node yet, unless they have a higher priority.
  */
 import { infinity } from '../../cib/values.ts';
 import type { ClusterState, Placement, Primitive } from '../model.ts';
-import { primitivesOf } from '../resource-queries.ts';
+import { isActiveOn, primitivesOf, topLevelOf } from '../resource-queries.ts';
 import type { ColocationSets } from './colocation-sets.ts';
 import { isEligible, type NodeScores } from './score-table.ts';
 
 type Amounts = ReadonlyMap<string, number>;
 
+const priorityOf = (primitive: Primitive): number => topLevelOf(primitive).options.priority;
+
 export class Capacity {
   readonly #free: readonly Map<string, number>[];
+  readonly #nodes: ClusterState['nodes'];
+  readonly #reserved = new Set<Primitive>();
 
   constructor({ nodes }: ClusterState) {
+    this.#nodes = nodes;
     this.#free = nodes.map(({ capacity }) => new Map(capacity));
   }
 
@@ -23,7 +31,30 @@ export class Capacity {
     for (const [name, amount] of free) free.set(name, amount - (utilization.get(name) ?? 0));
   }
 
+  reserve(primitive: Primitive): void {
+    this.#reserved.add(primitive);
+  }
+
+  release(primitive: Primitive): void {
+    this.#reserved.delete(primitive);
+  }
+
+  /** Returns whether `colocated` fits on the node, next to the reservations that it has to respect. */
   #fits(nodeIndex: number, colocated: readonly Primitive[]): boolean {
+    const node = this.#nodes[nodeIndex];
+    const newcomers = colocated.filter((member) => !isActiveOn(member, node) && member.utilization.size > 0);
+    if (this.#reserved.size === 0 || newcomers.length === 0) return this.#hasRoom(nodeIndex, colocated);
+    const priority = Math.max(...colocated.map(priorityOf));
+    const staying: Primitive[] = [];
+    for (const resident of this.#reserved) {
+      if (!isActiveOn(resident, node) || priorityOf(resident) < priority || colocated.includes(resident)) continue;
+      // A reservation is void if a resource of higher priority has already taken the room.
+      if (this.#hasRoom(nodeIndex, [...staying, resident])) staying.push(resident);
+    }
+    return this.#hasRoom(nodeIndex, [...staying, ...colocated]);
+  }
+
+  #hasRoom(nodeIndex: number, colocated: readonly Primitive[]): boolean {
     const utilization = new Map<string, number>();
     for (const member of colocated)
       for (const [name, amount] of member.utilization) utilization.set(name, (utilization.get(name) ?? 0) + amount);

@@ -674,10 +674,32 @@ describe('capacities', () => {
     expect(assignmentsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: '-' });
   });
 
-  it('a resource on an unavailable node is ordered like one that may stay', () => {
+  it('a resource from a node in standby takes the room of a healthy one only with a higher priority', () => {
     const one = { ...runsOnOne.one, attributes: { standby: 'on' } };
     const cluster = { resources: needing('a', 2) + needing('b', 2), one, two: { did: { b: 'start=0' } } };
-    expect(assignmentsWith([3, 3], cluster)).toEqual({ a: 'two', b: '-' });
+    expect(assignmentsWith([3, 3], cluster)).toEqual({ a: '-', b: 'two' });
+    const resources = needing('a', 2, meta('a', { priority: '1' })) + needing('b', 2);
+    expect(assignmentsWith([3, 3], { ...cluster, resources })).toEqual({ a: 'two', b: '-' });
+  });
+
+  it('a resource does not move to the node that it prefers if a healthy one would have to stop', () => {
+    const cluster = {
+      resources: needing('a', 2) + needing('b', 3),
+      constraints: location('a', 'two', 100),
+      one: { did: { a: 'start=0' } },
+      two: { did: { b: 'start=0' } },
+    };
+    expect(assignmentsWith([2, 3], cluster)).toEqual({ a: 'one', b: 'two' });
+  });
+
+  it('a banned resource takes no room from the last member of a healthy group', () => {
+    const cluster = {
+      resources: `${needing('a', 2)}<group id="g">${needing('b', 1)}${needing('c', 1)}</group>`,
+      constraints: location('a', 'one', '-INFINITY') + location('a', 'two', 100),
+      one: { did: { a: 'start=0' }, attributes: { standby: 'on' } },
+      two: { did: { b: 'start=0', c: 'start=0' } },
+    };
+    expect(assignmentsWith([3, 3], cluster)).toEqual({ a: '-', b: 'two', c: 'two' });
   });
 });
 
