@@ -18,7 +18,7 @@ import {
   fenceKindOf,
   servesPeer,
 } from '../core/config/fencing/fence-device.ts';
-import { noProofReason } from '../core/config/fencing/no-proof.ts';
+import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ConfiguredFencing } from '../ports/planner.ts';
 import { agentOf, templateOf } from './agent-of.ts';
@@ -67,6 +67,11 @@ function unusableReason(cib: Cib, primitive: Primitive): 'fence-no-proof' | 'fen
   // The kind says how the device is run: as a fence agent, an `external/` script or a plugin. A malformed name has
   // none.
   if (fenceKindOf(type) === undefined) return 'fence-type';
+  // A heuristic proves nothing, but it has a use in a level beside other devices.
+  const sharesLevel = cib.configuration.fencingTopology
+    .map(deviceNamesOf)
+    .some((names) => names.length > 1 && names.includes(primitive.id));
+  if (isHeuristic(type) && sharesLevel) return undefined;
   return noProofReason(type) === undefined ? undefined : 'fence-no-proof';
 }
 
@@ -116,25 +121,31 @@ function fencePrimitives(cib: Cib): Primitive[] {
 function devicesFor(cibReader: CibReader, primitives: readonly Primitive[], pair: Pair): UsableDevice[] {
   const candidates = primitives.flatMap((primitive) => usableDeviceFor(cibReader, primitive, pair) ?? []);
   const levels = levelsFor(cibReader, pair.peer);
-  if (levels.length === 0) return candidates;
+  if (levels.length === 0) return candidates.filter(cutsPower);
   return levels.flatMap((level) => {
-    const names = level.devices.split(',').map((name) => name.trim());
+    const names = deviceNamesOf(level);
     const parts = names.flatMap((name) => candidates.find(({ device }) => device.name === name) ?? []);
     // A level with a missing device is unusable, because the node might keep its power.
-    return parts.length === names.length ? [combineLevel(parts)] : [];
+    return parts.length === names.length && parts.some(cutsPower) ? [combineLevel(parts)] : [];
   });
 }
 
+const deviceNamesOf = (level: FencingLevel): string[] => level.devices.split(',').map((name) => name.trim());
+
+const cutsPower = ({ device }: UsableDevice): boolean => !isHeuristic(device.type);
+
 function combineLevel(parts: readonly UsableDevice[]): UsableDevice {
-  const [first] = parts;
+  // The level takes its timeout from this device.
+  const first = parts.find(cutsPower);
   if (parts.length === 1) return first!;
   const devices = parts.map(({ device }) => device);
   const type = [...new Set(devices.map((device) => device.type))].join('+');
+  const monitorsMs = parts.map(({ monitorMs }) => monitorMs).filter((ms) => ms > 0);
   return {
     device: { ...first!.device, name: devices.map(({ name }) => name).join('+'), type, parts: devices },
     delayMs: Math.max(...parts.map(({ delayMs }) => delayMs)),
     delayMaxMs: Math.max(...parts.map(({ delayMaxMs }) => delayMaxMs)),
-    monitorMs: Math.min(...parts.map(({ monitorMs }) => monitorMs)),
+    monitorMs: monitorsMs.length === 0 ? 0 : Math.min(...monitorsMs),
   };
 }
 

@@ -116,3 +116,20 @@ describe('the cluster options', () => {
     expect(fencingOf(random).fencing).toMatchObject({ delayMs: 9000 });
   });
 });
+
+describe('a heuristic', () => {
+  const both = device('reach', {}, 'fence_heuristics_ping') + device('pdu', {}, 'fence_apc');
+
+  it('is used in a level with a real device', () => {
+    const { fencing, leftOut } = fencingOf(both, {}, 'node2=1=reach,pdu');
+    expect(fencing.devices.map(({ name }) => name)).toEqual(['reach+pdu']);
+    expect(leftOut).toEqual([]);
+  });
+
+  it('is never used without one', () => {
+    expect(usedBy('node1', both)).toEqual(['pdu']);
+    expect(usedBy('node1', both, 'node2=1=reach node2=2=pdu')).toEqual(['pdu']);
+    expect(usedBy('node1', both, 'node1=1=reach,pdu')).toEqual(['pdu']);
+    expect(usedBy('node1', both + device('disk', {}, 'fence_heuristics_disk'), 'node2=1=reach,disk')).toEqual([]);
+  });
+});

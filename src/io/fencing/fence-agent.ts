@@ -122,6 +122,18 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
   return { fence, probe, power, switchOn };
 }
 
+/** Runs one action of an agent, and leaves the meaning of its result to the caller. */
+export async function askFenceAgent(
+  device: FenceDevice,
+  file: string,
+  run: FenceRun,
+  action: string,
+  target: string,
+): Promise<ProcessResult> {
+  const { plug } = await capabilitiesOf(file, run);
+  return run.call({ file, args: [], input: inputOf(device, action, target, plug) });
+}
+
 /** The reason for refusing a fabric device: it does not prove that the target has stopped its resources. */
 const noProof = `${noProofTexts.fabric}: no proof; use a device that cuts its power`;
 

@@ -20,7 +20,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
 import { type FenceDevice, ownOutletOf } from '../../core/config/fencing/fence-device.ts';
-import { noProofReason, noProofTexts } from '../../core/config/fencing/no-proof.ts';
+import { isHeuristic, type NoProofReason, noProofReason, noProofTexts } from '../../core/config/fencing/no-proof.ts';
 import type { FenceCall, FenceProbe, FenceProbeResult, FenceResult } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import { allProcesses, signal } from '../process/process-identity.ts';
@@ -30,6 +30,7 @@ import { createFenceLevel } from './fence-level.ts';
 import { describeResult, exitCodeOf, type FenceAdapter, type FenceReport, type ProbeReport } from './fence-report.ts';
 import { createFenceRun, type FenceEnvironment, type FenceRun, fenceMarker, installTools } from './fence-run.ts';
 import { findFenceProgram } from './find-device.ts';
+import { type Heuristic, withHeuristics } from './heuristic.ts';
 import { createStonithPlugin } from './stonith-plugin.ts';
 
 export interface FencerSystem {
@@ -131,25 +132,36 @@ export function createFencer(system: FencerSystem): Fencer {
     const device = system.devices().find((candidate) => candidate.name === name);
     if (device === undefined) return 'this device is no longer configured on this node';
     if (device.parts === undefined) return adapterFor(device, target);
+    const heuristics: Heuristic[] = [];
     const parts: { readonly name: string; readonly adapter: FenceAdapter }[] = [];
     for (const part of device.parts) {
+      if (isHeuristic(part.type)) {
+        const file = findFenceProgram(part.type, system.haDir());
+        if (file === undefined) return `${part.name}: ${notInstalled}`;
+        heuristics.push({ device: part, file });
+        continue;
+      }
       const found = adapterFor(part, target);
       if (typeof found === 'string') return `${part.name}: ${found}`;
       parts.push({ name: part.name, adapter: found.adapter });
     }
-    return { device, adapter: createFenceLevel(parts) };
+    const [first, second] = parts;
+    if (first === undefined) return noProofText('probes');
+    // A single device may reboot the target by itself. Several must all be off at the same time.
+    const adapter = second === undefined ? first.adapter : createFenceLevel(parts);
+    return { device, adapter: withHeuristics(adapter, heuristics) };
   }
 
   function adapterFor(device: FenceDevice, target: NodeName): DeviceWithAdapter | string {
     // Some types of device, such as fabric fencing, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
-    if (reason !== undefined) return `${noProofTexts[reason]}: no proof; use a device that cuts its power`;
+    if (reason !== undefined) return noProofText(reason);
     // A device whose outlet is this node's own would switch off the wrong machine.
     const ownOutlet = ownOutletOf(device, target);
     if (ownOutlet !== undefined)
       return `its parameters name ${ownOutlet}, which is this machine itself: not used against ${target}`;
     const file = findFenceProgram(device.type, system.haDir());
-    if (file === undefined) return 'its program is not installed, or is writable by other users';
+    if (file === undefined) return notInstalled;
     // `agent` is a `fence_*` program, and `plugin` a compiled plugin of cluster-glue. The rest are its `external/`
     // scripts.
     if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file) };
@@ -296,6 +308,11 @@ export function createFencer(system: FencerSystem): Fencer {
     },
   };
 }
+
+const notInstalled = 'its program is not installed, or is writable by other users';
+
+const noProofText = (reason: NoProofReason): string =>
+  `${noProofTexts[reason]}: no proof; use a device that cuts its power`;
 
 /** Queries the target's power. A device that cannot report it is probed instead, and does not count as broken. */
 async function powerOf(adapter: FenceAdapter, run: FenceRun, target: string): Promise<ProbeReport> {

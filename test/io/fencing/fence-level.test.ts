@@ -1,5 +1,5 @@
 /** Tests a fencing level: a machine with two power supplies is off only when both outlets are. */
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { soon } from '../../soon.ts';
 import { agentHead, type FenceBench, openFenceBench } from './bench.ts';
 
@@ -58,4 +58,50 @@ test.each([
 ])('powers off with the actions "%s", and reports verified: %s', async (actions, verified) => {
   level(actions);
   expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed', verified });
+});
+
+describe('a level with a heuristic', () => {
+  const heuristic = () =>
+    bench.device(
+      'fence_heuristics_ping',
+      'ping_targets=router',
+      `${agentHead('on off reboot monitor')}echo "reach $action" >> $D/both; [ ! -e $D/cut-off ]`,
+    );
+
+  function guarded(actions = all): void {
+    const strip = bench.device('fence_left', 'ip=left', outlet('left', actions));
+    bench.use({ ...strip, name: 'both', parts: [strip, heuristic()] });
+  }
+
+  test('asks the heuristic first, and then fences by the real device', async () => {
+    guarded();
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
+    await soon(() => expect(bench.lines('both')).toEqual(['reach off', 'left off', 'left status', 'left on']));
+  });
+
+  test('switches nothing if the heuristic objects', async () => {
+    guarded();
+    bench.note('cut-off');
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed' });
+    expect(bench.lines('both')).toEqual(['reach off']);
+    expect(await bench.probe()).toMatchObject({ ok: false });
+  });
+
+  test('fails if the heuristic agrees and the real device fails', async () => {
+    guarded();
+    bench.note('stuck-left');
+    expect(await bench.fence('off')).toMatchObject({ outcome: 'failed' });
+  });
+
+  test('accepts the reboot of its only real device', async () => {
+    guarded('reboot monitor');
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: false });
+  });
+
+  test('never confirms without a real device', async () => {
+    const reach = heuristic();
+    bench.use({ ...reach, name: 'both', parts: [reach, reach] });
+    expect(await bench.fence('off')).toMatchObject({ outcome: 'failed', detail: expect.stringContaining('no proof') });
+    expect(bench.lines('both')).toEqual([]);
+  });
 });

@@ -19,7 +19,6 @@ export const noProofTexts = {
 const agents: Readonly<Record<string, NoProofReason>> = {
   fence_dummy: 'pretends',
   fence_watchdog: 'pretends',
-  fence_heuristics_ping: 'probes',
   fence_crosslink: 'probes',
   fence_scsi: 'fabric',
   fence_mpath: 'fabric',
@@ -39,5 +38,10 @@ const plugins: Readonly<Record<string, NoProofReason>> = { null: 'pretends', ssh
 export function noProofReason(type: string): NoProofReason | undefined {
   const table = fenceKindOf(type) === 'agent' ? agents : plugins;
   const name = fenceKindOf(type) === 'agent' ? fenceProgramOf(type) : type;
+  // By the convention of the fence-agents package, every agent with this prefix is a heuristic.
+  if (name.startsWith('fence_heuristics_')) return 'probes';
   return Object.hasOwn(table, name) ? table[name] : undefined;
 }
+
+/** Returns whether the type only tests this node. In a fencing level with a real device, it may forbid the fencing. */
+export const isHeuristic = (type: string): boolean => noProofReason(type) === 'probes';
