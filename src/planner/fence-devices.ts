@@ -16,6 +16,7 @@ import {
   type FenceDevice,
   type FenceParameters,
   fenceKindOf,
+  hostCheckOf,
   servesPeer,
 } from '../core/config/fencing/fence-device.ts';
 import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
@@ -174,7 +175,8 @@ function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair)
   const parameters: FenceParameters = { form: 'named', values };
   const [self, peer] = [nodeName(pair.self), nodeName(pair.peer)];
   // `servesPeer` is false if the agent's own parameters name this node but not the peer.
-  if (!listsTarget(values, peer) || !servesPeer(parameters, self, peer)) return undefined;
+  if (!servesPeer(parameters, self, peer)) return undefined;
+  if (hostCheckOf(parameters) === 'static-list' && !listsTarget(values, peer)) return undefined;
   const action = cibReader.options.fencingAction === 'reboot' ? 'reboot' : 'off';
   const timeoutMs = parseDurationMs(values[`pcmk_${action}_timeout`]) || undefined;
   const monitor = [...primitive.operations, ...(template?.operations ?? [])].find(({ name }) => name === 'monitor');
@@ -197,7 +199,7 @@ function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair)
 function listsTarget(values: Readonly<Record<string, string>>, peer: string): boolean {
   const listed = [values['pcmk_host_list'], values['pcmk_host_map']].filter((text) => text !== undefined).join(' ');
   const names = listed.toLowerCase().split(/[\s,;]+/);
-  return listed.trim() === '' || names.some((name) => name === peer || name.startsWith(`${peer}:`));
+  return listed.trim() === '' || names.some((name) => name.split(/[:=]/)[0] === peer);
 }
 
 /** Parses `pcmk_delay_base`, which is a duration such as `5s`, or one for each target: `node1:0;node2:5s`. */

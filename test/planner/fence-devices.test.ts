@@ -133,3 +133,14 @@ describe('a heuristic', () => {
     expect(usedBy('node1', both + device('disk', {}, 'fence_heuristics_disk'), 'node2=1=reach,disk')).toEqual([]);
   });
 });
+
+it.each([
+  [{ pcmk_host_map: 'node1=1;node2=2' }, true],
+  [{ pcmk_host_map: 'node1=1' }, false],
+  [{ pcmk_host_list: 'other' }, false],
+  [{ pcmk_host_list: 'other', pcmk_host_check: 'dynamic-list' }, true],
+  [{ pcmk_host_list: 'other', pcmk_host_check: 'none' }, true],
+  [{ pcmk_host_list: 'node1', pcmk_host_check: 'none' }, false],
+])('node1 uses a device with %j against its peer: %s', (parameters, isUsed) => {
+  expect(usedBy('node1', device('pdu', parameters))).toEqual(isUsed ? ['pdu'] : []);
+});

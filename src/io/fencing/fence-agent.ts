@@ -12,7 +12,7 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../core/base/types.ts';
-import { type FenceDevice, plugOf } from '../../core/config/fencing/fence-device.ts';
+import { type FenceDevice, hostCheckOf, outletsIn, plugOf } from '../../core/config/fencing/fence-device.ts';
 import { noProofTexts } from '../../core/config/fencing/no-proof.ts';
 import type { ProcessResult } from '../process/agent-process.ts';
 import {
@@ -101,17 +101,19 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
   async function probe(run: FenceRun, target: string): Promise<ProbeReport> {
     const capabilities = await capabilitiesOf(file, run);
     if (capabilities.fabric) return { ok: false, detail: noProof };
-    const verb = capabilities.actions.has('monitor') ? 'monitor' : 'status';
+    const check = hostCheckOf(device.parameters);
+    const asksStatus = check === 'status' && capabilities.actions.has('status');
+    const verb = capabilities.actions.has('monitor') && !asksStatus ? 'monitor' : 'status';
     const end = await callAgent(run, verb, target, capabilities);
     const ok = exitCodeOf(end) === 0 || (verb === 'status' && exitCodeOf(end) === statusIsOff);
-    if (!ok || !capabilities.actions.has('list')) return { ok, detail: describeResult(device, verb, end) };
+    const report = { ok, detail: describeResult(device, verb, end) };
+    if (!ok || check !== 'dynamic-list' || !capabilities.actions.has('list')) return report;
     const list = await callAgent(run, 'list', target, capabilities);
-    const rows = list.kind === 'exited' && list.exitCode === 0 ? parseOutletList(list.output) : [];
-    const outlet = outletOf(device, target) ?? target;
-    // An agent that does not implement `list` prints nothing and exits with 0.
-    if (rows.length === 0 || rows.includes(outlet.toLowerCase()))
-      return { ok, detail: describeResult(device, verb, end) };
-    return { ok: false, detail: `it does not list ${outlet}` };
+    const names = list.kind === 'exited' && list.exitCode === 0 ? parseOutletList(list.output) : [];
+    const missing = outletsIn(outletOf(device, target) ?? target).filter((outlet) => !names.includes(outlet));
+    // An agent that does not implement `list` exits with 0 and lists nothing.
+    if (names.length === 0 || missing.length === 0) return report;
+    return { ok: false, detail: `it does not list ${missing.join(',')}` };
   }
 
   async function switchOn(run: FenceRun, target: string): Promise<ProbeReport> {
@@ -200,13 +202,19 @@ function outletOf({ parameters }: FenceDevice, target: string): string | undefin
   return plugOf(parameters, nodeName(target)) ?? parameters.values['plug'] ?? parameters.values['port'];
 }
 
-/** Parses the output of `list`, which has one `outlet,alias` per line, into lower-case names. */
+/**
+ * Parses the output of `list` into lower-case names. A line is usually `outlet,alias`, but some agents separate names by
+ * spaces, while others have spaces within names. Both readings are returned.
+ */
 function parseOutletList(output: string): string[] {
-  return output
-    .split('\n')
-    .flatMap((row) => row.split(','))
-    .map((name) => name.trim().toLowerCase())
-    .filter((name) => name !== '');
+  return (
+    output
+      .split('\n')
+      // Where they have no list, agents of the fence-agents package print a notice or `N/A`.
+      .filter((row) => !/^\s*(N\/A\s*$|(NOTICE|WARNING|INFO):)/i.test(row))
+      .flatMap(outletsIn)
+      .flatMap((name) => [name, ...name.split(/\s+/)])
+  );
 }
 
 async function capabilitiesOf(file: string, run: FenceRun): Promise<Capabilities> {

@@ -148,6 +148,8 @@ describe('a fence agent', () => {
   test.each([
     ['pcmk_host_map=node1:3;node2:4', 'plug', 'plug=4'],
     ['pcmk_host_map=node1:3;node2:4', 'port', 'port=4'],
+    ['pcmk_host_map=node1=1,2;node2=3,4', 'plug', 'plug=3,4'],
+    ['pcmk_host_map=node1:a\\;1;node2:b\\;2', 'plug', 'plug=b;2'],
     ['plug=7', 'plug', 'plug=7'],
     ['ip=x', 'ip', undefined],
   ])('outlet by %s with the parameter %s: %s', async (parameters, name, expected) => {
@@ -173,6 +175,24 @@ describe('probing a fence agent', () => {
   test('fails if the list lacks the target', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('monitor list')}[ $action = list ] && echo "1,node1"; exit 0`);
     expect(await bench.probe()).toMatchObject({ ok: false, detail: 'it does not list node2' });
+  });
+
+  test.each([
+    ['pcmk_host_list=node2', 'other', true, 'monitor'],
+    ['pcmk_host_map=node2:3,4', 'other', true, 'monitor'],
+    ['pcmk_host_check=none', 'other', true, 'monitor'],
+    ['pcmk_host_check=status', 'other', true, 'status'],
+    ['pcmk_host_check=dynamic-list pcmk_host_list=node2', 'other', false, 'monitor list'],
+    ['pcmk_host_check=dynamic-list pcmk_host_map=node2:3,4', '3,left\n4,right', true, 'monitor list'],
+    ['pcmk_host_check=dynamic-list pcmk_host_map=node2:3,4', '3,left', false, 'monitor list'],
+    ['plug=3,4', '3,left\n4,right', true, 'monitor list'],
+    ['ip=x', 'node1 node2', true, 'monitor list'],
+    ['ip=x', 'NOTICE: List option is not working on this device yet', true, 'monitor list'],
+    ['ip=x', 'N/A', true, 'monitor list'],
+  ])('with %s and the list %j is ok: %s, after %s', async (parameters, list, ok, actions) => {
+    bench.device('fence_a', parameters, `${agentHead(`${all} list`)}[ $action = list ] && echo "${list}"; exit 0`);
+    expect(await bench.probe()).toMatchObject({ ok });
+    expect(bench.lines('actions').join(' ')).toBe(actions);
   });
 
   test('ignores an empty list', async () => {

@@ -92,18 +92,33 @@ export function servesPeer(parameters: FenceParameters, self: NodeName, peer: No
       ? parameters.text
       : hostParameters.map((name) => parameters.values[name] ?? '').join(' ');
   const words = text.toLowerCase().split(/[\s,;]+/);
-  const names = (node: NodeName): boolean => words.some((word) => word === node || word.startsWith(`${node}:`));
+  const names = (node: NodeName): boolean => words.some((word) => word.split(/[:=]/)[0] === node);
   return names(peer) || !names(self);
 }
 
 /** Returns the device's name for a node from `pcmk_host_map`, or undefined if the node has no entry there. */
 export function plugOf(parameters: FenceParameters, node: NodeName): string | undefined {
   if (parameters.form !== 'named') return undefined;
-  for (const entry of (parameters.values['pcmk_host_map'] ?? '').split(/[\s;]+/)) {
-    const colon = entry.indexOf(':');
-    if (colon > 0 && entry.slice(0, colon).toLowerCase() === node) return entry.slice(colon + 1);
+  // Spaces and semicolons separate the entries, unless a backslash precedes them. An entry is `NODE:NAME` or
+  // `NODE=NAME`, and NAME may list several outlets with commas.
+  for (const entry of parameters.values['pcmk_host_map']?.match(/(?:\\.|[^\s;])+/g) ?? []) {
+    const [, name, plug] = /^([^:=]+)[:=](.*)$/.exec(entry) ?? [];
+    if (name?.toLowerCase() === node) return plug!.replace(/\\(.)/g, '$1');
   }
   return undefined;
+}
+
+const hostChecks = ['static-list', 'dynamic-list', 'status', 'none'] as const;
+
+/**
+ * Returns how to find out whether the device can fence a node (`pcmk_host_check`): from the configured list or map, by
+ * its `list` action, by its `status` action, or not at all.
+ */
+export function hostCheckOf(parameters: FenceParameters): (typeof hostChecks)[number] {
+  const values = parameters.form === 'named' ? parameters.values : {};
+  const configured = hostChecks.find((check) => check === values['pcmk_host_check']?.trim().toLowerCase());
+  const hasList = `${values['pcmk_host_list'] ?? ''}${values['pcmk_host_map'] ?? ''}`.trim() !== '';
+  return configured ?? (hasList ? 'static-list' : 'dynamic-list');
 }
 
 /**
@@ -116,11 +131,17 @@ export function ownOutletOf({ kind, parameters, pair }: FenceDevice, target: Nod
   const own = [pair.self, ...outletsIn(plugOf(parameters, pair.self))];
   const written =
     kind === 'agent' && parameters.form === 'named' ? outletParameters.map((name) => parameters.values[name]) : [];
-  return [plugOf(parameters, target) ?? target, ...written].flatMap(outletsIn).find((outlet) => own.includes(outlet));
+  // In a parameter, a space may be part of an outlet's name or may separate two outlets, so both readings count.
+  const words = written.flatMap((text) => text?.split(/\s+/) ?? []);
+  return [plugOf(parameters, target) ?? target, ...written, ...words]
+    .flatMap(outletsIn)
+    .find((outlet) => own.includes(outlet));
 }
 
-const outletsIn = (text: string | undefined): string[] =>
+/** Splits a list of outlets such as `3,4` into lower-case names. */
+export const outletsIn = (text: string | undefined): string[] =>
   (text ?? '')
     .toLowerCase()
-    .split(/[\s,;]+/)
-    .filter((word) => word !== '');
+    .split(/[,;]/)
+    .map((outlet) => outlet.trim())
+    .filter((outlet) => outlet !== '');
