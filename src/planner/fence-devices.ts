@@ -10,19 +10,17 @@
 
 import { compilePosixPattern } from '../core/base/posix-pattern.ts';
 import { nodeName } from '../core/base/types.ts';
-import type { Cib, FencingLevel, Primitive } from '../core/cib/model.ts';
-import { infinity, parseDurationMs, parseRole, parseScore } from '../core/cib/values.ts';
-import {
-  type FenceDevice,
-  type FenceParameters,
-  fenceKindOf,
-  hostCheckOf,
-  servesPeer,
-} from '../core/config/fencing/fence-device.ts';
+import type { Cib, FencingLevel, Primitive, RuleExpression } from '../core/cib/model.ts';
+import { infinity, parseDurationMs } from '../core/cib/values.ts';
+import { type FenceDevice, type FenceParameters, fenceKindOf, hostCheckOf, servesPeer } from '../core/config/fencing/fence-device.ts';
 import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ConfiguredFencing } from '../ports/planner.ts';
 import { agentOf, templateOf } from './agent-of.ts';
+import { resolveRule } from '../core/scheduler/cluster-state/rules.ts';
+import { type ClusterState, type Node, stopped } from '../core/scheduler/model.ts';
+import { withParents } from '../core/scheduler/resource-queries.ts';
+import { primitiveFor } from './resource-keys.ts';
 
 export interface PreparedFencing {
   readonly fencing: ConfiguredFencing;
@@ -46,7 +44,7 @@ interface UsableDevice {
   readonly monitorMs: number;
 }
 
-export function prepareFencing(cibReader: CibReader, self: string): PreparedFencing {
+export function prepareFencing(cibReader: CibReader, cluster: ClusterState, self: string): PreparedFencing {
   const primitives = fencePrimitives(cibReader.cib);
   const leftOut = primitives.flatMap((primitive) => {
     const why = unusableReason(cibReader.cib, primitive);
@@ -54,8 +52,8 @@ export function prepareFencing(cibReader: CibReader, self: string): PreparedFenc
   });
   const peer = cibReader.cib.configuration.nodes.find(({ uname }) => uname !== undefined && uname !== self)?.uname;
   const usable = primitives.filter(({ id }) => !leftOut.some(({ resource }) => resource === id));
-  const localDevices = peer === undefined ? [] : devicesFor(cibReader, usable, { self, peer });
-  const peerDevices = peer === undefined ? [] : devicesFor(cibReader, usable, { self: peer, peer: self });
+  const localDevices = peer === undefined ? [] : devicesFor(cibReader, cluster, usable, { self, peer });
+  const peerDevices = peer === undefined ? [] : devicesFor(cibReader, cluster, usable, { self: peer, peer: self });
   const devices = localDevices.map(({ device }) => device);
   return {
     fencing: { devices, peerCanFence: peerDevices.length > 0, ...settingsOf(cibReader, localDevices, peerDevices) },
@@ -119,8 +117,13 @@ function fencePrimitives(cib: Cib): Primitive[] {
  * Returns the topology levels for the peer if there are any, and otherwise each device by itself, in configuration
  * order.
  */
-function devicesFor(cibReader: CibReader, primitives: readonly Primitive[], pair: Pair): UsableDevice[] {
-  const candidates = primitives.flatMap((primitive) => usableDeviceFor(cibReader, primitive, pair) ?? []);
+function devicesFor(
+  cibReader: CibReader,
+  cluster: ClusterState,
+  primitives: readonly Primitive[],
+  pair: Pair,
+): UsableDevice[] {
+  const candidates = primitives.flatMap((primitive) => usableDeviceFor(cibReader, cluster, primitive, pair) ?? []);
   const levels = levelsFor(cibReader, pair.peer);
   if (levels.length === 0) return candidates.filter(cutsPower);
   return levels.flatMap((level) => {
@@ -162,16 +165,21 @@ function levelsFor(cibReader: CibReader, target: string): FencingLevel[] {
     .sort((left, other) => Number(left.index) - Number(other.index));
 }
 
-function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair): UsableDevice | undefined {
+function usableDeviceFor(
+  cibReader: CibReader,
+  cluster: ClusterState,
+  primitive: Primitive,
+  pair: Pair,
+): UsableDevice | undefined {
   const template = templateOf(cibReader.cib, primitive);
   const { type } = agentOf(primitive, template);
   const kind = fenceKindOf(type);
-  const { resourceDefaults } = cibReader.cib.configuration;
-  // `pairs` merges attribute sets into one map, in which the first value for a name wins.
-  const meta = cibReader.pairs([...primitive.meta, ...(template?.meta ?? []), ...resourceDefaults]);
-  if (kind === undefined || parseRole(meta.get('target-role')) === 'Stopped') return undefined;
-  if (isBanned(cibReader.cib, primitive.id, pair.self)) return undefined;
-  const values = Object.fromEntries(cibReader.pairs([...primitive.params, ...(template?.params ?? [])]));
+  const node = cluster.nodes.find(({ name }) => name === pair.self);
+  if (kind === undefined || isSwitchedOff(cibReader, cluster, primitive.id, node)) return undefined;
+  // Rules select parameters by the attributes of the node that uses the device.
+  const attributes = node?.attributes ?? new Map([['#uname', pair.self]]);
+  const sets = [...primitive.params, ...(template?.params ?? [])];
+  const values = Object.fromEntries(cibReader.pairs(sets, { attributes }));
   const parameters: FenceParameters = { form: 'named', values };
   const [self, peer] = [nodeName(pair.self), nodeName(pair.peer)];
   // `servesPeer` is false if the agent's own parameters name this node but not the peer.
@@ -209,12 +217,37 @@ function delayFor(text: string | undefined, target: string): number {
   return parseDurationMs(entry?.slice(target.length + 1)) ?? 0;
 }
 
-function isBanned({ configuration }: Cib, device: string, node: string): boolean {
-  return configuration.constraints.some(
-    (constraint) =>
-      constraint.kind === 'location' &&
-      constraint.resource === device &&
-      constraint.node === node &&
-      (parseScore(constraint.score) ?? 0) <= -infinity,
+/** Returns whether `target-role` or a ban, of the device or of its group or clone, keeps `node` from using it. */
+function isSwitchedOff(cibReader: CibReader, cluster: ClusterState, id: string, node: Node | undefined): boolean {
+  const device = primitiveFor(cluster, id);
+  if (device === undefined) return false;
+  if (device.options.targetRole === stopped) return true;
+  const resources = withParents(device);
+  return cluster.locations.some(
+    (location) =>
+      resources.includes(location.resource) &&
+      !location.promotedOnly &&
+      node !== undefined &&
+      (location.scores.get(node) ?? 0) <= -infinity &&
+      !dependsOnStatus(cibReader, cluster, location.id),
   );
+}
+
+/**
+ * Returns whether the constraint tests an attribute that the configuration gives to no node, such as `pingd`. Devices
+ * are prepared without the status section, where `not_defined pingd` would always hold and end all fencing.
+ */
+function dependsOnStatus(cibReader: CibReader, cluster: ClusterState, constraintId: string): boolean {
+  const seen = new Set<RuleExpression>();
+  const testsStatus = (expression: RuleExpression): boolean => {
+    // References between rules may form a loop.
+    if (seen.has(expression)) return false;
+    seen.add(expression);
+    if (expression.kind === 'rule') return resolveRule(expression, cibReader.context).expressions.some(testsStatus);
+    return (
+      expression.kind === 'attribute' && !cluster.nodes.some(({ attributes }) => attributes.has(expression.attribute))
+    );
+  };
+  const constraint = cibReader.cib.configuration.constraints.find(({ id }) => id === constraintId);
+  return constraint?.kind === 'location' && constraint.rules.some(testsStatus);
 }

@@ -49,7 +49,7 @@ export function prepareConfiguration(
     .map(({ name }) => name);
   const isInMaintenance = options.maintenance || maintenanceNodes.includes(node);
 
-  const { fencing, leftOut: unusableDevices } = prepareFencing(cibReader, node);
+  const { fencing, leftOut: unusableDevices } = prepareFencing(cibReader, cluster, node);
   const { resources, calls, managedKeys, leftOut } = prepareResources(
     cibReader,
     cluster,

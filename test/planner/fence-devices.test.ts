@@ -144,3 +144,41 @@ it.each([
 ])('node1 uses a device with %j against its peer: %s', (parameters, isUsed) => {
   expect(usedBy('node1', device('pdu', parameters))).toEqual(isUsed ? ['pdu'] : []);
 });
+
+describe('a device is seen as the scheduler sees it on the node', () => {
+  const pdu = device('pdu', {}, 'fence_apc');
+  const onNode1 = '<expression id="e" attribute="#uname" operation="eq" value="node1"/>';
+  const ban = (target: string, expression = onNode1): string =>
+    `<rsc_location id="l" ${target}><rule id="r" score="-INFINITY">${expression}</rule></rsc_location>`;
+  const devicesOf = (resources: string, constraints = '') =>
+    ['node1', 'node2'].map(
+      (self) => prepareConfiguration(cibOf(resources, {}, constraints), 'd', self, planning).fencing.devices,
+    );
+  const counts = (resources: string, constraints = ''): number[] =>
+    devicesOf(resources, constraints).map(({ length }) => length);
+
+  it('with the parameters that a rule selects', () => {
+    const own = `<instance_attributes id="own" score="9"><rule id="r" score="0">${onNode1}</rule><nvpair id="a" name="ip" value="near"/></instance_attributes>`;
+    expect(devicesOf(device('pdu', { ip: 'far' }, 'fence_apc', own))).toMatchObject([
+      [{ parameters: { values: { ip: 'near' } } }],
+      [{ parameters: { values: { ip: 'far' } } }],
+    ]);
+  });
+
+  it.each(['group', 'clone'])('with the target-role and the bans of its %s', (kind) => {
+    const off = '<meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>';
+    expect(counts(`<${kind} id="all">${off}${pdu}</${kind}>`)).toEqual([0, 0]);
+    expect(counts(`<${kind} id="all">${pdu}</${kind}>`, ban('rsc="all"'))).toEqual([0, 1]);
+  });
+
+  it('with bans by node, by rule and by pattern', () => {
+    expect(counts(pdu, '<rsc_location id="l" rsc="pdu" node="node1" score="-INFINITY"/>')).toEqual([0, 1]);
+    expect(counts(pdu, ban('rsc="pdu"'))).toEqual([0, 1]);
+    expect(counts(pdu, ban('rsc-pattern="^pd"'))).toEqual([0, 1]);
+  });
+
+  it('except for a ban on an attribute of the status section', () => {
+    const noPing = '<expression id="e" attribute="pingd" operation="not_defined"/>';
+    expect(counts(pdu, ban('rsc-pattern=".*"', noPing))).toEqual([1, 1]);
+  });
+});
