@@ -12,14 +12,20 @@ import { compilePosixPattern } from '../core/base/posix-pattern.ts';
 import { nodeName } from '../core/base/types.ts';
 import type { Cib, FencingLevel, Primitive, RuleExpression } from '../core/cib/model.ts';
 import { infinity, parseDurationMs } from '../core/cib/values.ts';
-import { type FenceDevice, type FenceParameters, fenceKindOf, hostCheckOf, servesPeer } from '../core/config/fencing/fence-device.ts';
+import {
+  type FenceDevice,
+  type FenceParameters,
+  fenceKindOf,
+  hostCheckOf,
+  servesPeer,
+} from '../core/config/fencing/fence-device.ts';
 import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
-import type { ConfiguredFencing } from '../ports/planner.ts';
-import { agentOf, templateOf } from './agent-of.ts';
 import { resolveRule } from '../core/scheduler/cluster-state/rules.ts';
 import { type ClusterState, type Node, stopped } from '../core/scheduler/model.ts';
 import { withParents } from '../core/scheduler/resource-queries.ts';
+import type { ConfiguredFencing } from '../ports/planner.ts';
+import { agentOf, templateOf } from './agent-of.ts';
 import { primitiveFor } from './resource-keys.ts';
 
 export interface PreparedFencing {

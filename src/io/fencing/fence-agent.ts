@@ -5,8 +5,11 @@
  *
  * A reset is performed as off, status, on. The result is reported as soon as the status is OFF, which proves the
  * fencing, and power is restored afterwards. With an agent that has no `status` action, the result is `confirmed` (the
- * agent reported success) but not `verified` (the power was seen to be off), and no `on` follows. An attempt that is
- * cancelled may already have cut the power, so power is restored then too.
+ * agent reported success) but not `verified` (the power was seen to be off). An attempt that is cancelled may already
+ * have cut the power, so power is restored then too.
+ *
+ * The agent's own `reboot` replaces these steps if it has no `off`, if its method is `cycle`, or if `pcmk_reboot_action`
+ * names an action. That result is never `verified` either.
  *
  * A `FenceRun` runs the programs of one attempt under a common timeout, and kills them if it is cancelled.
  */
@@ -41,6 +44,8 @@ interface Capabilities {
    * addresses.
    */
   readonly fabric: boolean;
+  /** The default of the parameter `method`: `onoff`, or `cycle` if the device resets the target in one step. */
+  readonly method?: string;
 }
 
 /** The capabilities assumed for an agent without usable metadata. */
@@ -54,19 +59,33 @@ const defaultCapabilities: Capabilities = {
 const capabilitiesCache = new Map<string, Capabilities>();
 const cacheSizeMax = 32;
 
-export function createFenceAgent(device: FenceDevice, file: string): FenceAdapter {
+/** Actions that leave the target running. Their success must never count as a fencing, whatever is configured. */
+const harmlessActions = /^(on|status|monitor|list|list-status|meta-?data|manpage|validate-all)$/i;
+
+/** `isOneOfSeveral`: other devices of a level feed the same machine, so a reset by this one alone would not stop it. */
+export function createFenceAgent(device: FenceDevice, file: string, isOneOfSeveral = false): FenceAdapter {
   const callAgent = (run: FenceRun, action: string, target: string, { plug }: Capabilities): Promise<ProcessResult> =>
     run.call({ file, args: [], input: inputOf(device, action, target, plug) });
   // As in Pacemaker, `pcmk_reboot_action=off` turns a reset into a power-off.
-  const staysOff = parameterOf(device, 'pcmk_reboot_action') === 'off';
+  const rebootAction = parameterOf(device, 'pcmk_reboot_action');
+  const staysOff = rebootAction === 'off';
+
+  /** Returns whether the configuration or the agent's defaults leave a reset to the agent. */
+  function rebootsByItself({ actions, method }: Capabilities): boolean {
+    if (isOneOfSeveral || staysOff) return false;
+    if (rebootAction !== undefined && rebootAction !== 'reboot') return !harmlessActions.test(rebootAction);
+    return actions.has('reboot') && (parameterOf(device, 'method') ?? method)?.toLowerCase() === 'cycle';
+  }
 
   async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
     const capabilities = await capabilitiesOf(file, run);
     if (capabilities.fabric) return refused(noProof);
     const canPowerOff = capabilities.actions.has('off');
     if (!canPowerOff && action === 'off') return refused('the fence agent has no "off" action');
-    const verb = canPowerOff ? 'off' : 'reboot';
-    const restoresPower = canPowerOff && action === 'reset' && !staysOff && capabilities.actions.has('on');
+    const verb = !canPowerOff || (action === 'reset' && rebootsByItself(capabilities)) ? 'reboot' : 'off';
+    const replacement = parameterOf(device, `pcmk_${verb}_action`) ?? verb;
+    if (harmlessActions.test(replacement)) return refused(`pcmk_${verb}_action=${replacement} switches nothing off`);
+    const restoresPower = verb === 'off' && action === 'reset' && !staysOff && capabilities.actions.has('on');
     // The caller runs `restorePower` after it has reported the result. `run.isEnded()` means that the attempt was
     // cancelled.
     const restorePower = restoresPower
@@ -80,7 +99,8 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     // The outcome is `failed`, or `unknown` if the agent was killed and so may have acted.
     if (exitCodeOf(end) !== 0) return restoringIfCancelled(unconfirmedReport(device, verb, end));
     const done = { detail: describeResult(device, verb, end) };
-    if (!canPowerOff || !capabilities.actions.has('status')) return { ...done, outcome: 'confirmed', verified: false };
+    if (verb === 'reboot' || !capabilities.actions.has('status'))
+      return { ...done, outcome: 'confirmed', verified: false, ...restorePower };
     const status = await pollUntilOff(run, () => callAgent(run, 'status', target, capabilities));
     if (exitCodeOf(status) !== statusIsOff) return restoringIfCancelled(notVerifiedOff(device, status));
     return { ...done, outcome: 'confirmed', verified: true, ...restorePower };
@@ -233,8 +253,11 @@ export function readMetadata(text: string): Capabilities | undefined {
   const parameters = new Set([...text.matchAll(/<parameter\b[^>]*\bname="([^"]+)"/g)].map((match) => match[1]!));
   // The fence-agents package prints `automatic="1"` for every agent that has the option `fabric_fencing`.
   const on = /<action\b[^>]*\bname="on"[^>]*>/.exec(text)?.[0] ?? '';
+  const methodParameter = /<parameter\b[^>]*\bname="method"[^>]*>(.*?)<\/parameter>/s.exec(text)?.[1] ?? '';
+  const method = /<content\b[^>]*\bdefault="([^"]+)"/.exec(methodParameter)?.[1];
   return {
     actions,
+    ...(method === undefined ? {} : { method }),
     plug: parameters.has('plug') ? 'plug' : parameters.has('port') ? 'port' : undefined,
     // These attributes of `on` ask for unfencing, which a running node needs only after it was cut off from a fabric.
     fabric: /\b(automatic|on_target)="1"/.test(on) || /\bfabric_fencing="1"/.test(text),

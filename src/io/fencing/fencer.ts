@@ -132,6 +132,7 @@ export function createFencer(system: FencerSystem): Fencer {
     const device = system.devices().find((candidate) => candidate.name === name);
     if (device === undefined) return 'this device is no longer configured on this node';
     if (device.parts === undefined) return adapterFor(device, target);
+    const hasSeveral = device.parts.filter(({ type }) => !isHeuristic(type)).length > 1;
     const heuristics: Heuristic[] = [];
     const parts: { readonly name: string; readonly adapter: FenceAdapter }[] = [];
     for (const part of device.parts) {
@@ -141,18 +142,18 @@ export function createFencer(system: FencerSystem): Fencer {
         heuristics.push({ device: part, file });
         continue;
       }
-      const found = adapterFor(part, target);
+      const found = adapterFor(part, target, hasSeveral);
       if (typeof found === 'string') return `${part.name}: ${found}`;
       parts.push({ name: part.name, adapter: found.adapter });
     }
-    const [first, second] = parts;
+    const [first] = parts;
     if (first === undefined) return noProofText('probes');
     // A single device may reboot the target by itself. Several must all be off at the same time.
-    const adapter = second === undefined ? first.adapter : createFenceLevel(parts);
+    const adapter = hasSeveral ? createFenceLevel(parts) : first.adapter;
     return { device, adapter: withHeuristics(adapter, heuristics) };
   }
 
-  function adapterFor(device: FenceDevice, target: NodeName): DeviceWithAdapter | string {
+  function adapterFor(device: FenceDevice, target: NodeName, isOneOfSeveral = false): DeviceWithAdapter | string {
     // Some types of device, such as fabric fencing, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
     if (reason !== undefined) return noProofText(reason);
@@ -164,7 +165,7 @@ export function createFencer(system: FencerSystem): Fencer {
     if (file === undefined) return notInstalled;
     // `agent` is a `fence_*` program, and `plugin` a compiled plugin of cluster-glue. The rest are its `external/`
     // scripts.
-    if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file) };
+    if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file, isOneOfSeveral) };
     if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
     // These scripts log by calling `ha_log.sh`, so a replacement for it is put in their PATH.
     installTools(system.toolsDir());

@@ -90,6 +90,37 @@ describe('a fence agent', () => {
     expect(bench.lines('actions')).toEqual(['off']);
   });
 
+  const cyclesByDefault = `[ "$action" = metadata ] && echo '<parameter name="method"><content type="select" default="cycle"/></parameter>'\n`;
+
+  test.each([
+    ['method=cycle', all, '', 'reboot'],
+    ['ip=x', all, cyclesByDefault, 'reboot'],
+    ['method=onoff', all, cyclesByDefault, 'off status on'],
+    ['method=cycle pcmk_reboot_action=off', all, '', 'off status'],
+    ['pcmk_reboot_action=diag', all, '', 'diag'],
+    ['pcmk_reboot_action=monitor', all, '', 'off status on'],
+    ['ip=x', 'on off', '', 'off on'],
+  ])('resets with %s and the actions "%s" (%#)', async (parameters, actions, metadata, calls) => {
+    const head = agentHead(actions).replace('if [', `${metadata}if [`);
+    bench.device('fence_a', parameters, `${head}[ $action = status ] && exit 2; exit 0`);
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: calls.includes('status') });
+    await soon(() => expect(bench.lines('actions').join(' ')).toBe(calls));
+  });
+
+  test('powers off with method=cycle if that is the action', async () => {
+    bench.device('fence_a', 'method=cycle', `${agentHead(all)}[ $action = status ] && exit 2; exit 0`);
+    await bench.fence('off');
+    expect(bench.lines('actions')).toEqual(['off', 'status']);
+  });
+
+  test.each([
+    ['pcmk_off_action=monitor', 'on off'],
+    ['pcmk_reboot_action=monitor', 'reboot'],
+  ])('does not take the success of %s for a fencing', async (parameters, actions) => {
+    bench.device('fence_a', parameters, `${agentHead(actions)}exit 0`);
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed' });
+  });
+
   test('uses reboot if it has no off action, and refuses a power-off', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead('reboot status')}exit 0`);
     expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: false });

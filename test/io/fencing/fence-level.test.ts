@@ -35,6 +35,14 @@ test('confirms only when both outlets are off, and then restores power to both',
   expect(bench.lines('both').indexOf('left on')).toBeGreaterThan(bench.lines('both').indexOf('right off'));
 });
 
+test('powers both outlets off, even if each would cycle by itself', async () => {
+  const parts = ['left', 'right'].map((name) => bench.device(`fence_${name}`, 'method=cycle', outlet(name)));
+  bench.use({ ...parts[0]!, name: 'both', parts });
+  expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
+  await soon(() => expect(bench.lines('both').at(-1)).toBe('right on'));
+  expect(bench.lines('actions')).not.toContain('reboot');
+});
+
 test('fails if one outlet stays on, and restores power to the other', async () => {
   level();
   bench.note('stuck-right');
