@@ -21,6 +21,7 @@ import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { isProbeFailure, recordHistory, type StatusOptions, timestampOf } from './resource-history.ts';
 import { isRole } from './resource-keys.ts';
+import { unfencedAttributes } from './unfencing.ts';
 
 /**
  * The `<node_state>` attributes for each state. `gone`: left cleanly, or needs no fencing. `lost`: silent, and must be
@@ -118,6 +119,7 @@ function stateOf(
     ...attributesUnderCurrentNames(known?.attributes ?? [], node.attributes, called),
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),
+    ...unfencedAttributes(configured),
     // Tells the scheduler which addresses have lost their network carrier on this node, and whether each is banned from
     // the node (`avoided`) or may stay (`lost`).
     ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
