@@ -133,6 +133,13 @@ export interface Program {
   readonly logFile?: string;
 }
 
+export interface TextFile {
+  /** Returns undefined if the file cannot be read. */
+  read(): string | undefined;
+  write(text: string): void;
+  erase(): void;
+}
+
 /**
  * The non-network services for agents: a state note, commands, long-running programs and HTTP. No call uses a shell.
  */
@@ -140,7 +147,11 @@ export interface MachineTools {
   /** The node name, as `uname -n` prints it. */
   readonly node: string;
   /** A short text stored for this resource. It survives a restart of this process but not a reboot. */
-  readonly note: { read(): string | undefined; write(text: string): void; erase(): void };
+  readonly note: TextFile;
+  /** The name of the resource, which an installed agent finds in `OCF_RESOURCE_INSTANCE`. */
+  readonly resource: string;
+  /** A small file at a path of the agent's choice. */
+  file(path: string): TextFile;
   /** Runs a command and waits for it. It fails with `command-missing` if the command cannot be run. */
   run(file: string, args: readonly string[], input?: string): Promise<Result<CommandResult>>;
   /**
@@ -253,6 +264,8 @@ export interface AgentParameter {
   readonly required: boolean;
   /** Whether the value must differ between all resources of this type. */
   readonly unique: boolean;
+  /** The action `reload-agent` can apply a new value while the resource runs. */
+  readonly reloadable?: true;
   readonly summary: string;
   readonly description: string;
   readonly default?: string;

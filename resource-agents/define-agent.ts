@@ -21,6 +21,8 @@ export interface ParameterDefinition {
   readonly type?: AgentParameter['type'];
   /** The value that applies if the parameter is not set. */
   readonly defaultValue?: string;
+  /** The action `reload-agent` can apply a new value while the resource runs. */
+  readonly reloadable?: true;
   readonly oneOf?: readonly string[];
   /** Set for a parameter that is accepted but ignored: the reason, for the user. */
   readonly noEffect?: string;
@@ -42,8 +44,8 @@ export interface AgentDefinition<Name extends string> {
   readonly parseArguments?: (args: readonly string[]) => Partial<ParameterValues<NoInfer<Name>>>;
   /** A further check of the parameters. It returns an error message, or `undefined` if they are valid. */
   readonly check?: (values: ParameterValues<Name>) => string | undefined;
-  /** The advised timeouts of start and stop, if they differ from 20 seconds. */
-  readonly timeoutSeconds?: { readonly start?: number; readonly stop?: number };
+  /** The advised timeouts by action, if they differ from 20 seconds. */
+  readonly timeoutSeconds?: Readonly<Record<string, number>>;
   readonly start: Action<Name>;
   readonly stop: Action<Name>;
   readonly monitor: Action<Name>;
@@ -71,6 +73,7 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
       if (!valid.ok) return { exitCode: ocf.configured, reason: explain(valid.problem) };
       return action(valuesOf(context.parameters), context);
     };
+  const advised = (name: string) => ({ name, timeoutSeconds: definition.timeoutSeconds?.[name] ?? 20 });
   return {
     description: {
       name: definition.name,
@@ -79,11 +82,11 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
       description: definition.description,
       parameters: names.map((name) => describe(name, definition.parameters[name])),
       actions: [
-        { name: 'start', timeoutSeconds: definition.timeoutSeconds?.start ?? 20 },
-        { name: 'stop', timeoutSeconds: definition.timeoutSeconds?.stop ?? 20 },
+        advised('start'),
+        advised('stop'),
         { name: 'status', timeoutSeconds: 20, intervalSeconds: 10 },
-        { name: 'monitor', timeoutSeconds: 20, intervalSeconds: 10 },
-        ...Object.keys(definition.extraActions ?? {}).map((name) => ({ name, timeoutSeconds: 20 })),
+        { ...advised('monitor'), intervalSeconds: 10 },
+        ...Object.keys(definition.extraActions ?? {}).map(advised),
         { name: 'validate-all', timeoutSeconds: 5 },
         { name: 'meta-data', timeoutSeconds: 5 },
       ],
@@ -132,7 +135,7 @@ export const isYes = (value: string): boolean => /^(true|yes|on|1)$/i.test(value
 
 function describe(
   name: string,
-  { description: about, required, type, defaultValue, noEffect }: ParameterDefinition,
+  { description: about, required, type, defaultValue, noEffect, reloadable }: ParameterDefinition,
 ): AgentParameter {
   return {
     name,
@@ -142,6 +145,7 @@ function describe(
     summary: name.replaceAll('_', ' '),
     description: about,
     ...(defaultValue === undefined ? {} : { default: defaultValue }),
+    ...(reloadable === undefined ? {} : { reloadable }),
     ...(noEffect === undefined ? {} : { noEffect }),
   };
 }

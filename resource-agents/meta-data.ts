@@ -29,7 +29,7 @@ function parameterLines(parameter: AgentParameter): string[] {
   const flags = `unique="${Number(parameter.unique)}" required="${Number(parameter.required)}"`;
   const fallback = parameter.default === undefined ? '' : ` default="${escaped(parameter.default)}"`;
   return [
-    `    <parameter name="${escaped(parameter.name)}" ${flags}>`,
+    `    <parameter name="${escaped(parameter.name)}" ${flags}${parameter.reloadable ? ' reloadable="1"' : ''}>`,
     `      <longdesc lang="en">${escaped(descriptionOf(parameter))}</longdesc>`,
     `      <shortdesc lang="en">${escaped(parameter.summary)}</shortdesc>`,
     `      <content type="${parameter.type}"${fallback}/>`,

@@ -3,7 +3,14 @@
  * output. No program uses this file at run time.
  */
 import type { AgentParameter } from './context.ts';
-import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from './registry.ts';
+import {
+  agentOfProvider,
+  builtInAgent,
+  builtInAgentTypes,
+  fallbackAgent,
+  fallbackAgentTypes,
+  typesOfProvider,
+} from './registry.ts';
 
 export function agentReference(): string {
   const agents = [...new Set(builtInAgentTypes.map((type) => builtInAgent(type)!))];
@@ -25,12 +32,21 @@ export function agentReference(): string {
     if (others.length > 0) lines.push('', `Also called ${others.join(', ')}.`);
     lines.push('', '| parameter | |', '|---|---|', ...parameters.map(row));
   }
+  lines.push('', '# Agents of the provider pacemaker', '', pacemakerIntroduction);
+  for (const type of typesOfProvider('pacemaker')) {
+    const { description, parameters } = agentOfProvider('pacemaker', type)!.description;
+    lines.push('', `## ocf:pacemaker:${type}`, '', description);
+    lines.push('', '| parameter | |', '|---|---|', ...parameters.map(row));
+  }
   lines.push('', 'Generated from `resource-agents`.');
   return `${lines.join('\n')}\n`;
 }
 
 const fallbackIntroduction =
   'Pairbeat uses the following agents only if no script or stock agent of the same name is installed. `ocf:pairbeat:TYPE` always selects them.';
+
+const pacemakerIntroduction =
+  'In crm mode, Pairbeat uses the following agents if no agent of the same name is installed in `/usr/lib/ocf/resource.d/pacemaker`. `RESOURCE_ID` stands for the name of the resource.';
 
 function row({ name, required, description, noEffect, default: defaultValue }: AgentParameter): string {
   const facts = [

@@ -5,7 +5,7 @@
  * `OCF_RESKEY_*` variables.
  */
 
-import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
+import { agentOfProvider, typesOfProvider } from '../../resource-agents/registry.ts';
 import { runAsExecutable } from '../io/agents/built-in/executable.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';
@@ -13,12 +13,12 @@ import { handleOutputErrors } from './output-errors.ts';
 
 // Finish the command even if its output cannot be written, as after a closed pipe.
 handleOutputErrors('go on');
-const [type = '', action = ''] = process.argv.slice(2);
-const agent = builtInAgent(type) ?? fallbackAgent(type);
+const [name = '', action = ''] = process.argv.slice(2);
+// The name is `TYPE`, or `PROVIDER:TYPE` as in `pacemaker:ping`.
+const [type = '', provider = 'pairbeat'] = name.split(':').reverse();
+const agent = agentOfProvider(provider, type);
 if (agent === undefined) {
-  process.stderr.write(
-    `usage: agent-face.js AGENT ACTION (agents: ${[...builtInAgentTypes, ...fallbackAgentTypes].join(', ')})\n`,
-  );
+  process.stderr.write(`usage: agent-face.js AGENT ACTION (agents: ${typesOfProvider('pairbeat').join(', ')})\n`);
   process.exit(2);
 }
 process.exitCode = await runAsExecutable(agent, action, {

@@ -22,6 +22,7 @@ export function fakeMachine(
   const commands: string[] = [];
   const programs: FakeMachine['programs'] = new Map();
   let note: string | undefined;
+  const files = new Map<string, string>();
   let count = 100;
   const die = (name: string): void => {
     const program = programs.get(name);
@@ -39,6 +40,12 @@ export function fakeMachine(
         note = undefined;
       },
     },
+    resource: 'r',
+    file: (path) => ({
+      read: () => files.get(path),
+      write: (text) => void files.set(path, text),
+      erase: () => void files.delete(path),
+    }),
     async run(file, args, input) {
       const command = [file, ...args].join(' ');
       commands.push(input === undefined ? command : `${command} < ${input}`);

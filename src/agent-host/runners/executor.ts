@@ -183,7 +183,11 @@ export function createExecutor(system: ExecutorSystem): Executor {
       return { outcome: 'failed', reason: 'the parameters of the running resource are not known', gone: false };
     // No parameter has changed, so there is nothing to reload.
     if (operation.action === 'reload-agent' && changed.length === 0) return { outcome: 'done', gone: false };
-    if (system.builtIn.serves(operation)) return system.builtIn.run(operation);
+    if (system.builtIn.serves(operation)) {
+      if (operation.action === 'reload-agent' && !system.builtIn.canReload(operation, changed))
+        return { outcome: 'failed', reason: `its agent cannot reload ${changed.join(', ')}`, gone: false };
+      return system.builtIn.run(operation);
+    }
     // `announce` repeats the gratuitous ARP of a built-in address agent. Scripts have no such action.
     if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
     // A status query has low priority for a slot. A cancelled one is served next, because the operation that cancelled

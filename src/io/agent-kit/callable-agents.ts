@@ -9,10 +9,12 @@ import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
+  agentOfProvider,
   builtInAgent,
   builtInAgentTypes,
   fallbackAgent,
   fallbackAgentTypes,
+  typesOfProvider,
 } from '../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
@@ -47,7 +49,10 @@ export function listAgents(search: AgentSearch): CallableAgent[] {
       .filter((type) => isProgram(join(root, provider, type)))
       .map((type) => installedCall(provider, type, search)),
   );
-  return [...builtIn, ...installed];
+  const pacemakerFallbacks = typesOfProvider('pacemaker')
+    .filter((type) => !isProgram(join(root, 'pacemaker', type)))
+    .map((type) => pacemakerCall(type, search));
+  return [...builtIn, ...installed, ...pacemakerFallbacks];
 }
 
 /**
@@ -68,7 +73,8 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
   const addressAgent = found.find(
     ({ provider, type }) => provider === builtInProvider && builtInAgent(type) !== undefined,
   );
-  const agent = addressAgent ?? found.find(({ provider }) => provider !== builtInProvider) ?? found[0];
+  const installed = found.find(({ command }) => !command.includes(search.builtInProgram));
+  const agent = addressAgent ?? installed ?? found[0];
   if (agent !== undefined) return success(agent);
   // The error suggests the most similar known name, in case of a typing mistake.
   const nearest = nearestWord(
@@ -79,17 +85,15 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
 }
 
 /**
- * Returns the agent that runs under this provider and type. Built-in agents also serve the provider `heartbeat` if no
- * agent of that name is installed.
+ * Returns the agent that runs under this provider and type. Built-in agents also serve the providers `heartbeat` and
+ * `pacemaker` if no agent of that name is installed.
  */
 export function agentNamed(provider: string, type: string, search: AgentSearch): CallableAgent | undefined {
   // Both names become parts of a path, which must stay inside the OCF root.
   if (!isName(provider) || !isName(type)) return undefined;
   if (isProgram(join(search.ocfRoot, 'resource.d', provider, type))) return installedCall(provider, type, search);
-  const mayBeBuiltIn = provider === 'heartbeat' || provider === builtInProvider;
-  return mayBeBuiltIn && (builtInAgent(type) ?? fallbackAgent(type)) !== undefined
-    ? builtInCall(type, search)
-    : undefined;
+  if (agentOfProvider(provider, type) === undefined) return undefined;
+  return provider === 'pacemaker' ? pacemakerCall(type, search) : builtInCall(type, search);
 }
 
 const isName = (name: string): boolean => /^[\w-][\w.-]*$/.test(name);
@@ -100,6 +104,13 @@ const builtInCall = (type: string, { builtInProgram }: AgentSearch): CallableAge
   // Heartbeat's other names for the address agent are aliases of one built-in agent.
   type: (builtInAgent(type) ?? fallbackAgent(type))!.description.name,
   command: [process.execPath, '--no-warnings', builtInProgram, type],
+});
+
+const pacemakerCall = (type: string, { builtInProgram }: AgentSearch): CallableAgent => ({
+  name: `ocf:pacemaker:${type}`,
+  provider: 'pacemaker',
+  type,
+  command: [process.execPath, '--no-warnings', builtInProgram, `pacemaker:${type}`],
 });
 
 const installedCall = (provider: string, type: string, { ocfRoot }: AgentSearch): CallableAgent => ({

@@ -1,7 +1,7 @@
 /**
  * Lists the agents that are available on this machine by class and provider, and fetches their XML metadata. Commands
  * such as `crm ra list` and `crm_resource --list-agents` use it. The lists include Pairbeat's own implementations: the
- * address agents (`builtInAgent`), and others that stand in for agents that are not installed (`fallbackAgent`).
+ * address agents, and others that stand in for agents that are not installed.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -9,21 +9,13 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { metaData } from '../../../resource-agents/meta-data.ts';
-import {
-  builtInAgent,
-  builtInAgentTypes,
-  fallbackAgent,
-  fallbackAgentTypes,
-} from '../../../resource-agents/registry.ts';
+import { agentOfProvider, builtInProviders, typesOfProvider } from '../../../resource-agents/registry.ts';
 
 const defaultOcfRoot = '/usr/lib/ocf';
 const fenceAgentDirectories = ['/usr/sbin', '/etc/ha.d/stonith'];
 const timeoutMs = 10_000;
 const outputBytesMax = 4 << 20;
 const namePattern = /^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,127}$/;
-
-/** The OCF providers under which built-in agents are available, unless an agent of the same name is installed. */
-const builtInProviders = ['heartbeat', 'pairbeat'];
 
 const namesIn = (folder: string): string[] =>
   existsSync(folder)
@@ -44,12 +36,7 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
       const hasExpectedType = (name: string): boolean =>
         statSync(join(directory, name), { throwIfNoEntry: false })?.isDirectory() === (provider === undefined);
       const installed = namesIn(directory).filter(hasExpectedType);
-      const builtIn =
-        provider === undefined
-          ? builtInProviders
-          : builtInProviders.includes(provider)
-            ? [...builtInAgentTypes, ...fallbackAgentTypes]
-            : [];
+      const builtIn = provider === undefined ? builtInProviders : typesOfProvider(provider);
       return [...new Set([...installed, ...builtIn])].sort();
     }
     case 'lsb':
@@ -91,8 +78,8 @@ export function agentMetadata(
   const isFence = standard === 'stonith';
   const directories = isFence ? fenceAgentDirectories : [join(ocfRoot, 'resource.d', provider)];
   const file = directories.map((directory) => join(directory, type)).find((path) => existsSync(path));
-  if (file === undefined && standard === 'ocf' && builtInProviders.includes(provider)) {
-    const builtIn = builtInAgent(type) ?? fallbackAgent(type);
+  if (file === undefined && standard === 'ocf') {
+    const builtIn = agentOfProvider(provider, type);
     return builtIn === undefined ? undefined : metaData(builtIn.description);
   }
   if (file === undefined || (standard !== 'ocf' && !isFence)) return undefined;

@@ -3,7 +3,7 @@
  * validate primitives. An installed agent is run with `meta-data`; a built-in agent is described in this process.
  *
  * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. It is used if no agent of that name is
- * installed. In the registry, `builtInAgent` returns the address agents, and `fallbackAgent` the others.
+ * installed. In the registry, `builtInAgent` returns the address agents, and `agentOfProvider` any of them.
  */
 
 // `meta-data` is run with `node:child_process`. Only the query of a systemd unit uses execa.
@@ -11,8 +11,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaSync } from 'execa';
+import type { BuiltInAgent } from '../../../resource-agents/context.ts';
 import { metaData } from '../../../resource-agents/meta-data.ts';
-import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';
+import { agentOfProvider, builtInAgent } from '../../../resource-agents/registry.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
 import { findFenceProgram } from '../fencing/find-device.ts';
 import { findCalledAgent } from './script-lookup.ts';
@@ -57,13 +58,19 @@ export function readAgentMetadata(provider: string, type: string, ocfRoot = '/us
 
 /** Returns the metadata of the built-in agent that the agent host uses when no agent of this name is installed. */
 function builtInMetadata(provider: string, type: string): AgentMetadata | undefined {
-  const agent =
-    provider === 'pairbeat' || provider === 'heartbeat' ? (builtInAgent(type) ?? fallbackAgent(type)) : undefined;
+  const agent = agentOfProvider(provider, type);
   const metadata = agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
-  if (metadata === undefined || type !== 'IPv6addr') return metadata;
+  if (agent === undefined || metadata === undefined) return undefined;
+  if (provider === 'pacemaker') return { ...metadata, faultIn: (values) => parameterFault(agent, values) };
+  if (type !== 'IPv6addr') return metadata;
   // The address is `ipv6addr`, as for the stock agent of this name, or `ip`. The parameter check requires one of them.
   const parameters = [...metadata.parameters, { name: 'ipv6addr', unique: true }];
   return { ...metadata, parameters: parameters.map((parameter) => ({ ...parameter, required: false })) };
+}
+
+function parameterFault(agent: BuiltInAgent, values: Readonly<Record<string, string>>): string | undefined {
+  const valid = agent.validate(values);
+  return valid.ok ? undefined : agent.explain(valid.problem);
 }
 
 /** The directories in which the agent host searches by default. */
@@ -105,8 +112,7 @@ function withParameterCheck(
     const isInstalled = existsSync(join(defaultDirectories.ocfRoot, 'resource.d', provider, type));
     // An installed agent has features that the built-in one lacks, so only the address itself is checked for it.
     const checked = Object.entries(values).filter(([name]) => !isInstalled || addressParameters.includes(name));
-    const valid = agent.validate(Object.fromEntries(checked));
-    return valid.ok ? undefined : agent.explain(valid.problem);
+    return parameterFault(agent, Object.fromEntries(checked));
   };
   return { ...metadata, faultIn };
 }

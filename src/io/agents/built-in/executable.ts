@@ -142,6 +142,7 @@ function machineFor({ environment }: ExecutableSystem): MachineTools {
   return createMachineTools({
     directory: environment['HA_RSCTMP'] || '/run/resource-agents',
     instance: `${type}-${environment['OCF_RESOURCE_INSTANCE'] ?? 'default'}`,
+    resource: environment['OCF_RESOURCE_INSTANCE'] ?? 'default',
     environment: Object.fromEntries(variables),
   });
 }

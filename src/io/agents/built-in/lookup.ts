@@ -1,8 +1,8 @@
 /**
  * Decides whether a built-in agent serves a resource, and with which parameters. In haresources mode the built-in
  * address agents always serve their names. The other built-in agents are fallbacks, used only if no script or agent of
- * that name is installed. In crm mode (`kind: 'call'`), `ocf:pairbeat:*` is always built in, and `ocf:heartbeat:*` only
- * if it is not installed.
+ * that name is installed. In crm mode (`kind: 'call'`), `ocf:pairbeat:*` is always built in, and `ocf:heartbeat:*` or
+ * `ocf:pacemaker:*` only if it is not installed.
  *
  * A built-in agent is Pairbeat's own implementation of an agent such as IPaddr2. A resource of the kind `script` is an
  * ordinary haresources entry, and one of the kind `ocf` is written `OCF::type::instance`. For a `call`, the first
@@ -15,7 +15,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BuiltInAgent } from '../../../../resource-agents/context.ts';
-import { builtInAgent, fallbackAgent } from '../../../../resource-agents/registry.ts';
+import { agentOfProvider, builtInAgent, fallbackAgent } from '../../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ResourceConfiguration } from '../../../core/config/configuration.ts';
 import { instanceOf as instanceOfRole, promotedRole } from '../../../core/config/crm-configuration.ts';
@@ -33,13 +33,10 @@ export function builtInAgentFor(
   const { haDir, initDir, ocfRoot } = settings;
   if (kind === 'call') {
     // The type of a `call` is the agent's full name, such as `ocf:heartbeat:IPaddr2`.
-    const [standard, provider, name = ''] = type.split(':');
-    const isPairbeatProvider = standard === 'ocf' && provider === 'pairbeat';
-    const isMissing = (): boolean => !isProgram(join(ocfRoot, 'resource.d', 'heartbeat', name));
-    if (!isPairbeatProvider && (standard !== 'ocf' || provider !== 'heartbeat' || !/^\w+$/.test(name)))
-      return undefined;
-    const agent = builtInAgent(name) ?? fallbackAgent(name);
-    return agent !== undefined && (isPairbeatProvider || isMissing()) ? agent : undefined;
+    const [standard, provider = '', name = ''] = type.split(':');
+    const agent = standard === 'ocf' ? agentOfProvider(provider, name) : undefined;
+    if (agent === undefined || provider === 'pairbeat') return agent;
+    return isProgram(join(ocfRoot, 'resource.d', provider, name)) ? undefined : agent;
   }
   const addressAgent = builtInAgent(type);
   const fallback = addressAgent === undefined ? fallbackAgent(type) : undefined;

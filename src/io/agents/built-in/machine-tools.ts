@@ -9,13 +9,13 @@
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { CommandResult, MachineTools, Program } from '../../../../resource-agents/context.ts';
+import type { CommandResult, MachineTools, Program, TextFile } from '../../../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { replacePlainFile } from '../../files/plain-file.ts';
+import { readPlainFile, replacePlainFile } from '../../files/plain-file.ts';
 import { runAgentProcess } from '../../process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../process/oom-score.ts';
 import { summarizeOutput } from '../../process/output-summary.ts';
@@ -28,38 +28,54 @@ export interface MachineToolsOptions {
   readonly directory: string;
   /** Identifies the resource. It is the same for its start, monitor and stop. */
   readonly instance: string;
+  /** The name of the resource, if it differs from `instance`. */
+  readonly resource?: string;
   readonly environment: Readonly<Record<string, string>>;
 }
 
 const commandTimeoutMs = 30_000;
 const bodyMaxBytes = 64 * 1024;
+const textFileMaxBytes = 64 * 1024;
 const pollMs = 10;
 
-export function createMachineTools({ directory, instance, environment }: MachineToolsOptions): MachineTools {
-  const notePath = join(directory, `pairbeat-${fileNameOf(instance)}.note`);
-  const note: MachineTools['note'] = {
-    read() {
-      try {
-        return readFileSync(notePath, 'utf8');
-      } catch {
-        return undefined;
-      }
-    },
-    write(text) {
-      mkdirSync(directory, { recursive: true });
-      replacePlainFile(notePath, text, 0o600);
-    },
-    erase: () => rmSync(notePath, { force: true }),
-  };
+export function createMachineTools({ directory, instance, resource, environment }: MachineToolsOptions): MachineTools {
+  const note = textFile(join(directory, `pairbeat-${fileNameOf(instance)}.note`));
   return {
     node: hostname(),
     note,
+    resource: resource ?? instance,
+    file: textFile,
     run: (file, args, input) => run({ file, args, environment, input }),
     launch: (program, ended) => launch(program, environment, note.write, ended),
     // Here and below, `name` is the `PID.STARTTIME` that `launch` has returned.
     isAlive: (name) => isStillRunning(identityOf(name)),
     terminate: (name, timeoutMs) => terminate(identityOf(name), timeoutMs),
     httpGet,
+  };
+}
+
+/**
+ * The path may come from a parameter. Only a regular file is read, because a FIFO would block the agent host, and
+ * nothing else is replaced or erased, such as /dev/null.
+ */
+function textFile(path: string): TextFile {
+  const isSpecial = (): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === false;
+  return {
+    read() {
+      try {
+        return readPlainFile(path, textFileMaxBytes)?.toString();
+      } catch {
+        return undefined;
+      }
+    },
+    write(text) {
+      if (isSpecial()) throw new Error(`${path} is not a regular file`);
+      mkdirSync(dirname(path), { recursive: true });
+      replacePlainFile(path, text, 0o600);
+    },
+    erase() {
+      if (existsSync(path) && !isSpecial()) rmSync(path, { force: true });
+    },
   };
 }
 

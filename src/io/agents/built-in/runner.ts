@@ -74,6 +74,8 @@ export interface BuiltInRunner {
    * stopped, because the network would otherwise see them on both nodes.
    */
   isAddress(operation: Pick<Operation, 'resource'>): boolean;
+  /** Returns whether the agent can apply new values of the `changed` parameters without a restart. */
+  canReload(operation: Pick<Operation, 'resource'>, changed: readonly string[]): boolean;
   /** `urgent` marks a stop that must not wait for anything. */
   run(operation: Operation, urgent?: boolean): Promise<BuiltInResult>;
   /** Cancels the running start or stop of the resource, and the background tasks that it scheduled. */
@@ -127,6 +129,10 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
     isAddress({ resource }) {
       const agent = builtInAgentFor(resource, lookupSettings());
       return agent !== undefined && builtInAgent(agent.description.name) === agent;
+    },
+    canReload({ resource }, changed) {
+      const parameters = builtInAgentFor(resource, lookupSettings())?.description.parameters ?? [];
+      return changed.every((name) => parameters.some((parameter) => parameter.name === name && parameter.reloadable));
     },
     cancel,
     async run(operation, urgent = false) {
@@ -203,10 +209,10 @@ async function withDeadline(
 
 async function invoke(agent: BuiltInAgent, operation: Operation, context: AgentContext): Promise<AgentResult> {
   const { action } = operation;
-  // Built-in agents ignore clone notifications, and support neither live migration nor reloading.
-  if (action === 'notify') return { exitCode: ocf.success };
+  // Most built-in agents ignore clone notifications, and support neither live migration nor reloading.
+  if (action === 'notify') return agent.extraActions?.[action]?.(context) ?? { exitCode: ocf.success };
   if (action === 'migrate_to' || action === 'migrate_from' || action === 'reload-agent')
-    return { exitCode: ocf.unimplemented };
+    return agent.extraActions?.[action]?.(context) ?? { exitCode: ocf.unimplemented };
   if (isRole(operation)) return invokeRole(agent, action, context);
   // What remains is `start`, `stop`, or `announce`, which repeats the gratuitous ARP of an address.
   return action === 'status' ? agent.monitor(context) : agent[action](context);
