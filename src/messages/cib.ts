@@ -159,6 +159,11 @@ export const cibMessages: MessageTable = {
     meaning: 'The bundle stays in the configuration and is not started.',
     advice: 'Configure the service in it as a primitive, or use Pacemaker.',
   },
+  'cib-secret-in-file': {
+    what: '[Line {line}, column {column}: ]The parameter {parameter} of {resource} refers to a secret file of Pacemaker, which Pairbeat does not read.',
+    meaning: 'The agent receives "lrm://" instead of the secret.',
+    advice: 'Import the value with "crm resource secret {resource} unstash {parameter}", or set it again.',
+  },
   'cib-too-many-findings': {
     what: 'There are more than {limit} findings; the others are not shown.',
     advice: 'Fix these first, then check again.',

@@ -18,6 +18,7 @@ import type { ClusterState } from '../core/scheduler/model.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';
 import { type PreparedFencing, prepareFencing } from './fence-devices.ts';
 import { fencePrioritiesOf } from './fence-priorities.ts';
+import { defaultTimeoutMs } from './operations.ts';
 import { type PreparationEnvironment, type PreparedResources, prepareResources } from './prepare-resources.ts';
 import { localPrerequisites, stopPrerequisites } from './stop-order.ts';
 
@@ -66,6 +67,7 @@ export function prepareConfiguration(
     configuration: {
       digest,
       resources,
+      defaultTimeoutMs,
       requiresFencing: options.fencing,
       isStartFailureFatal: parseBoolean(properties.get('start-failure-is-fatal')) ?? true,
       stopOrder: stopRulesOf(cluster, resources),

@@ -11,13 +11,13 @@
 
 import { compareText } from '../core/base/types.ts';
 import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
-import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
+import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ClusterState, Environment } from '../core/scheduler/model.ts';
 import type { AgentCall } from '../ports/planner.ts';
 import { type AgentName, agentOf, agentText, templateOf } from './agent-of.ts';
-import { prepareOperations } from './operations.ts';
+import { metaForAgent, prepareOperations } from './operations.ts';
 import { addressFieldsOf } from './resource-addresses.ts';
 import { type CloneInstance, cloneInstancesOf, isUnsupportedClone, primitiveFor, roleKey } from './resource-keys.ts';
 
@@ -56,7 +56,6 @@ interface Member {
   readonly primitive: Primitive;
   /** The IDs of the enclosing group and clone, innermost first. */
   readonly parents: readonly string[];
-  readonly inheritedMeta: readonly NvSet[];
   readonly instance?: CloneInstance;
 }
 
@@ -104,21 +103,15 @@ export function prepareResources(
 
 function membersOf(resource: Primitive | Group, clone?: Clone): Member[] {
   const parents = clone === undefined ? [] : [clone.id];
-  const inheritedMeta = clone?.meta ?? [];
-  if (resource.kind === 'primitive') return [{ primitive: resource, parents, inheritedMeta }];
+  if (resource.kind === 'primitive') return [{ primitive: resource, parents }];
   return resource.members.map((primitive) => ({
     primitive,
     parents: [resource.id, ...parents],
-    inheritedMeta: [...resource.meta, ...inheritedMeta],
   }));
 }
 
 /** Adds the agent call and the daemon's entries for one primitive or clone instance. */
-function addMember(
-  prepared: PreparedResources,
-  { primitive, parents, inheritedMeta, instance }: Member,
-  context: Context,
-): void {
+function addMember(prepared: PreparedResources, { primitive, parents, instance }: Member, context: Context): void {
   const { cibReader, cluster, node } = context;
   const { cib } = cibReader;
   const id = instance?.key(primitive.id) ?? primitive.id;
@@ -127,25 +120,23 @@ function addMember(
   // Fence devices are not run as resources. `fence-devices.ts` prepares them.
   if (agent.class === 'stonith') return;
 
-  const meta = cibReader.pairs([
-    ...primitive.meta,
-    ...(template?.meta ?? []),
-    ...inheritedMeta,
-    ...cib.configuration.resourceDefaults,
-  ]);
-  const isMonitored = !cibReader.options.maintenance && parseBoolean(meta.get('maintenance')) !== true;
-  const isManaged = isMonitored && parseBoolean(meta.get('is-managed')) !== false && !isUnmanagedByRule(cluster, id);
+  // The scheduler has merged the meta attributes with those of template, group and clone, and with the `rsc_defaults`
+  // whose rules select this agent.
+  const options = primitiveFor(cluster, id)?.options;
+  const meta = options?.meta ?? new Map<string, string>();
+  const isMonitored = !cibReader.options.maintenance && options?.maintenance !== true;
+  const isManaged = isMonitored && options?.unmanaged?.rule !== 'is-managed';
   if (isManaged) prepared.managedKeys.push(id, ...(instance?.role === undefined ? [] : [roleKey(id)]));
 
   const parameterSets = [...primitive.params, ...(template?.params ?? [])];
   const parameters = Object.fromEntries(cibReader.pairs(parameterSets, { attributes: context.nodeAttributes }));
   // `times` has the timeouts and monitor intervals for the daemon, and `promotedTimes` those of the promoted role,
   // whose start is a promote and whose stop is a demote.
-  const { times, promotedTimes, operations } = prepareOperations(primitive, template, cibReader, isMonitored);
+  const { times, promotedTimes, perOperation } = prepareOperations(primitive, template, cibReader, isMonitored);
   const call = callName(id, agent, parameterSets, context);
   // The agent receives these as `OCF_RESKEY_CRM_meta_*`.
-  const agentMeta = { on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
-  prepared.calls[call] = { resource: id, ...agent, parameters, metaAttributes: agentMeta, operations };
+  const agentMeta = { ...metaForAgent(meta), on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
+  prepared.calls[call] = { resource: id, ...agent, parameters, metaAttributes: agentMeta, ...perOperation };
 
   // The other IDs that refer to this entry: its group and clone, and for a unique instance the cloned primitive.
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
@@ -209,13 +200,6 @@ function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unkn
   const pairs = [...cibReader.pairs(resolved)].map(([name, value]) => ({ name, value }));
   return pairs.sort((left, right) => compareText(left.name, right.name));
 }
-
-/**
- * Returns whether the scheduler finds the resource unmanaged through the option `maintenance` or `is-managed`, which
- * `unmanaged.rule` names. Unlike this file, the scheduler also sees defaults that a CIB rule selects by agent.
- */
-const isUnmanagedByRule = (cluster: ClusterState, id: string): boolean =>
-  ['maintenance', 'is-managed'].includes(primitiveFor(cluster, id)?.options.unmanaged?.rule ?? '');
 
 /** Returns a deep copy of plain data without the properties called `id`. */
 function withoutIds(value: unknown): unknown {

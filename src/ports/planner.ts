@@ -36,6 +36,8 @@ export interface AgentCall {
   readonly metaAttributes?: Readonly<Record<string, string>>;
   /** Parameters that apply to one operation only, by its name and interval, for example `monitor 10000`. */
   readonly operations?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** Meta attributes that apply to one operation only, such as its `role`. The keys are those of `operations`. */
+  readonly operationMeta?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 /** The fencing settings from the CIB. For an absent setting, ha.cf and pairbeat.conf apply. */

@@ -5,14 +5,14 @@ import type { CrmNode, CrmPresence, CrmQuestion } from '../../src/core/node/crm-
 export const nowS = 1_700_000_000;
 export const environment = { nowS, md5: (text: string): string => createHash('md5').update(text).digest('hex') };
 
-export function cibOf(resources: string, options: Record<string, string> = {}, constraints = '') {
+export function cibOf(resources: string, options: Record<string, string> = {}, constraints = '', defaults = '') {
   const pairs = Object.entries({ 'stonith-enabled': 'false', ...options }).map(
     ([name, value]) => `<nvpair id="o-${name}" name="${name}" value="${value}"/>`,
   );
   const parsed = parseCib(`<cib admin_epoch="0" epoch="1" num_updates="0"><configuration>
     <crm_config><cluster_property_set id="cib-bootstrap-options">${pairs.join('')}</cluster_property_set></crm_config>
     <nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
-    <resources>${resources}</resources><constraints>${constraints}</constraints></configuration><status/></cib>`);
+    <resources>${resources}</resources><constraints>${constraints}</constraints>${defaults}</configuration><status/></cib>`);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problem));
   return parsed.value.cib;
 }

@@ -49,6 +49,8 @@ export interface CrmResource {
   readonly isDisabled?: true;
   readonly startTimeoutMs: number;
   readonly stopTimeoutMs: number;
+  /** The timeouts of other actions, if they differ from `defaultTimeoutMs`. `status` is the probe. */
+  readonly timeoutsMs?: Readonly<Record<string, number>>;
   /** The recurring monitors, the most frequent first. Absent if none is configured. */
   readonly monitors?: readonly CrmMonitor[];
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
@@ -68,6 +70,11 @@ export interface CrmConfiguration {
   readonly digest: string;
   /** The resources in configuration order. */
   readonly resources: readonly CrmResource[];
+  /**
+   * The timeout of an action for which its resource has none. Earlier releases did not send it, and `status_timeout`
+   * applied.
+   */
+  readonly defaultTimeoutMs?: number;
   /** False only with `stonith-enabled=false`. Only then may a silent peer's resources be taken over without fencing. */
   readonly requiresFencing: boolean;
   /** If true, a resource whose start failed on a node is not tried there again until a cleanup. */

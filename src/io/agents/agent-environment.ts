@@ -7,7 +7,7 @@
  * The agent host is the separate process that runs resource agents and outlives the daemon.
  */
 import { join } from 'node:path';
-import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { instanceOf, promotedRole } from '../../core/config/crm-configuration.ts';
 import { timeoutForAgents } from '../../core/config/resources/default-timeout.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { AgentCall } from '../../ports/planner.ts';
@@ -50,11 +50,11 @@ export function ocfEnvironment(
   parameters: Readonly<Record<string, string>>,
   call?: AgentCall,
 ): Record<string, string> {
-  // Pairbeat uses Heartbeat's name `status` for the action that OCF calls `monitor`.
-  const name = operation.action === 'status' ? 'monitor' : operation.action;
+  const name = ocfActionOf(operation);
   const intervalMs = operation.intervalMs ?? 0;
   // In crm mode (`call`), one operation can have parameters of its own, stored under a key such as `monitor 10000`.
-  const operationParameters = call?.operations?.[`${name} ${intervalMs}`] ?? {};
+  const key = `${name} ${intervalMs}`;
+  const operationParameters = call?.operations?.[key] ?? {};
   const checkLevel = operationParameters['OCF_CHECK_LEVEL'];
   const { kind, written, args, type } = operation.resource;
   // A resource of crm mode (the kind `call`) keeps the name that it was started with (`written`) even if it is renamed,
@@ -79,9 +79,21 @@ export function ocfEnvironment(
     OCF_RESKEY_CRM_meta_interval: String(intervalMs),
     [actionVariable]: name,
     ...(checkLevel === undefined ? {} : { OCF_CHECK_LEVEL: checkLevel }),
-    ...withPrefix('OCF_RESKEY_CRM_meta_', { ...call?.metaAttributes, ...operation.metaAttributes }),
+    ...withPrefix('OCF_RESKEY_CRM_meta_', {
+      ...call?.metaAttributes,
+      ...call?.operationMeta?.[key],
+      ...operation.metaAttributes,
+    }),
     ...withPrefix('OCF_RESKEY_', { ...parameters, ...operationParameters }),
   };
+}
+
+/** Pairbeat uses Heartbeat's name `status` for `monitor`, and starts and stops a Promoted role like a resource. */
+function ocfActionOf({ action, resource }: Operation): string {
+  if (action === 'status') return 'monitor';
+  if (resource.kind !== 'call' || resource.args[1] !== promotedRole) return action;
+  if (action === 'start') return 'promote';
+  return action === 'stop' ? 'demote' : action;
 }
 
 function withPrefix(prefix: string, values: Readonly<Record<string, string>>): Record<string, string> {

@@ -24,6 +24,7 @@ export function checkSemantics(root: RawElement, findings: Findings): void {
 function visit(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
   const within = [...ancestors, element];
   if (element.name === 'nvpair') checkPair(element, ancestors, findings);
+  if (element.name === 'nvpair') checkExternalSecret(element, ancestors, findings);
   if (element.name === 'op') checkOperation(element, ancestors, findings);
   if (element.name === 'operations') checkDuplicateOperations(element, ancestors, findings);
   if (element.name === 'rsc_order') checkSelfReference(element, 'first', 'then', findings);
@@ -82,6 +83,14 @@ function checkPair(element: RawElement, ancestors: readonly RawElement[], findin
     // `#default` is not checked, because in Pacemaker it means that the option is not set.
     checkValue(option, value, { ...subject, attribute: 'value' }, name, findings);
   }
+}
+
+/** Warns about a parameter whose value Pacemaker's `cibsecret` has moved into a file, which Pairbeat does not read. */
+function checkExternalSecret(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
+  const { name = '', value } = element.attributes;
+  if (value !== 'lrm://' || ancestors.at(-1)?.name !== 'instance_attributes') return;
+  const resource = ancestors.at(-2)?.attributes['id'] ?? '';
+  findings.warning('cib-secret-in-file', { element, attribute: 'value' }, { resource, parameter: name });
 }
 
 /**

@@ -201,9 +201,10 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
 export function operationFor(state: NodeState, group: GroupState, index: number, action: AgentAction): Operation {
   const resource = group.configuration.resources[index];
   assert(resource !== undefined, `group ${group.configuration.key} has a resource ${index}`);
-  const { statusTimeoutMs } = state.options;
-  const { startTimeoutMs, stopTimeoutMs } = crmResource(state.options.crm, group.key) ?? state.options;
-  let timeoutMs = statusTimeoutMs;
+  const { statusTimeoutMs, crm } = state.options;
+  const configured = crmResource(crm, group.key);
+  const { startTimeoutMs, stopTimeoutMs } = configured ?? state.options;
+  let timeoutMs = configured?.timeoutsMs?.[action] ?? crm?.defaultTimeoutMs ?? statusTimeoutMs;
   if (action === 'start') timeoutMs = startTimeoutMs;
   if (action === 'stop') timeoutMs = stopTimeoutMs;
   const variables =

@@ -469,6 +469,9 @@ function countsAsRunning({ configuration, probe }: GroupState, index: number, re
   if (probe?.followsFailedStop === true || (probe?.wasUnmanaged === true && probe.recorded))
     return !isNotRunningResult(result);
   if (isAddress(resource)) return outcome !== 'not-running';
+  // In crm mode a probe has a short timeout, so a slow agent must not let the peer start a second copy. A Promoted role
+  // is left out, because keeping it would promote the instance.
+  if (outcome === 'timeout') return resource.kind === 'call' && configuration.roleOf === undefined;
   if (outcome === 'failed') return resource.kind !== 'script' && failedButActiveCodes.has(exitCode ?? 0);
   return outcome === 'running';
 }

@@ -104,7 +104,7 @@ export class HistoryRules {
     if (written !== undefined || this.#cibReader.cib.configuration.operationDefaults.length === 0) return written;
     // `op_defaults` also apply to operations that are not configured.
     const implicit = { name: operation, interval: `${intervalMs}ms`, attributes: {}, meta: [], params: [] };
-    return readOperations([implicit], this.#cibReader)[0];
+    return readOperations([implicit], this.#cibReader, this.#primitive.agent)[0];
   }
 
   /**

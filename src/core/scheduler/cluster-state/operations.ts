@@ -3,23 +3,28 @@
  * scheduler uses the result to plan monitors and to react to failures. The planner (the process that stores the CIB)
  * uses it for the timeouts that it sends to the daemon.
  */
-import type { Operation } from '../../cib/model.ts';
+import { primitivesIn } from '../../cib/ignored-settings.ts';
+import type { Operation, Primitive, Template } from '../../cib/model.ts';
 import { optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../cib/values.ts';
 import { type OnFail, type OperationSetting, promoted, type Role, started, stopped } from '../model.ts';
 import { type CibReader, OptionReader } from './cib-reader.ts';
+import type { RuleContext } from './rules.ts';
 
 export const rolesByName = { Stopped: stopped, Started: started, Unpromoted: started, Promoted: promoted } as const;
 
-export function readOperations(operations: readonly Operation[], cibReader: CibReader): OperationSetting[] {
-  const defaults = cibReader.cib.configuration.operationDefaults;
+type Agent = NonNullable<RuleContext['agent']>;
+
+/** `agent` is the resource's, by which an `rsc_expression` in `op_defaults` selects. */
+export function readOperations(
+  operations: readonly Operation[],
+  cibReader: CibReader,
+  agent: Agent,
+): OperationSetting[] {
   return operations.map((written) => {
-    const operation =
-      written.idRef === undefined ? written : (cibReader.references.get<Operation>(written.idRef) ?? written);
+    const operation = resolveOperation(written, cibReader);
     const intervalMs = parseDurationMs(operation.interval) ?? 0;
-    const values = new Map(Object.entries(operation.attributes));
-    cibReader.pairs(operation.meta, {}, values);
-    if (defaults.length > 0) cibReader.pairs(defaults, { operation: { name: operation.name, intervalMs } }, values);
+    const values = operationValues(operation, cibReader, agent);
     const reader = new OptionReader('operation', values);
     const roleName = reader.raw('role');
     const role = roleName === undefined ? undefined : rolesByName[parseRole(roleName) ?? 'Started'];
@@ -35,6 +40,30 @@ export function readOperations(operations: readonly Operation[], cibReader: CibR
       failuresNeverExpire: operation.attributes['on-fail'] === 'block',
     };
   });
+}
+
+/** Returns the operation that `id-ref` points to, or else the operation itself. */
+export function resolveOperation(written: Operation, { references }: CibReader): Operation {
+  return written.idRef === undefined ? written : (references.get<Operation>(written.idRef) ?? written);
+}
+
+/** Returns an operation's settings as text. Its XML attributes win over its meta attributes, and those over defaults. */
+export function operationValues(operation: Operation, cibReader: CibReader, agent: Agent): Map<string, string> {
+  const values = cibReader.pairs(operation.meta, {}, new Map(Object.entries(operation.attributes)));
+  const about = { agent, operation: { name: operation.name, intervalMs: parseDurationMs(operation.interval) ?? 0 } };
+  return cibReader.pairs(cibReader.cib.configuration.operationDefaults, about, values);
+}
+
+/** Returns the operations of a definition. With `<operations id-ref>`, they are those of the referenced element. */
+export function operationsOf(
+  { operations, operationsIdRef }: Primitive | Template,
+  { cib }: CibReader,
+): readonly Operation[] {
+  if (operationsIdRef === undefined) return operations;
+  const { resources, templates } = cib.configuration;
+  const primitives = resources.flatMap(primitivesIn);
+  const same = [...primitives, ...templates].find(({ operationsId }) => operationsId === operationsIdRef);
+  return same?.operations ?? operations;
 }
 
 /** Returns the reaction to a failure if `on-fail` is not set. */

@@ -7,11 +7,9 @@
  * that are still missing. `optional(key, value)` yields that field only if the value is defined.
  */
 
-import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type {
   Clone as CloneDefinition,
   Group as GroupDefinition,
-  Operation,
   Primitive as PrimitiveDefinition,
   Template,
 } from '../../cib/model.ts';
@@ -32,7 +30,7 @@ import { historyRecordsByResource, mayBeRunning, resourcesOnRemoteNodes } from '
 import type { PrimitiveConfiguration } from './history-rules.ts';
 import type { NodeDraft } from './nodes.ts';
 import { formerNodeAttribute } from './nodes.ts';
-import { mergedOperations, readOperations, rolesByName } from './operations.ts';
+import { mergedOperations, operationsOf, readOperations, rolesByName } from './operations.ts';
 import { readPrimitiveStatus } from './primitive-status.ts';
 
 /** Identifies the clone instance that is being built. */
@@ -118,8 +116,8 @@ export class ResourceTreeReader {
     const options = this.#options(inherit(meta, enclosing.meta), agent, enclosing);
     const id = enclosing.instance === undefined ? written.id : `${written.id}:${enclosing.instance.number}`;
     const own = mergedOperations(
-      this.#operationsOf(written),
-      template === undefined ? [] : this.#operationsOf(template),
+      operationsOf(written, this.#cibReader),
+      template === undefined ? [] : operationsOf(template, this.#cibReader),
     );
     const utilization = [...written.utilization, ...(template?.utilization ?? [])];
     const configuration: PrimitiveConfiguration = {
@@ -127,7 +125,7 @@ export class ResourceTreeReader {
       id,
       agent,
       options,
-      operations: readOperations(own, this.#cibReader),
+      operations: readOperations(own, this.#cibReader, agent),
       params: [...written.params, ...(template?.params ?? [])],
       removed: enclosing.removed === true,
       isCloned: enclosing.instance !== undefined,
@@ -156,15 +154,6 @@ export class ResourceTreeReader {
     };
     this.#primitives.push(primitive);
     return this.#register(primitive);
-  }
-
-  /** Returns the operations of a definition. With `<operations id-ref>`, they are those of the referenced element. */
-  #operationsOf({ operations, operationsIdRef }: PrimitiveDefinition | Template): readonly Operation[] {
-    if (operationsIdRef === undefined) return operations;
-    const { resources, templates } = this.#cibReader.cib.configuration;
-    const primitives = resources.flatMap(primitivesIn);
-    const same = [...primitives, ...templates].find(({ operationsId }) => operationsId === operationsIdRef);
-    return same?.operations ?? operations;
   }
 
   #group(written: GroupDefinition, enclosing: Enclosing): Group {
