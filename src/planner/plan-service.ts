@@ -7,6 +7,7 @@
 import type { Cib, Primitive } from '../core/cib/model.ts';
 import type { CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
 import { fenceActionOf } from '../core/scheduler/actions/fencing.ts';
+import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import { explain } from '../core/scheduler/explain/explain.ts';
 import type { ClusterState, Decision, Environment } from '../core/scheduler/model.ts';
@@ -88,7 +89,9 @@ export class PlanService {
       ...(fence.length === 0 ? {} : { fence }),
       ...(Object.keys(notifications).length === 0 ? {} : { notifications }),
       idle: stoppedResourcesOf(decision),
-      ...(recheckAtS === undefined ? {} : { recheckInMs: Math.max(1, recheckAtS - nowS) * 1000 }),
+      ...(recheckAtS === undefined
+        ? {}
+        : { recheckInMs: new CibReader(cib, { ...this.#environment, nowS }).waitMsUntil(recheckAtS) }),
     };
   }
 

@@ -14,6 +14,7 @@
 
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
+import { isDeepStrictEqual } from 'node:util';
 import type { Problem, Result } from '../core/base/result.ts';
 import { configurationDigest } from '../core/cib/digest.ts';
 import type { Cib } from '../core/cib/model.ts';
@@ -40,7 +41,7 @@ import { ConfigurationManager, type NodeNames } from './configuration-manager.ts
 import { ExitReasonExchange } from './exit-reasons.ts';
 import { writePermanentFiles } from './permanent-files.ts';
 import { PlanService } from './plan-service.ts';
-import { prepareConfiguration } from './prepare-configuration.ts';
+import { type PreparedConfiguration, prepareConfiguration } from './prepare-configuration.ts';
 import { withStatus } from './status-section.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
@@ -63,6 +64,10 @@ export class PlannerProcess {
   #runDir: string | undefined;
   #configured: Configured | undefined;
   #digest = '';
+  /** The time for which the date rules were last evaluated. */
+  #preparedAtS = 0;
+  /** Is set while a date rule may still change the configuration. */
+  #recheckTimer: NodeJS.Timeout | undefined;
   /** Answers the queries of agents inside this process. Without it, agents run the real commands. */
   readonly #answerCommand: AnswerCommand | undefined;
   #stopAgentQueries = (): void => undefined;
@@ -109,10 +114,18 @@ export class PlannerProcess {
     // The digest is sent in every keepalive, so it must reveal no secret.
     const digest = configurationDigest(cibFromTree(this.#callNames.withoutSecrets(cibToTree(cib))), sha256);
     if (digest === this.#digest) return;
-    const environment = { nowS: nowS(), md5, nameCall: (definition: string) => this.#callNames.name(definition) };
+    const leftOut = this.#prepare(cib, digest, nowS());
+    // `leftOut` lists the configured resources and fence devices that Pairbeat cannot use, such as bundles.
+    for (const { resource, why } of leftOut)
+      this.#send({ type: 'problem', problem: { code: `crm-left-out-${why}`, fields: { resource } } });
+  }
+
+  /** Evaluates the configuration for the time `atS`, and sends the daemon the result if that is new. */
+  #prepare(cib: Cib, digest: string, atS: number): PreparedConfiguration['leftOut'] {
+    const environment = { nowS: atS, md5, nameCall: (definition: string) => this.#callNames.name(definition) };
     // The node list is made to match ha.cf, because a former node would shift the numbers of clone instances.
     const memberCib = withoutFormerNodes(withNodes(cib, this.#members()), this.#members());
-    const { configuration, calls, fencing, leftOut } = prepareConfiguration(
+    const { configuration, calls, fencing, leftOut, recheckInMs } = prepareConfiguration(
       memberCib,
       digest,
       this.#names.node,
@@ -121,13 +134,17 @@ export class PlannerProcess {
     this.#planService = new PlanService(cib, environment, this.#members());
     this.#digest = digest;
     this.#cib = cib;
+    this.#preparedAtS = atS;
+    clearTimeout(this.#recheckTimer);
+    this.#recheckTimer =
+      recheckInMs === undefined ? undefined : setTimeout(() => this.#prepare(cib, digest, nowS()), recheckInMs).unref();
     // `calls` has the agent and the parameters of each resource.
-    this.#configured = { configuration, calls, fencing, alerts: prepareAlerts(cib) };
+    const configured = { configuration, calls, fencing, alerts: prepareAlerts(cib) };
+    if (isDeepStrictEqual(configured, this.#configured)) return leftOut;
+    this.#configured = configured;
     this.#writeFiles();
-    this.#send({ type: 'configured', configured: this.#configured });
-    // `leftOut` lists the configured resources and fence devices that Pairbeat cannot use, such as bundles.
-    for (const { resource, why } of leftOut)
-      this.#send({ type: 'problem', problem: { code: `crm-left-out-${why}`, fields: { resource } } });
+    this.#send({ type: 'configured', configured });
+    return leftOut;
   }
 
   #members(): readonly string[] {
@@ -164,8 +181,13 @@ export class PlannerProcess {
    * one.
    */
   #answer(question: CrmQuestion): void {
-    if (this.#planService === undefined || question.configuration !== this.#digest) return;
-    this.#send({ type: 'planned', plan: this.#planService.answer(question, nowS()) });
+    if (this.#cib === undefined || question.configuration !== this.#digest) return;
+    const atS = nowS();
+    // A date may have passed before the timer fires, or the clock may have been set back. The scheduler would then see
+    // other parameters than the daemon has, and restart the resource with the old ones.
+    const mayBeOutdated = atS < this.#preparedAtS || (atS > this.#preparedAtS && this.#recheckTimer !== undefined);
+    if (mayBeOutdated) this.#prepare(this.#cib, this.#digest, atS);
+    this.#send({ type: 'planned', plan: this.#planService!.answer(question, atS) });
   }
 
   /**

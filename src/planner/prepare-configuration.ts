@@ -1,7 +1,7 @@
 /**
  * Translates a CIB into the data that the other processes of one node need, since only the planner reads the CIB. The
  * daemon gets the list of resources with their timeouts and the relevant cluster options. The agent host gets the
- * parameters of agents and fence devices. The planner does this whenever a new configuration becomes active, and once
+ * parameters of agents and fence devices. The planner does this whenever a new configuration becomes active or the time of a date rule has come, and once
  * before a commit to check that it works.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. The agent host is the process that
@@ -29,6 +29,8 @@ export interface PreparedConfiguration {
   readonly fencing: ConfiguredFencing;
   /** Resources and fence devices that are configured, but that Pairbeat cannot use. */
   readonly leftOut: readonly (PreparedFencing['leftOut'][number] | PreparedResources['leftOut'][number])[];
+  /** Present if a date rule may change the result: the time after which it has to be prepared again. */
+  readonly recheckInMs?: number;
 }
 
 /** `digest` identifies the configuration, so that the nodes can compare theirs. `node` is the local node's name. */
@@ -63,6 +65,8 @@ export function prepareConfiguration(
   // `onlyHere` lists the resources that are unmanaged only because this node is in maintenance.
   const maintenance = { isClusterWide, nodes: maintenanceNodes, ...(isInMaintenance ? { onlyHere: managedKeys } : {}) };
   const properties = cibReader.pairs(upgraded.configuration.properties);
+  if (cluster.recheckAtS !== undefined) cibReader.recheck(cluster.recheckAtS);
+  const { recheckAtS } = cibReader;
   return {
     configuration: {
       digest,
@@ -82,6 +86,7 @@ export function prepareConfiguration(
     calls,
     fencing,
     leftOut: [...unusableDevices, ...leftOut],
+    ...(recheckAtS === undefined ? {} : { recheckInMs: cibReader.waitMsUntil(recheckAtS) }),
   };
 }
 

@@ -67,8 +67,7 @@ export function prepareResources(
 ): PreparedResources {
   const { configuration } = cibReader.cib;
   const definition = configuration.nodes.find(({ uname }) => uname === node.name);
-  // `pairs` merges attribute sets, and the first value for a name wins. The built-in `#uname` is added for rules.
-  const nodeAttributes = cibReader.pairs(definition?.attributes ?? [], {}, new Map([['#uname', node.name]]));
+  const nodeAttributes = attributesOf(cibReader, node.name);
   const context: Context = {
     cibReader,
     cluster,
@@ -99,6 +98,12 @@ export function prepareResources(
     }
   }
   return prepared;
+}
+
+/** `pairs` merges attribute sets, and the first value for a name wins. The built-in `#uname` is added for rules. */
+function attributesOf(cibReader: CibReader, name: string): ReadonlyMap<string, string> {
+  const definition = cibReader.cib.configuration.nodes.find(({ uname }) => uname === name);
+  return cibReader.pairs(definition?.attributes ?? [], {}, new Map([['#uname', name]]));
 }
 
 function membersOf(resource: Primitive | Group, clone?: Clone): Member[] {
@@ -182,9 +187,14 @@ function callName(
   id: string,
   agent: AgentName,
   parameterSets: readonly NvSet[],
-  { cibReader, environment }: Context,
+  { cibReader, cluster, environment }: Context,
 ): string {
-  const definitionDigest = environment.nameCall(JSON.stringify([agent, canonicalParameters(cibReader, parameterSets)]));
+  const definition = [
+    agent,
+    canonicalParameters(cibReader, parameterSets),
+    ...chosenByDate(cibReader, cluster, parameterSets),
+  ];
+  const definitionDigest = environment.nameCall(JSON.stringify(definition));
   return `${definitionDigest}.${environment.nameCall(JSON.stringify(id)).slice(0, 8)}`;
 }
 
@@ -197,9 +207,24 @@ function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unkn
     set.idRef === undefined ? [set] : (cibReader.references.get<NvSet>(set.idRef) ?? []),
   );
   if (resolved.some(({ rule }) => rule !== undefined)) return withoutIds(resolved);
-  const pairs = [...cibReader.pairs(resolved)].map(([name, value]) => ({ name, value }));
-  return pairs.sort((left, right) => compareText(left.name, right.name));
+  return sortedPairs(cibReader.pairs(resolved));
 }
+
+/**
+ * Returns the parameters of every node if date rules have changed them, so that the name of the call changes at that
+ * date. They are compared with those of 1970, which leaves the name of a resource without date rules as it always was.
+ */
+function chosenByDate(cibReader: CibReader, { nodes }: ClusterState, sets: readonly NvSet[]): unknown[] {
+  if (sets.every(({ rule, idRef }) => rule === undefined && idRef === undefined)) return [];
+  const names = nodes.map(({ name }) => name).sort(compareText);
+  const valuesAt = (nowS: number): unknown[] =>
+    names.map((name) => sortedPairs(cibReader.pairs(sets, { attributes: attributesOf(cibReader, name), nowS })));
+  const current = valuesAt(cibReader.environment.nowS);
+  return JSON.stringify(current) === JSON.stringify(valuesAt(0)) ? [] : current;
+}
+
+const sortedPairs = (values: ReadonlyMap<string, string>): unknown[] =>
+  [...values].map(([name, value]) => ({ name, value })).sort((left, right) => compareText(left.name, right.name));
 
 /** Returns a deep copy of plain data without the properties called `id`. */
 function withoutIds(value: unknown): unknown {

@@ -51,6 +51,16 @@ export class CibReader {
   }
 
   /**
+   * Returns how long to wait for the time `atS` of a date rule. Timers do not follow a clock that is set, so the wait
+   * ends after `cluster-recheck-interval` at the latest, or after a day if that is 0.
+   */
+  waitMsUntil(atS: number): number {
+    const dayMs = 86_400_000;
+    const intervalMs = Math.min(this.clusterOptionReader.durationMs('cluster-recheck-interval') || dayMs, dayMs);
+    return Math.max(1000, Math.min((atS - this.environment.nowS) * 1000, intervalMs));
+  }
+
+  /**
    * Evaluates `sets` into `values`. `about` gives the node, agent or operation that their rules may test. The first
    * value for a name wins, also across calls with the same map.
    */

@@ -18,7 +18,7 @@ export interface RuleContext {
   readonly meta?: ReadonlyMap<string, string>;
   readonly agent?: { readonly class?: string; readonly provider?: string; readonly type?: string };
   readonly operation?: { readonly name: string; readonly intervalMs: number };
-  /** Is called with each future start or end of a date range. A `<date_spec>` reports no such times. */
+  /** Is called with each future time at which the result of a date expression may change. */
   readonly recheck?: (atS: number) => void;
 }
 
@@ -113,8 +113,14 @@ function compareAs(type: string, left: string, right: string): number {
 }
 
 function dateHolds(expression: DateExpression, { nowS, recheck }: RuleContext): boolean {
-  if (expression.operation === 'date_spec' || (expression.operation === undefined && expression.dateSpec !== undefined))
-    return matchesSpec(expression.dateSpec ?? {}, nowS);
+  if (
+    expression.operation === 'date_spec' ||
+    (expression.operation === undefined && expression.dateSpec !== undefined)
+  ) {
+    const spec = expression.dateSpec ?? {};
+    recheck?.(nextChangeS(spec, nowS));
+    return matchesSpec(spec, nowS);
+  }
   const startS = parseDateS(expression.start);
   const endS =
     parseDateS(expression.end) ??
@@ -145,4 +151,16 @@ function matchesSpec(spec: Attributes, nowS: number): boolean {
     const high = match[2] === undefined ? low : Number(match[3] ?? Number.POSITIVE_INFINITY);
     return value >= low && value <= high;
   });
+}
+
+/**
+ * Returns the time at which a `<date_spec>` begins or ceases to match. The search advances by the smallest unit that it
+ * names, and gives up after 60 steps with the time that it has reached.
+ */
+function nextChangeS(spec: Attributes, nowS: number): number {
+  const stepS = Object.entries({ seconds: 1, minutes: 60, hours: 3600 }).find(([part]) => part in spec)?.[1] ?? 86_400;
+  const matchesNow = matchesSpec(spec, nowS);
+  let atS = (Math.floor(nowS / stepS) + 1) * stepS;
+  for (let steps = 1; steps < 60 && matchesSpec(spec, atS) === matchesNow; steps++) atS += stepS;
+  return atS;
 }
