@@ -12,6 +12,7 @@ import { connect, type Socket } from 'node:net';
 import { jsonParser } from '../../core/base/json.ts';
 import { appendingFlags, readPlainFile } from '../files/plain-file.ts';
 import { isStillRunning, type ProcessIdentity, signal } from '../process/process-identity.ts';
+import { noOptimizerFlags } from '../system/compiler-flags.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
 import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
@@ -24,7 +25,7 @@ import { type HostFiles, hostFiles } from './host-files.ts';
  */
 const nodeFlags = [
   '--single-threaded',
-  '--no-opt',
+  ...noOptimizerFlags(),
   '--max-semi-space-size=1',
   '--no-flush-bytecode',
   '--optimize-for-size',

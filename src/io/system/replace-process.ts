@@ -6,6 +6,7 @@
  * load a real-time thread that waits for one misses its keepalive. They also turn off the optimizing compiler, which
  * would block the main thread for up to 17 ms per function (docs/internals/real-time.md).
  */
+import { noOptimizerFlags } from './compiler-flags.ts';
 import { loadKoffi } from './koffi.ts';
 
 /**
@@ -15,7 +16,7 @@ import { loadKoffi } from './koffi.ts';
  */
 export const realtimeNodeFlags: readonly string[] = [
   '--single-threaded',
-  '--no-opt',
+  ...noOptimizerFlags(),
   '--no-flush-bytecode',
   '--no-memory-reducer',
   '--max-semi-space-size=1',
