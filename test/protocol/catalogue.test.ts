@@ -54,6 +54,7 @@ const otherHyphenatedWords = new Set(
     agent-host
     chacha20-poly1305
     changed-packet-accepted
+    daemon-reload
     generation-waiting
     given-up
     ha-cluster

@@ -17,11 +17,15 @@ import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 type Verb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
 type CommandLine = readonly [program: string, ...words: string[]];
 
+/** Replaces the daemon and keeps the resources running, whereas `systemctl restart` would move them away and back. */
+const restartInPlace: CommandLine = ['heartbeat', '-R'];
+const isServiceActive: CommandLine = ['systemctl', 'is-active', '--quiet', 'heartbeat'];
+
 /** The commands for a machine without systemd. `enable` and `disable` have none, and are refused there. */
 const withoutSystemd: Readonly<Partial<Record<Verb, CommandLine>>> = {
   start: ['heartbeat'],
   stop: ['heartbeat', '-k'],
-  restart: ['heartbeat', '-R'],
+  restart: restartInPlace,
 };
 
 const startTimeoutMs = 60_000;
@@ -29,7 +33,7 @@ const startTimeoutMs = 60_000;
 export const clusterServiceCommands: readonly Command[] = [
   command('start', 'start the cluster service on this node, or on the named nodes'),
   command('stop', 'stop the cluster service; managed resources move to the peer first'),
-  command('restart', 'restart the cluster service, one node after the other'),
+  command('restart', 'restart the cluster service, one node after the other; resources keep running'),
   command('enable', 'start the cluster service at every boot'),
   command('disable', 'do not start the cluster service at boot'),
 ];
@@ -61,7 +65,12 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
     if (code !== exitCodes.ok) return call.refuse({ code: 'crm-node-unreachable', fields: { node, verb } });
   }
 
-  const runOn = (node: string): Promise<number> => runOnNode(call, node, commandLine);
+  const runOn = async (node: string): Promise<number> => {
+    // A stopped service is left to systemctl, because `heartbeat -R` would start a daemon outside systemd.
+    const isInPlace =
+      verb === 'restart' && system.hasSystemd && (await runOnNode(call, node, isServiceActive)) === exitCodes.ok;
+    return runOnNode(call, node, isInPlace ? restartInPlace : commandLine);
+  };
   // The nodes stop one after the other, so that a failure on the first leaves the second running.
   const isSequential = verb === 'stop' || verb === 'restart';
   const ordered = isSequential ? await leastBusyFirst(call, nodes) : nodes;

@@ -28,7 +28,7 @@ beforeEach(() => {
 });
 afterEach(() => fixture.remove());
 
-const verbs = ['start', 'stop', 'restart', 'enable', 'disable'];
+const verbs = ['start', 'stop', 'enable', 'disable'];
 
 it.each(verbs)('%s acts on this node without arguments, or when it is named', async (verb) => {
   expect((await cluster(verb)).code).toBe(0);
@@ -47,6 +47,21 @@ it.each(verbs)('%s --all acts on both nodes', async (verb) => {
   expect((await cluster(`${verb} --all`)).code).toBe(0);
   expect(fixture.started).toEqual([`systemctl ${verb} heartbeat`]);
   expect(overSsh).toEqual([`beta: systemctl ${verb} heartbeat`]);
+});
+
+const isActive = 'systemctl is-active --quiet heartbeat';
+
+it('restart replaces a running daemon in place, so that its resources keep running', async () => {
+  expect((await cluster('restart --all')).code).toBe(0);
+  expect(fixture.started).toEqual([isActive, 'heartbeat -R']);
+  expect(overSsh).toEqual([`beta: ${isActive}`, 'beta: heartbeat -R']);
+});
+
+it('restart starts a stopped service through systemd, and only on the named node', async () => {
+  sshCode = (command) => (command.includes('is-active') ? 3 : 0);
+  expect((await cluster('restart beta')).code).toBe(0);
+  expect(fixture.started).toEqual([]);
+  expect(overSsh).toEqual([`beta: ${isActive}`, 'beta: systemctl restart heartbeat']);
 });
 
 it.each(['stop gamma', 'stop alpha gamma', 'stop --al', 'start -x', 'restart --all beta'])(
