@@ -16,6 +16,7 @@ import { crmResource } from '../../config/crm-configuration.ts';
 import { notInstalled, type Operation, type OperationResult } from '../agents.ts';
 import type { CrmFailure } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
+import { isSameList } from '../groups/resource-lists.ts';
 import { failuresMax, failureText } from '../ownership/crm-report.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
@@ -54,6 +55,26 @@ export function countFailure(
   } as const;
   // Only the newest `failuresMax` entries are kept, because all of them travel in every keepalive.
   crm.failures = [...crm.failures.filter((other) => !isSame(other)), failure].slice(-failuresMax);
+  // The operation may have begun before a commit changed the parameters.
+  markFormerFailures(state);
+}
+
+/**
+ * Gives each failure the `call` under which it happened, if the resource is now configured with another agent or other
+ * parameters. `dropExpired` then ends it, so that a corrected resource starts without a cleanup. This must run before
+ * the group takes on the new definition.
+ */
+export function markFormerFailures(state: NodeState): void {
+  const { crm } = state;
+  if (crm === undefined) return;
+  crm.failures = crm.failures.map((failure) => {
+    const group = findGroup(state, failure.resource);
+    if (failure.call !== undefined || group?.wanted === undefined) return failure;
+    const [used] = group.configuration.resources;
+    if (isSameList(group.configuration.resources, group.wanted.resources)) return failure;
+    // An address that the daemon manages itself has no call. Its arguments differ from every call just as well.
+    return { ...failure, call: used.args[0] ?? '' };
+  });
 }
 
 /**
@@ -123,16 +144,18 @@ export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[
 
 /**
  * Drops failures that are older than their `failure-timeout`, unless the resource is still failed on this node. It also
- * drops those of removed resources, and probe results for an earlier definition.
+ * drops those of removed resources, and those of an earlier definition.
  */
 export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: CrmState): void {
-  const isObsolete = ({ resource, call }: OwnFailure): boolean => {
+  const isObsolete = ({ resource, call, task, isPresent }: OwnFailure): boolean => {
     const definition = crmResource(options.crm, resource);
+    const mayRun = (): boolean => isHeld(findGroup({ groups }, resource)?.ownership ?? 'stopped');
     // A resource that is later configured under the same name begins without failures. The failures of a removed
     // resource stay only while it still runs or may run here (`isHeld`).
-    if (definition === undefined && options.crm !== undefined)
-      return !isHeld(findGroup({ groups }, resource)?.ownership ?? 'stopped');
-    return call !== undefined && definition?.call !== call;
+    if (definition === undefined && options.crm !== undefined) return !mayRun();
+    if (call === undefined || definition?.call === call) return false;
+    // New parameters repair neither a failed stop nor a dead service, so these stay until the resource has stopped.
+    return !((task === 'stop' || isPresent === true) && mayRun());
   };
   if (crm.failures.some(isObsolete)) crm.failures = crm.failures.filter((failure) => !isObsolete(failure));
   const expiries = crm.failures.map(({ resource, isPresent, lastUs }) => {

@@ -49,6 +49,7 @@ import {
   degradedResults,
   dropExpired,
   finishCleanups,
+  markFormerFailures,
   markRecovered,
   noteProbe,
   recordFailures,
@@ -94,7 +95,10 @@ export const crm: Manager = {
     if (request.node === undefined) cleanup(state, request, 0, state.options.peer, crm);
   },
   plannerEvent: (state, event) => (event.type === 'planned' ? handlePlan(state, event.plan) : handlePlannerLost(state)),
-  reconfigured: finishCleanups,
+  reconfigured(state) {
+    finishCleanups(state);
+    markFormerFailures(state);
+  },
   persist: recordFailures,
   // Crm mode has no rule for single groups, because the plan decides.
   settleGroup: () => {},
