@@ -17,7 +17,7 @@ import {
 } from '../core/node/crm-plan.ts';
 import { attributesUnderCurrentNames } from '../core/node/groups/renaming/attribute-names.ts';
 import { noCarrierAttribute } from '../core/scheduler/cluster-state/carrier.ts';
-import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
+import { formerNodeAttribute, passiveDevicesAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { isProbeFailure, recordHistory, type StatusOptions, timestampOf } from './resource-history.ts';
 import { isRole } from './resource-keys.ts';
@@ -53,6 +53,7 @@ export function withStatus(configured: Cib, question: CrmQuestion, options: Stat
   const states = [...question.nodes, ...formerNodes(configured, question)].flatMap(
     (node) => stateOf(configured, node, options.nowS, called) ?? [],
   );
+  // No ticket counts as granted. A stored grant would never expire, even after another site had been given the ticket.
   const status = new StatusEditor({ ...configured, attributes, status: { nodes: states, tickets: [] } }, options.nowS);
   // `awaited` lists the resources under `shutdown-lock` for that node, which count as stopped there. A presence is the
   // state of one resource on one node, such as `running`. Its key is the primitive's ID, with `:N` for a unique clone
@@ -120,6 +121,7 @@ function stateOf(
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),
     ...unfencedAttributes(configured),
+    ...(hasFenceDevice(configured) ? { [passiveDevicesAttribute]: 'true' } : {}),
     // Tells the scheduler which addresses have lost their network carrier on this node, and whether each is banned from
     // the node (`avoided`) or may stay (`lost`).
     ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
@@ -133,6 +135,9 @@ function stateOf(
     history: shutdownLockHistory(configured, node, nowS),
   };
 }
+
+const hasFenceDevice = ({ configuration }: Cib): boolean =>
+  configuration.resources.some((resource) => resource.kind === 'primitive' && resource.class === 'stonith');
 
 function failureAttributes(failures: readonly CrmFailure[], nowS: number): Record<string, string> {
   return Object.fromEntries(

@@ -17,3 +17,17 @@ it('runs on the node that the scheduler assigns, so that no action is pending', 
   expect(answer.current.resources['f1']).toEqual({ node2: 'Started' });
   expect(answer.current.resources['f2']).toEqual({});
 });
+
+it.each([
+  ['its load', ''],
+  ['a colocation', '<rsc_colocation id="c" rsc="a" with-rsc="f1" score="-INFINITY"/>'],
+  ['an order', '<rsc_order id="o" first="off" then="a"/>'],
+])('does not make the tools expect an action that the planner will not take, through %s', (_, constraints) => {
+  const resources = device('f1') + device('off', stopped) + dummy('a') + dummy('b');
+  const cib = cibOf(resources, { 'stonith-enabled': 'true' }, constraints);
+  const nodes = [node('node1', { a: 'running', b: 'stopped' }), node('node2', { a: 'stopped', b: 'running' })];
+  const question = { ...ask(...nodes), canFence: true };
+  const planService = new PlanService(cib, environment);
+  expect(planService.answer(question, nowS).tasks).toEqual([]);
+  expect(simulate(planService.withStatus(cib, question, nowS), environment).report.actions).toEqual([]);
+});

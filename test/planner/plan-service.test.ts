@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { parseCib } from '../../src/core/cib/xml.ts';
 import type { CrmPlan } from '../../src/core/node/crm-plan.ts';
 import { PlanService } from '../../src/planner/plan-service.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
@@ -104,4 +105,22 @@ describe('a plan', () => {
     const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
     expect(summaryOf(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
   });
+});
+
+it('plans no further stop after a failed one with on-fail=fence while fencing is off', () => {
+  const cib = cibOf(dummy('a', '<operations><op id="s" name="stop" interval="0" on-fail="fence"/></operations>'));
+  const question = ask(node('node1', { a: 'stop-failed' }), node('node2', { a: 'stopped' }));
+  expect(new PlanService(cib, environment).answer(question, nowS).tasks).toEqual([]);
+});
+
+it('starts nothing on the strength of a ticket that was stored as granted', () => {
+  const { configuration } = cibOf(dummy('a'), {}, '<rsc_ticket id="t" rsc="a" ticket="site"/>');
+  const saved = parseCib(
+    '<cib><configuration/><status><tickets><ticket_state id="site" granted="true"/></tickets></status></cib>',
+  );
+  if (!saved.ok) throw new Error(saved.problem.code);
+  expect(saved.value.cib.status.tickets).toHaveLength(1);
+  const question = ask(node('node1', { a: 'stopped' }), node('node2', { a: 'stopped' }));
+  const plan = new PlanService({ ...saved.value.cib, configuration }, environment).answer(question, nowS);
+  expect(plan).toMatchObject({ tasks: [], idle: [{ resource: 'a', why: expect.stringContaining('ticket') }] });
 });

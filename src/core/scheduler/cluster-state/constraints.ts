@@ -31,6 +31,7 @@ import {
 } from '../model.ts';
 import { enclosingClone, untouchableReason } from '../resource-queries.ts';
 import { type CibReader, optional } from './cib-reader.ts';
+import { isPassiveDevice } from './nodes.ts';
 import { rolesByName } from './operations.ts';
 import { type RuleContext, resolveRule, ruleHolds } from './rules.ts';
 
@@ -47,10 +48,14 @@ export function readConstraints(
   resourceById: ReadonlyMap<string, Resource>,
 ): Constraints {
   const reader = new ConstraintReader(cibReader, nodes, resourceById);
-  for (const constraint of cibReader.cib.configuration.constraints) reader.read(constraint);
+  // A passive fence device keeps its location constraints, which say where it is shown. No other constraint sees it.
+  const others = new Map([...resourceById].filter(([, resource]) => !isPassiveDevice(resource, nodes)));
+  const otherReader = new ConstraintReader(cibReader, nodes, others);
+  for (const constraint of cibReader.cib.configuration.constraints)
+    (constraint.kind === 'location' ? reader : otherReader).read(constraint);
   for (const resource of resourceById.values())
-    if (resource.kind === 'primitive') reader.colocateWithContainer(resource);
-  return reader.constraints;
+    if (resource.kind === 'primitive') otherReader.colocateWithContainer(resource);
+  return { ...otherReader.constraints, locations: reader.constraints.locations };
 }
 
 type ResolvedSet = ResourceSet & { readonly resources: readonly Resource[] };

@@ -5,7 +5,7 @@
  */
 import type { NodeDefinition, NodeState } from '../../cib/model.ts';
 import { addScores, compareVersions, infinity, parseBoolean, parseInteger, parseScore } from '../../cib/values.ts';
-import type { ClusterOptions, Node, Reason } from '../model.ts';
+import type { ClusterOptions, Node, Reason, Resource } from '../model.ts';
 import { type CibReader, type Mutable, reason } from './cib-reader.ts';
 
 /**
@@ -28,6 +28,19 @@ export interface FailureCounter {
 
 /** Marks a node of the CIB that ha.cf does not name. It can never join, so clones get no instance for it. */
 export const formerNodeAttribute = '#former-node';
+
+/**
+ * Marks a status that the planner has written. The daemon uses fence devices without running them, so they must not
+ * influence other resources. Otherwise the tools, which show them as started, would expect moves that never come.
+ */
+export const passiveDevicesAttribute = '#passive-fence-devices';
+
+/** Returns whether the resource is a fence device that adds no load to its node and has no colocations or orders. */
+export const isPassiveDevice = (resource: Resource, nodes: readonly Node[]): boolean =>
+  resource.kind === 'primitive' &&
+  resource.fenceDevice &&
+  resource.parent === undefined &&
+  nodes.some(({ attributes }) => attributes.has(passiveDevicesAttribute));
 
 export function readNodes(cibReader: CibReader): NodeDraft[] {
   const { nodes: defined } = cibReader.cib.configuration;

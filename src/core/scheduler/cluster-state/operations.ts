@@ -75,13 +75,13 @@ export function defaultOnFail(name: string, fencing: boolean): OnFail {
 const onFailValues = optionNamed('operation', 'on-fail')?.values ?? [];
 
 /**
- * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled, even for a stop. A stop operation
- * cannot have `on-fail=stop` or `standby`, which would need the very stop that failed, and gets the default. So does
+ * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled, or `block` for a stop. A stop
+ * operation cannot have `on-fail=stop` or `standby`, which would need the very stop that failed, and gets the default. So does
  * `on-fail=demote`, except on a promote operation or an operation of the promoted role.
  */
 function effectiveOnFail(value: string | undefined, name: string, role: Role | undefined, fencing: boolean): OnFail {
   if (value === undefined || !onFailValues.includes(value)) return defaultOnFail(name, fencing);
-  if (value === 'fence' && !fencing) return 'stop';
+  if (value === 'fence' && !fencing) return name === 'stop' ? 'block' : 'stop';
   if (name === 'stop' && ['stop', 'standby'].includes(value)) return defaultOnFail(name, fencing);
   if (value === 'demote' && name !== 'promote' && role !== promoted) return defaultOnFail(name, fencing);
   return value as OnFail;

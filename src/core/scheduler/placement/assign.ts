@@ -16,6 +16,7 @@
  */
 
 import { infinity } from '../../cib/values.ts';
+import { isPassiveDevice } from '../cluster-state/nodes.ts';
 import { sortedBy } from '../collections.ts';
 import {
   type Assignment,
@@ -206,6 +207,7 @@ class Placer {
     if (assignment.node === undefined) return undefined;
 
     const nodeIndex = cluster.nodes.indexOf(assignment.node);
+    if (isPassiveDevice(primitive, cluster.nodes)) return nodeIndex;
     const surplusInstances = context?.clone.instances.slice(context.clone.max) ?? [];
     const isSurplus = surplusInstances.some((instance) => primitivesOf(instance)[0] === primitive);
     // The counts break ties between nodes. An instance beyond `clone-max` does not add to them.

@@ -108,9 +108,9 @@ test('operation defaults without on-fail leave a failed demote to the on-fail of
   ).toBeDefined();
 });
 
-test('a stop that returns "not installed" blocks if it calls for fencing and fencing is off', () => {
+test('a failed stop blocks if it calls for fencing and fencing is off', () => {
   const resources = dummy('a', operations('name="stop" interval="0" on-fail="fence"'));
-  expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).toBe('stop a one');
+  expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).toBe('');
   expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
 });
 
