@@ -3,10 +3,13 @@
  * effect. `crm resource meta`, `crm_resource` and `crm_attribute` print them as warnings. They store the value anyway,
  * because agents and scripts keep data of their own under unknown names.
  */
-import type { Cib } from '../core/cib/model.ts';
+
+import type { Cib, RawElement } from '../core/cib/model.ts';
 import type { PairLocation } from '../core/cib/nvpairs.ts';
 import { namesOf, type OptionScope, optionNamed, optionsByScope } from '../core/cib/options.ts';
+import { warningsAboutChange } from '../core/cib/unsupported-settings.ts';
 import { nearestWord } from '../core/config/syntax/nearest.ts';
+import { describe } from '../messages/catalogue.ts';
 import { type OptionAddress, readOption } from './resource-options.ts';
 import { descendantsOf, findDefinition } from './resources.ts';
 
@@ -51,4 +54,12 @@ export function unknownOptionWarning(location: PairLocation, name: string): stri
     return `${name} is not a cluster option. ${consequence} To set it for a node, add --node.`;
   const suggestion = suggestionFor(scope, name);
   return suggestion === '' ? undefined : `${name} is not a known option${suggestion}. ${consequence}`;
+}
+
+/** Warns of the unsupported options that a commit adds. The arguments are `<cib>` elements. */
+export function unsupportedOptionWarnings(before: RawElement, after: RawElement): string[] {
+  return warningsAboutChange(before, after).map((warning) => {
+    const { what, meaning } = describe(warning);
+    return `${what} ${meaning}`;
+  });
 }

@@ -134,6 +134,16 @@ export const cibMessages: MessageTable = {
     meaning: '{meaning}',
     advice: 'Remove the option.',
   },
+  'cib-option-unsafe': {
+    what: '{option}={value}[ of {owner}] is not supported, and ignoring it would be unsafe.',
+    meaning: '{consequence} Nothing was changed.',
+    advice: 'Remove the option, and commit again.',
+  },
+  'cib-option-unsupported': {
+    what: '[Line {line}, column {column}: ]{option}={value}[ of {owner}] is not supported.',
+    meaning: '{consequence}',
+    advice: 'Remove the option.',
+  },
   'cib-option-value': {
     what: '[Line {line}, column {column}: ]{option}[ of {owner}] is set to "{value}", which is not {expected}[ (did you mean {nearest}?)].',
     meaning: 'The option is treated as not set[, so the default {default} applies].',

@@ -16,12 +16,13 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
-import type { Cib } from '../core/cib/model.ts';
+import type { Cib, RawElement } from '../core/cib/model.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 
 import { versionText } from '../core/cib/store/version.ts';
-import { parseCib, printCib } from '../core/cib/xml.ts';
+import { checkUnsafeAdditions } from '../core/cib/unsupported-settings.ts';
+import { cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import type { CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
@@ -146,6 +147,8 @@ export class CibService {
     const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
     if (!permitted.ok) return permitted;
     const isBasedOnActive = question.base === this.#baseFor(user);
+    const safe = checkUnsafeAdditions(() => this.#storedTree(), cibToTree(permitted.value));
+    if (!safe.ok) return safe;
     // A commit that needs confirmation also needs a version to roll back to, and an empty store has none yet.
     const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;
     const before = isFirst ? await this.#commitBaseline(question, user) : undefined;
@@ -183,6 +186,13 @@ export class CibService {
     if (!found.ok) return found;
     const document = typeof found.value === 'string' ? found.value : committedText(found.value);
     return commit({ document, parent: '', who: name, when: now(), tool, adopts: condition === 'foreign' });
+  }
+
+  /** Returns the document that `read` shows, or undefined if there is none or it cannot be parsed. */
+  #storedTree(): RawElement | undefined {
+    const document = this.#active?.document ?? this.#options.store.state.rejected;
+    const parsed = document === undefined ? undefined : parseCib(new TextDecoder().decode(document));
+    return parsed?.ok === true ? parsed.value.positions.root : undefined;
   }
 
   /** Returns the submitted CIB with its masked passwords restored, or fails if the change needs root. */

@@ -5,7 +5,7 @@
  * stay stopped. The planner creates a new service for each configuration.
  */
 import type { Cib, Primitive } from '../core/cib/model.ts';
-import type { CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
+import type { CrmLimits, CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
 import { fenceActionOf } from '../core/scheduler/actions/fencing.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
@@ -92,6 +92,7 @@ export class PlanService {
       ...(recheckAtS === undefined
         ? {}
         : { recheckInMs: new CibReader(cib, { ...this.#environment, nowS }).waitMsUntil(recheckAtS) }),
+      ...limitsOf(new CibReader(this.#cib, { ...this.#environment, nowS })),
     };
   }
 
@@ -149,6 +150,17 @@ function withFenceDevice(cib: Cib): Cib {
   };
   const { configuration } = cib;
   return { ...cib, configuration: { ...configuration, resources: [...configuration.resources, device] } };
+}
+
+/** Returns the limits on parallel tasks that the configuration sets. 0 and negative numbers mean no limit. */
+function limitsOf({ clusterOptionReader: { count } }: CibReader): Pick<CrmPlan, 'limits'> {
+  const all: Required<CrmLimits> = {
+    total: count('batch-limit'),
+    perNode: count('node-action-limit'),
+    migrations: count('migration-limit'),
+  };
+  const set = Object.entries(all).filter(([, limit]) => limit > 0);
+  return set.length === 0 ? {} : { limits: Object.fromEntries(set) };
 }
 
 /** Returns the nodes that the transition fences. The action `on` is unfencing, which does not count. */

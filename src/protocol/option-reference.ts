@@ -33,6 +33,7 @@ const sections: readonly (readonly [heading: string, text: string, options: read
     'Attributes of an operation. Most of them can also be set in `op_defaults`.',
     optionsByScope.operation,
   ],
+  ['Fence devices', 'Parameters of a `stonith` resource that the cluster interprets itself.', optionsByScope.fencing],
 ];
 
 export function clusterOptionsReference(): string {
@@ -46,6 +47,14 @@ export function clusterOptionsReference(): string {
     '    crm configure property stonith-timeout=90s',
     '    crm configure rsc_defaults resource-stickiness=100',
     '    crm resource meta web set migration-threshold 3',
+    '',
+    'Each option has one of three marks:',
+    '',
+    '| Mark | Meaning |',
+    '|---|---|',
+    '| Honoured | It has the effect that is described. |',
+    '| Not needed here | It is accepted silently and has no effect, for the reason that is given. |',
+    '| Unsupported | A commit that sets it warns, and so do `crm_verify` and `crm doctor`. Where ignoring it would be unsafe, the cluster refuses a commit that adds it. A stored configuration that has it still loads and can be edited. |',
     ...sections.flatMap(([heading, text, options]) => ['', `## ${heading}`, '', text, '', ...options.flatMap(entry)]),
     'Generated from `src/core/cib/options`.',
   ]
@@ -54,25 +63,34 @@ export function clusterOptionsReference(): string {
     .concat('\n');
 }
 
-/**
- * Returns the section of one option. `newName` is its name in Pacemaker 3.0, and `isIgnored` means that Pairbeat does
- * not act on it.
- */
+/** Returns the section of one option. `newName` is its name in Pacemaker 3.0. */
 function entry(option: OptionDefinition): string[] {
   const facts = [
     ...(option.default === undefined || option.default === '' ? [] : [`Default: ${option.default}.`]),
     ...(option.newName === undefined ? [] : [`In 3.0: \`${option.newName}\`.`]),
     ...(option.oldName === undefined ? [] : [`Formerly \`${option.oldName}\`.`]),
     ...(option.since === undefined ? [] : [`Since ${option.since}.`]),
-    ...(option.status === undefined || option.isIgnored ? [] : [standingNotes[option.status]]),
+    ...(option.status === undefined || option.mark.kind !== 'honoured' ? [] : [standingNotes[option.status]]),
   ];
   return [
     `### ${option.name}: ${kindOf(option)}`,
     '',
-    option.isIgnored ? `**Has no effect in Pairbeat.** In Pacemaker: ${option.description}` : option.description,
+    markedDescription(option),
     ...(facts.length === 0 ? [] : ['', facts.join(' ')]),
     '',
   ];
+}
+
+function markedDescription({ mark, description, status }: OptionDefinition): string {
+  if (mark.kind === 'honoured') {
+    const { value, consequence } = mark.unsupportedValue ?? {};
+    return `**Honoured.** ${description}${value === undefined ? '' : ` The value ${value} is unsupported. ${consequence}`}`;
+  }
+  const inPacemaker = status === 'gone' ? 'Pacemaker has removed it.' : `In Pacemaker: ${description}`;
+  if (mark.kind === 'not-needed') return `**Not needed here.** ${mark.reason} ${inPacemaker}`;
+  const exception = mark.except === undefined ? '' : `, except for the value ${mark.except}`;
+  const refusal = mark.isUnsafe ? ' A commit that adds it is refused.' : '';
+  return `**Unsupported**${exception}. ${mark.consequence}${refusal} ${inPacemaker}`;
 }
 
 function kindOf(option: OptionDefinition): string {

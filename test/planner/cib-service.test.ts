@@ -1,5 +1,5 @@
 /** Tests reading and committing the CIB of a running cluster: its content, permissions, and concurrent commits. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -17,11 +17,12 @@ const database = `<primitive id="db" class="ocf" provider="heartbeat" type="Dumm
   <instance_attributes id="db-p"><nvpair id="db-pass" name="passwd" value="s3cret"/></instance_attributes></primitive>`;
 
 let folder: string;
+let manager: ConfigurationManager;
 let service: CibService;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-desk-'));
-  const manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
+  manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
   await manager.open({ node: 'node1', peer: 'node2' });
   const planService = new PlanService(cibOf(database), environment);
   const reason = 'no socket';
@@ -85,6 +86,26 @@ it('returns the configuration with a status section, and does not commit the sta
   const { base } = await read();
   const again = valueIn((await commit(text, base)) as Result<CibCommit>);
   expect(again.version).toBe('0.2.0');
+});
+
+describe('an option that is unsafe to ignore', () => {
+  const guest = '<meta_attributes id="db-m"><nvpair id="db-guest" name="remote-node" value="guest"/></meta_attributes>';
+  const withGuest = (text: string): string => text.replace('</primitive>', `${guest}</primitive>`);
+
+  it('is refused in a commit that adds it', async () => {
+    const { text, base } = await withDatabase();
+    const problem = { code: 'cib-option-unsafe', fields: { option: 'remote-node', owner: 'db' } };
+    expect(await commit(withGuest(text), base)).toMatchObject({ ok: false, problem });
+    expect((await read()).base).toBe(base);
+  });
+
+  it('loads from a cib.xml, and leaves the configuration editable', async () => {
+    writeFileSync(join(folder, 'cib.xml'), withGuest((await withDatabase()).text));
+    await manager.reload();
+    const { text, base } = await read();
+    expect(text).toContain('remote-node');
+    valueIn(await commit(text.replace('<primitive id="db"', '<primitive id="renamed"'), base));
+  });
 });
 
 describe('an unconfirmed commit', () => {

@@ -1,18 +1,20 @@
 /**
- * Looks up the known options of a CIB: cluster properties, meta attributes of resources, and options of operations.
+ * Looks up the known options of a CIB: cluster properties, meta attributes of resources, options of operations, and
+ * fencing attributes.
  *
  * An option can have several names and spellings. Pacemaker has renamed stonith-enabled to fencing-enabled, master-max
  * to promoted-max and Master to Promoted, and the functions here treat each pair as one. The tables in the folder
  * `options` supply the scheduler's defaults, validation, the shell's completion and docs/reference/cluster-options.md.
  */
-import type { Attributes } from './model.ts';
+import type { Attributes, RawElement } from './model.ts';
 import { clusterOptions } from './options/cluster-options.ts';
+import { fencingOptions } from './options/fencing-options.ts';
 import { operationOptions } from './options/operation-options.ts';
 import type { OptionDefinition } from './options/option.ts';
 import { cloneOptions, groupOptions, resourceOptions } from './options/resource-options.ts';
 import { parseBoolean, parseDurationMs, parseInteger, parseScore } from './values.ts';
 
-export type OptionScope = 'cluster' | 'resource' | 'group' | 'clone' | 'operation';
+export type OptionScope = 'cluster' | 'resource' | 'group' | 'clone' | 'operation' | 'fencing';
 
 /**
  * The options that are valid in each scope. For groups and clones, the specific options come before those of all
@@ -24,6 +26,7 @@ export const optionsByScope: Readonly<Record<OptionScope, readonly OptionDefinit
   group: [...groupOptions, ...resourceOptions],
   clone: [...cloneOptions, ...resourceOptions],
   operation: operationOptions,
+  fencing: fencingOptions,
 };
 
 const byName: Readonly<Record<OptionScope, ReadonlyMap<string, OptionDefinition>>> = {
@@ -32,7 +35,34 @@ const byName: Readonly<Record<OptionScope, ReadonlyMap<string, OptionDefinition>
   group: indexed(optionsByScope.group),
   clone: indexed(optionsByScope.clone),
   operation: indexed(optionsByScope.operation),
+  fencing: indexed(optionsByScope.fencing),
 };
+
+/**
+ * Returns the table of options that applies to a pair, from its set and the set's owner. Returns undefined for
+ * free-form sets such as parameters.
+ */
+export function scopeOfSet(set: RawElement | undefined, owner: RawElement | undefined): OptionScope | undefined {
+  if (set?.name === 'cluster_property_set') return 'cluster';
+  if (set?.name !== 'meta_attributes') return undefined;
+  switch (owner?.name) {
+    case 'primitive':
+    case 'template':
+      return 'resource';
+    case 'group':
+      return 'group';
+    case 'clone':
+    case 'master':
+    // The scope `clone` includes the options of every resource, so it also fits the defaults.
+    case 'rsc_defaults':
+      return 'clone';
+    case 'op':
+    case 'op_defaults':
+      return 'operation';
+    default:
+      return undefined;
+  }
+}
 
 /** Finds an option by any of its names. */
 export function optionNamed(scope: OptionScope, name: string): OptionDefinition | undefined {

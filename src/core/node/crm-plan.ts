@@ -149,4 +149,16 @@ export interface CrmPlan {
   readonly idle: readonly { readonly resource: string; readonly why: string }[];
   /** The time after which the answer may change although nothing else has. */
   readonly recheckInMs?: number;
+  /** Absent if the configuration sets no limit. */
+  readonly limits?: CrmLimits;
+}
+
+/** How many tasks may be in progress at once (crm/task-limits.ts). An absent number means no limit. */
+export interface CrmLimits {
+  /** `batch-limit`: on both nodes together. */
+  readonly total?: number;
+  /** `node-action-limit`: on each node. */
+  readonly perNode?: number;
+  /** `migration-limit`: live migrations. In a pair, each involves both nodes. */
+  readonly migrations?: number;
 }

@@ -148,6 +148,7 @@ it.each<[string, readonly string[]]>([
   ['node-left-in-standby', [...fences, vip, 'node 1: alpha attributes standby=on']],
   ['option-misspelt', [...fences, 'property stonith-enable=false']],
   ['option-value-invalid', [...fences, 'property stonith-enabled=maybe']],
+  ['option-unsupported', [...fences, 'property transition-delay=5s']],
   ['meta-misspelt', [...fences, `${vip} meta is-managd=false`]],
   ['secret-elsewhere', [...fences, 'primitive d Dummy params password="lrm://" op monitor interval=10s']],
   ['too-many-nodes', [...fences, 'node 3: gamma']],

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
@@ -12,7 +11,6 @@ import {
 } from '../../../src/core/cib/options.ts';
 import { clusterOptionsReference } from '../../../src/protocol/option-reference.ts';
 import { expectGolden } from '../../golden.ts';
-import { sourceFiles } from '../../tidy/imports.ts';
 
 const everyOption = Object.values(optionsByScope).flat();
 
@@ -76,6 +74,7 @@ describe('the table', () => {
       optionsByScope.group,
       optionsByScope.clone,
       optionsByScope.operation,
+      optionsByScope.fencing,
     ]) {
       const names = options.flatMap(namesOf);
       expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
@@ -87,24 +86,6 @@ describe('the table', () => {
       expect(option.values?.length, option.name).toBeGreaterThan(1);
       for (const word of Object.values(option.valueAliases ?? {})) expect(option.values).toContain(word);
     }
-  });
-
-  it('marks exactly those cluster options as ignored that no other source file names', () => {
-    const root = join(import.meta.dirname, '../../..');
-    const source = sourceFiles(root, ['src'])
-      .filter((file) => !file.startsWith('src/core/cib/options'))
-      .map((file) => readFileSync(join(root, file), 'utf8'))
-      .join('\n');
-    const settable = optionsByScope.cluster.filter(
-      ({ status: standing }) => standing !== 'informative' && standing !== 'gone',
-    );
-    // The scheduler builds the names of the health scores from their colour.
-    const unread = settable.filter(
-      ({ name }) => !source.includes(name.replace(/^(node-health-)(green|yellow|red)$/, '$1')),
-    );
-    expect(settable.filter(({ isIgnored }) => isIgnored).map(({ name }) => name)).toEqual(
-      unread.map(({ name }) => name),
-    );
   });
 
   it('matches docs/reference/cluster-options.md', () => {

@@ -1,14 +1,16 @@
 /**
  * Commits on behalf of a Pacemaker-compatible command, and prints the outcome: an error, or a warning if the change is
- * stored on this node only. The commit itself is made by `src/admin/cib-session.ts`.
+ * stored on this node only or adds an unsupported option. The commit itself is made by `src/admin/cib-session.ts`.
  *
  * A `tree` is the CIB as it was read, with an XML tree that the command may edit. The `kind` of a change decides which
  * version number rises: `epoch` for `configuration`, and `num_updates` for `status`.
  */
 import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
+import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
-import type { Cib } from '../../../core/cib/model.ts';
+import type { Cib, RawElement } from '../../../core/cib/model.ts';
+import { cibToTree } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from './command.ts';
 
@@ -18,7 +20,7 @@ export async function commitEditedTree(
   tree: OpenTree,
   kind: ChangeKind = 'configuration',
 ): Promise<number> {
-  return reportCommit(call, await commitTree(tree, { tool: call.name, kind }));
+  return reportCommit(call, await commitTree(tree, { tool: call.name, kind }), cibToTree(tree.cib), tree.root);
 }
 
 /** Commits the result of an operation on `tree.cib`, unless nothing has changed, and returns the exit code. */
@@ -29,11 +31,14 @@ export async function commitEditedCib(
   kind: ChangeKind = 'configuration',
 ): Promise<number> {
   if (isUnchanged(tree.cib, after)) return exitCodes.ok;
-  return reportCommit(call, await commitCib(tree.source, tree, after, { tool: call.name, kind }));
+  const committed = await commitCib(tree.source, tree, after, { tool: call.name, kind });
+  return reportCommit(call, committed, tree.root, cibToTree(after));
 }
 
-function reportCommit(call: Call, committed: Result<CibCommitted>): number {
+function reportCommit(call: Call, committed: Result<CibCommitted>, before: RawElement, after: RawElement): number {
   if (!committed.ok) return call.failWithProblem(committed.problem);
+  for (const warning of unsupportedOptionWarnings(before, after))
+    call.terminal.error(`${call.name}: warning: ${warning}\n`);
   if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
   return exitCodes.ok;
 }

@@ -1,14 +1,16 @@
 /**
  * The rules of `crm doctor` about temporary settings that were never reverted, and about settings that have no effect.
  *
- * They find leftover move and ban constraints, maintenance and standby, misspelt or invalid options, secrets that
- * Pacemaker kept in files, and a wrong list of nodes. Each rule returns findings with a reason and a fix; doctor.ts
- * runs them.
+ * They find leftover move and ban constraints, maintenance and standby, misspelt, invalid or unsupported options,
+ * secrets that Pacemaker kept in files, and a wrong list of nodes. Each rule returns findings with a reason and a fix;
+ * doctor.ts runs them.
  */
 
 import { formerNodesOf } from '../../../admin/nodes.ts';
 import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
+import { unsupportedSettingsIn } from '../../../core/cib/unsupported-settings.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
+import { cibToTree } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { type DoctorRule, isFenceDevice } from './checked-configuration.ts';
 
@@ -135,6 +137,15 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
   ];
 };
 
+const unsupportedOptions: DoctorRule = ({ cib }) =>
+  unsupportedSettingsIn(cibToTree(cib)).map(({ name, value, owner, mark }) => ({
+    id: 'option-unsupported',
+    severity: mark.isUnsafe ? 'error' : 'warning',
+    about: owner ?? name,
+    reason: `${name}=${value} is not supported. ${mark.consequence}`,
+    fix: `crm configure edit${owner === undefined ? '' : ` ${owner}`}, and remove ${name}`,
+  }));
+
 /**
  * Finds parameters that were set with Pacemaker's cibsecret, which stores the value in a file and `lrm://` in the CIB.
  */
@@ -188,6 +199,7 @@ export const leftoverRules: readonly DoctorRule[] = [
   leftoverMoveConstraints,
   unmanagedOrStandby,
   unknownOptions,
+  unsupportedOptions,
   externalSecrets,
   formerNodes,
   wrongNodeCount,

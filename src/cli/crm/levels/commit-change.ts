@@ -5,10 +5,13 @@
  * `answerAfterWaiting` prints the result and, with `--wait`, waits until the cluster has settled. Its second argument
  * is the commit to wait for, or `{}` if nothing was committed.
  */
+
 import { type CibSnapshot, isUnchanged } from '../../../admin/cib-session.ts';
+import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { cibToTree } from '../../../core/cib/xml.ts';
 import type { Call } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
 import { answerAfterWaiting } from './wait.ts';
@@ -47,6 +50,7 @@ export function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>):
     if (isUnchanged(snapshot.cib, cib)) return answerAfterWaiting(call, {}, { ...data, changed: false }, message);
     const committed = await context.commit(snapshot, cib, request);
     if (!committed.ok) return call.refuse(committed.problem);
+    for (const warning of unsupportedOptionWarnings(snapshot.root, cibToTree(cib))) printWarning(context, warning);
     // `notice` is a warning that the commit is stored on this node only.
     const { difference, notice } = committed.value;
     printWarning(context, notice);

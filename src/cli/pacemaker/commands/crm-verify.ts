@@ -1,16 +1,17 @@
 /**
  * `crm_verify`: validates a CIB from a file, an argument, standard input or the cluster. As in Pacemaker, the result is
- * the exit code, and only `-V` lists the errors.
+ * the exit code, and only `-V` lists the errors. Unsupported options leave a CIB valid, and are always warned of.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
-import { describeLine } from '../../../messages/catalogue.ts';
+import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
@@ -44,9 +45,14 @@ export const crmVerify: CrmCommand = {
     else {
       const findings = validateCib(parsed.value.cib, parsed.value.positions);
       const lacksFenceDevice = await lacksDevice(call, parsed.value.cib);
+      for (const setting of unsupportedSettingsIn(parsed.value.positions.root)) {
+        const { what, meaning } = describe(warningAbout(setting));
+        call.printError(`  warning: ${what} ${meaning}`);
+      }
       if (!hasCibErrors(findings) && !lacksFenceDevice) return exitCodes.ok;
-      // Once the CIB is invalid, its warnings are listed along with the errors.
-      problems.push(...findings.map((finding) => describeLine(finding)));
+      // Once the CIB is invalid, its other warnings are listed along with the errors.
+      const others = findings.filter(({ code }) => code !== 'cib-option-unsupported');
+      problems.push(...others.map((finding) => describeLine(finding)));
       if (lacksFenceDevice) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
     }
     if (call.options.has('verbose')) for (const problem of problems) call.printError(`  error: ${problem}`);

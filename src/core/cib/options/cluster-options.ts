@@ -1,18 +1,18 @@
 /**
  * The table of cluster properties, which are set in `<crm_config>` or with `crm configure property`.
  *
- * Names, types and defaults are those of Pacemaker 2.1 and 3.0. An entry with `isIgnored` is accepted but has no effect
- * in Pairbeat. The descriptions are shown to users in docs/reference/cluster-options.md and in warnings. option.ts
- * explains the fields.
+ * Names, types and defaults are those of Pacemaker 2.1 and 3.0. The `mark` says what Pairbeat does with each. The
+ * descriptions are shown to users in docs/reference/cluster-options.md and in warnings. option.ts explains the fields.
  *
  * `newName` is the name in Pacemaker 3.0, and `since` the Pacemaker version that introduced the option. The status
  * `informative` marks a property that only records a fact, and `gone` one that Pacemaker has removed.
  */
-import type { OptionDefinition } from './option.ts';
+import { honoured, notNeeded, type OptionDefinition, unsupported } from './option.ts';
 
 export const clusterOptions: readonly OptionDefinition[] = [
   {
     name: 'no-quorum-policy',
+    mark: honoured,
     type: 'choice',
     default: 'stop',
     values: ['stop', 'freeze', 'ignore', 'demote', 'suicide'],
@@ -21,6 +21,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'symmetric-cluster',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     description:
@@ -28,6 +29,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'maintenance-mode',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description:
@@ -35,6 +37,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'start-failure-is-fatal',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     description:
@@ -42,6 +45,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'enable-startup-probes',
+    mark: unsupported('A node always probes its resources when it starts.', { except: 'true' }),
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
@@ -49,6 +53,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stonith-enabled',
+    mark: honoured,
     newName: 'fencing-enabled',
     type: 'boolean',
     default: 'true',
@@ -57,6 +62,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stonith-action',
+    mark: honoured,
     newName: 'fencing-action',
     type: 'choice',
     default: 'reboot',
@@ -66,6 +72,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stonith-timeout',
+    mark: honoured,
     newName: 'fencing-timeout',
     type: 'duration',
     default: '60s',
@@ -73,7 +80,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stonith-max-attempts',
-    isIgnored: true,
+    mark: unsupported('Fencing is retried until it succeeds.'),
     newName: 'fencing-max-attempts',
     type: 'integer',
     default: '10',
@@ -82,7 +89,10 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stonith-watchdog-timeout',
-    isIgnored: true,
+    mark: unsupported(
+      'A watchdog never counts as proof that a lost node is off, so a pair that relies on one has no fencing. Configure a fence device that cuts the power.',
+      { except: '0', isUnsafe: true },
+    ),
     newName: 'fencing-watchdog-timeout',
     type: 'duration',
     default: '0',
@@ -90,7 +100,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'fence-reaction',
-    isIgnored: true,
+    mark: unsupported('A node is not notified of its own fencing, so it does not panic.', { except: 'stop' }),
     newName: 'fencing-reaction',
     type: 'choice',
     default: 'stop',
@@ -100,7 +110,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'concurrent-fencing',
-    isIgnored: true,
+    mark: notNeeded('A node has only one peer to fence.'),
     type: 'boolean',
     default: 'false',
     status: 'deprecated',
@@ -108,6 +118,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'startup-fencing',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     description:
@@ -115,7 +126,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'fence-remote-without-quorum',
-    isIgnored: true,
+    mark: notNeeded('Pairbeat has no remote nodes.'),
     type: 'boolean',
     default: 'false',
     since: '3.0.0',
@@ -123,6 +134,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'priority-fencing-delay',
+    mark: honoured,
     type: 'duration',
     default: '0',
     since: '2.0.4',
@@ -131,7 +143,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'node-pending-timeout',
-    isIgnored: true,
+    mark: unsupported('A node is not fenced for joining slowly.', { except: '0' }),
     type: 'duration',
     default: '0',
     since: '2.1.7',
@@ -139,6 +151,10 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'have-watchdog',
+    mark: unsupported(
+      'A watchdog never counts as proof that a lost node is off, so a takeover still needs a fence device.',
+      { except: 'false' },
+    ),
     type: 'boolean',
     default: 'false',
     status: 'informative',
@@ -146,47 +162,52 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'cluster-delay',
-    isIgnored: true,
+    mark: notNeeded('Each node times its own actions, and a silent peer is detected by deadtime in ha.cf.'),
     type: 'duration',
     default: '60s',
     description: 'The time allowed for a response from another node, in addition to the timeout of the action.',
   },
   {
     name: 'batch-limit',
-    isIgnored: true,
+    mark: honoured,
     type: 'integer',
     default: '0',
-    description: 'The maximum number of actions that run in parallel in the cluster. 0 sets the limit by load.',
+    description:
+      'The maximum number of actions that run in parallel in the cluster. 0 means no limit. Monitors and probes are not counted.',
   },
   {
     name: 'migration-limit',
-    isIgnored: true,
+    mark: honoured,
     type: 'integer',
     default: '-1',
-    description: 'The maximum number of live migrations that run in parallel on a node. -1 means no limit.',
+    description:
+      'The maximum number of live migrations that run in parallel from or to a node. -1 and 0 mean no limit.',
   },
   {
     name: 'load-threshold',
-    isIgnored: true,
+    mark: unsupported('The system load does not slow actions down. Set node-action-limit instead.'),
     type: 'percentage',
     default: '80%',
     description: 'The system load above which a node runs fewer actions in parallel.',
   },
   {
     name: 'node-action-limit',
-    isIgnored: true,
+    mark: honoured,
     type: 'integer',
     default: '0',
-    description: 'The maximum number of actions that run in parallel on a node. 0 means twice the number of CPU cores.',
+    description:
+      'The maximum number of actions that run in parallel on a node. 0 means no limit. Monitors and probes are not counted.',
   },
   {
     name: 'stop-all-resources',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description: 'Whether all resources are stopped, regardless of other settings.',
   },
   {
     name: 'stop-orphan-resources',
+    mark: honoured,
     newName: 'stop-removed-resources',
     type: 'boolean',
     default: 'true',
@@ -194,6 +215,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stop-orphan-actions',
+    mark: unsupported('A monitor that is removed from the configuration is always cancelled.', { except: 'true' }),
     newName: 'cancel-removed-actions',
     type: 'boolean',
     default: 'true',
@@ -201,7 +223,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'remove-after-stop',
-    isIgnored: true,
+    mark: notNeeded('The status is built from the present state, so no history of stopped resources accumulates.'),
     type: 'boolean',
     default: 'false',
     status: 'deprecated',
@@ -209,6 +231,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'shutdown-lock',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     since: '2.0.4',
@@ -217,6 +240,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'shutdown-lock-limit',
+    mark: honoured,
     type: 'duration',
     default: '0',
     since: '2.0.4',
@@ -224,6 +248,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'placement-strategy',
+    mark: honoured,
     type: 'choice',
     default: 'default',
     values: ['default', 'utilization', 'minimal', 'balanced'],
@@ -231,6 +256,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'node-health-strategy',
+    mark: honoured,
     type: 'choice',
     default: 'none',
     values: ['none', 'migrate-on-red', 'only-green', 'progressive', 'custom'],
@@ -238,6 +264,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'node-health-base',
+    mark: honoured,
     type: 'score',
     default: '0',
     since: '1.1.16',
@@ -245,60 +272,66 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'node-health-green',
+    mark: honoured,
     type: 'score',
     default: '0',
     description: 'The score that a green health attribute adds to its node.',
   },
   {
     name: 'node-health-yellow',
+    mark: honoured,
     type: 'score',
     default: '0',
     description: 'The score that a yellow health attribute adds to its node.',
   },
   {
     name: 'node-health-red',
+    mark: honoured,
     type: 'score',
     default: '-INFINITY',
     description: 'The score that a red health attribute adds to its node.',
   },
   {
     name: 'enable-acl',
-    isIgnored: true,
+    mark: unsupported(
+      'Access control lists are not enforced, so every operator has the same rights, whatever the lists say.',
+      { except: 'false', isUnsafe: true },
+    ),
     type: 'boolean',
     default: 'false',
     description: 'Whether the access control lists of the configuration are enforced.',
   },
   {
     name: 'cluster-recheck-interval',
-    isIgnored: true,
+    mark: unsupported('The scheduler runs on events and at the times that it can foresee, and not at an interval.'),
     type: 'duration',
     default: '15min',
     description: 'The interval at which the scheduler runs without an event, to apply time-based rules.',
   },
   {
     name: 'dc-deadtime',
-    isIgnored: true,
+    mark: notNeeded('initdead in ha.cf sets this time.'),
     type: 'duration',
     default: '20s',
-    description: 'The time for which a starting node waits for other nodes. In Pairbeat, use initdead in ha.cf.',
+    description: 'The time for which a starting node waits for other nodes.',
   },
   {
     name: 'election-timeout',
-    isIgnored: true,
+    mark: notNeeded('The two nodes derive the coordinator from their keepalives, without an election.'),
     type: 'duration',
     default: '2min',
     description: 'The timeout for electing the designated controller (DC).',
   },
   {
     name: 'shutdown-escalation',
-    isIgnored: true,
+    mark: unsupported('A shutdown is limited only by the timeouts of its stop operations.'),
     type: 'duration',
     default: '20min',
     description: 'The time after which a shutdown that has not finished is forced.',
   },
   {
     name: 'join-integration-timeout',
-    isIgnored: true,
+    mark: notNeeded('A node joins through its keepalives, without a procedure that could time out.'),
     oldName: 'crmd-integration-timeout',
     type: 'duration',
     default: '3min',
@@ -306,7 +339,7 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'join-finalization-timeout',
-    isIgnored: true,
+    mark: notNeeded('A node joins through its keepalives, without a procedure that could time out.'),
     oldName: 'crmd-finalization-timeout',
     type: 'duration',
     default: '30min',
@@ -314,7 +347,10 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'transition-delay',
-    isIgnored: true,
+    mark: unsupported(
+      'The scheduler runs without a delay. To collect changes of a node attribute, use attrd_updater --delay.',
+      { except: '0' },
+    ),
     oldName: 'crmd-transition-delay',
     type: 'duration',
     default: '0s',
@@ -322,77 +358,88 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'pe-error-series-max',
-    isIgnored: true,
+    mark: notNeeded('Scheduler inputs are not saved as files. The journal records each question and its plan.'),
     type: 'integer',
     default: '-1',
     description: 'The number of scheduler inputs with errors that are saved. -1 saves all, and 0 none.',
   },
   {
     name: 'pe-warn-series-max',
-    isIgnored: true,
+    mark: notNeeded('Scheduler inputs are not saved as files. The journal records each question and its plan.'),
     type: 'integer',
     default: '5000',
     description: 'The number of scheduler inputs with warnings that are saved.',
   },
   {
     name: 'pe-input-series-max',
-    isIgnored: true,
+    mark: notNeeded('Scheduler inputs are not saved as files. The journal records each question and its plan.'),
     type: 'integer',
     default: '4000',
     description: 'The number of other scheduler inputs that are saved.',
   },
   {
     name: 'cluster-ipc-limit',
-    isIgnored: true,
+    mark: notNeeded('The queue of each client has a fixed limit.'),
     type: 'integer',
     default: '500',
     status: 'deprecated',
-    description: 'The maximum number of messages that are queued for a slow client. Pairbeat has a fixed limit.',
+    description: 'The maximum number of messages that are queued for a slow client.',
   },
   {
     name: 'cluster-name',
+    mark: honoured,
     type: 'text',
-    status: 'informative',
     description: 'The name of the cluster. Rules can test it as #cluster-name.',
   },
   {
     name: 'cluster-infrastructure',
+    mark: notNeeded('It only records a fact.'),
     type: 'text',
     status: 'informative',
     description: 'The name of the messaging layer between the nodes.',
   },
   {
     name: 'dc-version',
+    mark: notNeeded('It only records a fact.'),
     type: 'text',
     status: 'informative',
     description: 'The software version of the node that runs the scheduler.',
   },
   {
     name: 'last-lrm-refresh',
+    mark: notNeeded('A cleanup runs the scheduler by itself.'),
     type: 'text',
     status: 'informative',
     description: 'The time at which resource histories were last refreshed.',
   },
   {
     name: 'default-resource-stickiness',
+    mark: unsupported(
+      'It is converted only in a CIB of a schema before 3.0. Set resource-stickiness in rsc_defaults instead.',
+    ),
     type: 'score',
     status: 'gone',
     description: 'Obsolete. Set resource-stickiness in rsc_defaults instead.',
   },
   {
     name: 'is-managed-default',
+    mark: unsupported('It is converted only in a CIB of a schema before 3.0. Set is-managed in rsc_defaults instead.'),
     type: 'boolean',
     status: 'gone',
     description: 'Obsolete. Set is-managed in rsc_defaults instead.',
   },
   {
     name: 'default-action-timeout',
+    mark: unsupported('Set timeout in op_defaults instead.'),
     type: 'duration',
     status: 'gone',
     description: 'Obsolete. Set timeout in op_defaults instead.',
   },
   {
     name: 'default-resource-failure-stickiness',
+    mark: unsupported(
+      'Only -INFINITY is converted, in a CIB of a schema before 3.0. Set migration-threshold in rsc_defaults instead.',
+    ),
     type: 'score',
     status: 'gone',
     description: 'Obsolete. Set migration-threshold in rsc_defaults instead.',

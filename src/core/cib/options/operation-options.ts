@@ -5,41 +5,50 @@
  * Names, types and defaults are those of Pacemaker. The descriptions are shown to users in
  * docs/reference/cluster-options.md and in warnings. option.ts explains the fields.
  *
- * `isIgnored` marks an option that Pairbeat accepts without effect, and the status `gone` one that Pacemaker has
- * removed.
+ * The `mark` says what Pairbeat does with an option. The status `gone` means that Pacemaker has removed it.
  */
-import type { OptionDefinition } from './option.ts';
+import { honoured, notNeeded, type OptionDefinition, unsupported } from './option.ts';
 
 export const operationOptions: readonly OptionDefinition[] = [
   {
     name: 'interval',
+    mark: honoured,
     type: 'duration',
     default: '0',
     description: 'The interval at which the operation repeats. 0 means that it is not recurring.',
   },
   {
     name: 'timeout',
+    mark: honoured,
     type: 'duration',
     default: '20s',
     description: 'The time after which the operation counts as failed.',
   },
   {
     name: 'on-fail',
+    mark: honoured,
     type: 'choice',
     values: ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'],
     description: 'The response to a failure. Default: restart; for stop, fence, or block if fencing is disabled.',
   },
   {
     name: 'role',
+    mark: honoured,
     type: 'choice',
     values: ['Stopped', 'Started', 'Unpromoted', 'Promoted'],
     valueAliases: { Slave: 'Unpromoted', Master: 'Promoted' },
     description: 'Restricts the operation to instances in this role.',
   },
-  { name: 'enabled', type: 'boolean', default: 'true', description: 'Whether the operation is enabled.' },
+  {
+    name: 'enabled',
+    mark: honoured,
+    type: 'boolean',
+    default: 'true',
+    description: 'Whether the operation is enabled.',
+  },
   {
     name: 'record-pending',
-    isIgnored: true,
+    mark: notNeeded('The status always shows the starts and stops in progress.'),
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
@@ -47,6 +56,7 @@ export const operationOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'start-delay',
+    mark: honoured,
     type: 'duration',
     default: '0',
     status: 'deprecated',
@@ -54,16 +64,22 @@ export const operationOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'interval-origin',
-    isIgnored: true,
+    mark: unsupported('Intervals are counted from the start of the resource.'),
     type: 'text',
     description: 'The date from which intervals are counted, so that the operation runs at a fixed time of day.',
   },
   {
     name: 'requires',
+    mark: unsupported('Set it as a meta attribute of the resource instead.'),
     type: 'choice',
     values: ['nothing', 'quorum', 'fencing', 'unfencing'],
     status: 'gone',
     description: 'Obsolete on an operation. Set it as a meta attribute of the resource instead.',
   },
-  { name: 'description', type: 'text', description: 'A free-text description.' },
+  {
+    name: 'description',
+    mark: notNeeded('It is a note for people, and is kept in the configuration.'),
+    type: 'text',
+    description: 'A free-text description.',
+  },
 ];

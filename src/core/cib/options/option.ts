@@ -1,5 +1,6 @@
 /**
- * The type of one entry in the tables of cluster properties, meta attributes and operation options.
+ * The type of one entry in the tables of cluster properties, meta attributes, operation options and fencing
+ * attributes, and the marks that say what Pairbeat does with an entry.
  *
  * The tables are the other files of this folder, and ../options.ts looks entries up. The scheduler, validation, the
  * shell's completion and the reference page all work from these entries.
@@ -24,8 +25,44 @@ export interface OptionDefinition {
    * removed it.
    */
   readonly status?: 'informative' | 'deprecated' | 'gone';
-  /** Set if Pairbeat accepts the option but does nothing with it. `description` then gives its effect in Pacemaker. */
-  readonly isIgnored?: true;
-  /** The description for users. */
+  readonly mark: Mark;
+  /** The description for users. Unless the option is honoured, it gives the effect in Pacemaker. */
   readonly description: string;
 }
+
+/**
+ * What Pairbeat does with an option. An honoured one has its effect, which test/core/cib/honoured-options.test.ts
+ * proves. One that is not needed is accepted silently. An unsupported one causes a warning (unsupported-settings.ts).
+ */
+export type Mark = Honoured | { readonly kind: 'not-needed'; readonly reason: string } | Unsupported;
+
+interface Honoured {
+  readonly kind: 'honoured';
+  /** One value of a choice that is unsupported, although the others work. */
+  readonly unsupportedValue?: { readonly value: string; readonly consequence: string };
+}
+
+export interface Unsupported {
+  readonly kind: 'unsupported';
+  /** What happens instead, in whole sentences for users. */
+  readonly consequence: string;
+  /** The value that asks for what Pairbeat does anyway, and so causes no warning. */
+  readonly except?: string;
+  /** Set if a user who relies on the option loses a protection. A commit that adds it is refused. */
+  readonly isUnsafe?: true;
+}
+
+export const honoured: Mark = { kind: 'honoured' };
+
+export const honouredExcept = (value: string, consequence: string): Mark => ({
+  kind: 'honoured',
+  unsupportedValue: { value, consequence },
+});
+
+export const notNeeded = (reason: string): Mark => ({ kind: 'not-needed', reason });
+
+export const unsupported = (consequence: string, more: Pick<Unsupported, 'except' | 'isUnsafe'> = {}): Mark => ({
+  kind: 'unsupported',
+  consequence,
+  ...more,
+});

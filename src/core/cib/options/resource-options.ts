@@ -6,17 +6,19 @@
  *
  * `since` is the Pacemaker version that introduced the option. The status `gone` means that Pacemaker has removed it.
  */
-import type { OptionDefinition } from './option.ts';
+import { honoured, honouredExcept, notNeeded, type OptionDefinition, unsupported } from './option.ts';
 
 export const resourceOptions: readonly OptionDefinition[] = [
   {
     name: 'priority',
+    mark: honoured,
     type: 'score',
     default: '0',
     description: 'If not all resources can run, those with a higher priority are placed first.',
   },
   {
     name: 'critical',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     since: '2.1.0',
@@ -25,6 +27,7 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'target-role',
+    mark: honoured,
     type: 'choice',
     default: 'Started',
     values: ['Stopped', 'Started', 'Unpromoted', 'Promoted'],
@@ -33,18 +36,21 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'is-managed',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     description: 'Whether the cluster may start and stop the resource. An unmanaged resource is still monitored.',
   },
   {
     name: 'maintenance',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description: 'Whether the resource is in maintenance mode, in which it is not started, stopped or monitored.',
   },
   {
     name: 'resource-stickiness',
+    mark: honoured,
     type: 'score',
     default: '0',
     description:
@@ -52,6 +58,7 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'requires',
+    mark: honouredExcept('unfencing', 'It is read as fencing, and no node is unfenced.'),
     type: 'choice',
     values: ['nothing', 'quorum', 'fencing', 'unfencing'],
     description:
@@ -59,18 +66,21 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'migration-threshold',
+    mark: honoured,
     type: 'score',
     default: 'INFINITY',
     description: 'The number of failures on a node after which the resource is banned from it. 0 disables this.',
   },
   {
     name: 'failure-timeout',
+    mark: honoured,
     type: 'duration',
     default: '0',
     description: 'The time after which failures expire. 0 means never.',
   },
   {
     name: 'multiple-active',
+    mark: honoured,
     type: 'choice',
     default: 'stop_start',
     values: ['block', 'stop_only', 'stop_start', 'stop_unexpected'],
@@ -78,11 +88,13 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'allow-migrate',
+    mark: honoured,
     type: 'boolean',
     description: 'Whether the resource is moved by live migration. Its agent must support that.',
   },
   {
     name: 'allow-unhealthy-nodes',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     since: '2.1.3',
@@ -90,40 +102,64 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'container-attribute-target',
+    mark: notNeeded('It applies only inside bundles, which Pairbeat does not run.'),
     type: 'choice',
     default: '',
     values: ['host', ''],
     description: 'For bundles: whether node attributes are stored for the container or for its host.',
   },
-  { name: 'container', type: 'text', description: 'The resource that this resource runs inside.' },
+  { name: 'container', mark: honoured, type: 'text', description: 'The resource that this resource runs inside.' },
   {
     name: 'remote-node',
+    mark: unsupported(
+      'Pairbeat has no guest nodes, so resources that are meant for the guest could start on its host.',
+      { isUnsafe: true },
+    ),
     type: 'text',
-    description: 'The name of the guest node that the resource provides. Pairbeat does not support guest nodes.',
+    description: 'The name of the guest node that the resource provides.',
   },
-  { name: 'remote-addr', type: 'text', description: 'The address of the guest node.' },
-  { name: 'remote-port', type: 'integer', default: '3121', description: 'The port of the guest node.' },
+  {
+    name: 'remote-addr',
+    mark: unsupported('Pairbeat has no guest nodes.'),
+    type: 'text',
+    description: 'The address of the guest node.',
+  },
+  {
+    name: 'remote-port',
+    mark: unsupported('Pairbeat has no guest nodes.'),
+    type: 'integer',
+    default: '3121',
+    description: 'The port of the guest node.',
+  },
   {
     name: 'remote-connect-timeout',
+    mark: unsupported('Pairbeat has no guest nodes.'),
     type: 'duration',
     default: '60s',
     description: 'The timeout for connecting to the guest node.',
   },
   {
     name: 'remote-allow-migrate',
+    mark: unsupported('Pairbeat has no guest nodes.'),
     type: 'boolean',
     default: 'true',
     description: 'Whether the connection to the guest node may be migrated.',
   },
   {
     name: 'provides',
+    mark: unsupported('Pairbeat does not unfence nodes.'),
     type: 'text',
-    status: 'gone',
-    description: 'Obsolete. A fence agent now declares unfencing in its meta-data.',
+    description: 'With the value unfencing, the fence device must switch a node on before that may run resources.',
   },
-  { name: 'description', type: 'text', description: 'A free-text description.' },
+  {
+    name: 'description',
+    mark: notNeeded('It is a note for people, and is kept in the configuration.'),
+    type: 'text',
+    description: 'A free-text description.',
+  },
   {
     name: 'resource-failure-stickiness',
+    mark: unsupported('Set migration-threshold instead.'),
     type: 'score',
     status: 'gone',
     description: 'Obsolete. Use migration-threshold instead.',
@@ -134,6 +170,7 @@ export const resourceOptions: readonly OptionDefinition[] = [
 export const groupOptions: readonly OptionDefinition[] = [
   {
     name: 'ordered',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
@@ -141,6 +178,7 @@ export const groupOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'collocated',
+    mark: honoured,
     type: 'boolean',
     default: 'true',
     status: 'deprecated',
@@ -153,23 +191,27 @@ export const groupOptions: readonly OptionDefinition[] = [
 export const cloneOptions: readonly OptionDefinition[] = [
   {
     name: 'clone-max',
+    mark: honoured,
     type: 'integer',
     description: 'The maximum number of instances. Default: the number of nodes.',
   },
   {
     name: 'clone-min',
+    mark: honoured,
     type: 'integer',
     default: '0',
     description: 'The number of instances that must run before resources that are ordered after the clone may start.',
   },
   {
     name: 'clone-node-max',
+    mark: honoured,
     type: 'integer',
     default: '1',
     description: 'The maximum number of instances of a globally unique clone on one node.',
   },
   {
     name: 'globally-unique',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description:
@@ -177,6 +219,7 @@ export const cloneOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'notify',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description:
@@ -184,12 +227,14 @@ export const cloneOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'ordered',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description: 'Whether the instances start one after another instead of in parallel.',
   },
   {
     name: 'interleave',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     description:
@@ -197,6 +242,7 @@ export const cloneOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'promotable',
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     since: '2.0.0',
@@ -204,6 +250,7 @@ export const cloneOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'promoted-max',
+    mark: honoured,
     oldName: 'master-max',
     type: 'integer',
     default: '1',
@@ -212,6 +259,7 @@ export const cloneOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'promoted-node-max',
+    mark: honoured,
     oldName: 'master-node-max',
     type: 'integer',
     default: '1',

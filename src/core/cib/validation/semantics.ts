@@ -1,9 +1,9 @@
 /**
  * The third pass of CIB validation (validate.ts): finds what the schema allows but is probably a mistake.
  *
- * It reports unknown and obsolete options, option values that cannot be parsed, duplicate operations, constraints
- * between a resource and itself, invalid roles in rules, and bundles. Most findings are warnings. The known options are
- * in ../options.ts.
+ * It reports unknown, obsolete and unsupported options, option values that cannot be parsed, duplicate operations,
+ * constraints between a resource and itself, invalid roles in rules, and bundles. Most findings are warnings. The known
+ * options are in ../options.ts.
  *
  * The last argument of `findings.warning` and `findings.error`, if given, says whether Pacemaker's schema forbids the
  * setting too, so that Pacemaker's tools would reject the whole configuration.
@@ -11,7 +11,8 @@
 import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
 import type { OptionDefinition } from '../options/option.ts';
-import { isValidValue, namesOf, type OptionScope, optionNamed, optionsByScope } from '../options.ts';
+import { isValidValue, namesOf, type OptionScope, optionNamed, optionsByScope, scopeOfSet } from '../options.ts';
+import { unsupportedSettingsIn, warningAbout } from '../unsupported-settings.ts';
 import { parseDurationMs, parseRole } from '../values.ts';
 import type { Findings, FindingTarget } from './findings.ts';
 import { roleType } from './schema-sections.ts';
@@ -19,6 +20,12 @@ import { choicesOf, expectedOf } from './values.ts';
 
 export function checkSemantics(root: RawElement, findings: Findings): void {
   for (const section of root.children) if (section.name === 'configuration') visit(section, [], findings);
+  for (const setting of unsupportedSettingsIn(root)) {
+    // `checkPair` has reported an option that Pacemaker has removed.
+    if (setting.option.status === 'gone') continue;
+    const { code, fields } = warningAbout(setting);
+    findings.warning(code, setting, fields);
+  }
 }
 
 function visit(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
@@ -34,36 +41,10 @@ function visit(element: RawElement, ancestors: readonly RawElement[], findings: 
   for (const child of element.children) visit(child, within, findings);
 }
 
-/**
- * Returns the table of options that applies to a pair, from its set and the set's owner. Returns undefined for
- * free-form sets such as parameters.
- */
-function scopeOf(set: RawElement | undefined, owner: RawElement | undefined): OptionScope | undefined {
-  if (set?.name === 'cluster_property_set') return 'cluster';
-  if (set?.name !== 'meta_attributes') return undefined;
-  switch (owner?.name) {
-    case 'primitive':
-    case 'template':
-      return 'resource';
-    case 'group':
-      return 'group';
-    case 'clone':
-    case 'master':
-    // The scope `clone` includes the options of every resource, so it also fits the defaults.
-    case 'rsc_defaults':
-      return 'clone';
-    case 'op':
-    case 'op_defaults':
-      return 'operation';
-    default:
-      return undefined;
-  }
-}
-
 function checkPair(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
   const set = ancestors.at(-1);
   const owner = ancestors.at(-2);
-  const scope = scopeOf(set, owner);
+  const scope = scopeOfSet(set, owner);
   const { name, value } = element.attributes;
   if (scope === undefined || name === undefined) return;
   const subject: FindingTarget = { element, owner: owner?.attributes['id'] };
@@ -233,4 +214,5 @@ const knownNames: Readonly<Record<OptionScope, readonly string[]>> = {
   group: optionsByScope.group.flatMap(namesOf),
   clone: optionsByScope.clone.flatMap(namesOf),
   operation: optionsByScope.operation.flatMap(namesOf),
+  fencing: optionsByScope.fencing.flatMap(namesOf),
 };

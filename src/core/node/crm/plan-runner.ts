@@ -38,34 +38,40 @@ import { isFreeOfExclusiveRoles, mayOffer } from './exclusive-roles.ts';
 import { clearCrmFailures } from './failures.ts';
 import { waitsForLostPeer } from './lost-peer.ts';
 import { beginCall, hasPendingNotifications, isCallOver } from './notifications.ts';
+import { hasRoomFor, isCounted, tasksInProgress } from './task-limits.ts';
 
 /** Advances every task whose predecessors are done, and ends the plan once all tasks are. */
 export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan): void {
+  // A task that is done in this round frees its room in the next one, which the change of `done` brings about.
+  const inProgress = plan.limits === undefined ? [] : tasksInProgress(plan, (task) => isMigrationUnderWay(state, task));
   for (const [at, task] of plan.tasks.entries()) {
     if (plan.done.has(at) || !task.after.every((before) => plan.done.has(before))) continue;
     if (hasPendingNotifications(state, crm, task.resource)) continue;
-    if (task.task === 'notify') advanceNotification(state, crm, plan, at);
-    else advanceTask(state, plan, task, at);
+    const wasBegun = plan.begun.has(at);
+    const hasRoom = wasBegun || hasRoomFor(task, plan, inProgress);
+    if (task.task === 'notify') advanceNotification(state, crm, plan, at, hasRoom);
+    else advanceTask(state, plan, task, at, hasRoom);
+    if (!wasBegun && plan.begun.has(at) && isCounted(task)) inProgress.push(task);
   }
   if (plan.done.size === plan.tasks.length) crm.plan = undefined;
 }
 
-function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan, at: number): void {
+function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan, at: number, hasRoom: boolean): void {
   if (isCallOver(state, crm, plan, at)) plan.done.add(at);
-  else if (!plan.begun.has(at)) {
+  else if (hasRoom && !plan.begun.has(at)) {
     plan.begun.add(at);
     beginCall(state, crm, plan, at);
   }
 }
 
-function advanceTask(state: NodeState, plan: RunningPlan, task: CrmTask, at: number): void {
+function advanceTask(state: NodeState, plan: RunningPlan, task: CrmTask, at: number, hasRoom: boolean): void {
   const wasBegun = plan.begun.has(at);
   // A task that comes after the fencing of a lost peer waits here. Once the fencing is confirmed, a new plan replaces
   // this one.
   if (!wasBegun && waitsForLostPeer(state, task)) return;
   // `isStepFull` limits the work for one event. It schedules another step, in which the task begins.
   if (isDone(state, task, wasBegun)) plan.done.add(at);
-  else if (!isStepFull(state) && beginTask(state, task)) plan.begun.add(at);
+  else if (hasRoom && !isStepFull(state) && beginTask(state, task)) plan.begun.add(at);
 }
 
 /** Returns whether a task that was begun has failed. */
@@ -100,6 +106,10 @@ function hasArrived(state: NodeState, resource: string, source: string): boolean
   const target = source === options.self ? options.peer : options.self;
   return ['starting', 'running'].includes(ownershipAt(state, resource, target) ?? 'stopped');
 }
+
+/** Returns whether the source still holds a migrating resource. It stops it last, after the arrival. */
+const isMigrationUnderWay = (state: NodeState, { resource, node }: CrmTask): boolean =>
+  isHeld(ownershipAt(state, resource, node) ?? 'stopped');
 
 /** Begins a task, or repeats its order. Returns false if it cannot begin yet. */
 function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean {

@@ -182,6 +182,23 @@ describe('crm_verify', () => {
   });
 });
 
+describe('an unsupported option', () => {
+  const warning = /^.*warning: transition-delay=5s is not supported\. The scheduler runs without a delay\..*\n$/;
+  const delayed = sample.replace('name="have-watchdog" value="false"', 'name="transition-delay" value="5s"');
+
+  it.each([
+    ['crm_verify -L', delayed],
+    ['crm_attribute -n transition-delay -v 5s', sample],
+    [`cibadmin -M -X <nvpair\tid="cib-bootstrap-options-have-watchdog"\tname="transition-delay"\tvalue="5s"/>`, sample],
+  ])('gets one warning from %s', async (line, cib) => {
+    expect(await call(line, cib)).toMatchObject({ code: 0, error: expect.stringMatching(warning) });
+  });
+
+  it('is not mentioned by a commit of something else', async () => {
+    expect(await call('crm_attribute -n batch-limit -v 5', delayed)).toMatchObject({ code: 0, error: '' });
+  });
+});
+
 describe('command lines', () => {
   it.each([
     ['crm_attribute -qG -nstonith-enabled', 'false\n'],
