@@ -18,7 +18,7 @@ import {
   readOperations,
   resolveOperation,
 } from '../core/scheduler/cluster-state/operations.ts';
-import { type OperationSetting, promoted, type Role, started } from '../core/scheduler/model.ts';
+import { type OperationSetting, promoted, type Role, started, stopped } from '../core/scheduler/model.ts';
 import type { AgentCall } from '../ports/planner.ts';
 import { agentOf } from './agent-of.ts';
 
@@ -28,6 +28,7 @@ export interface PreparedOperations {
   readonly times: Times;
   /** The times of the promoted role: promote as its start, demote as its stop, and the monitors of that role. */
   readonly promotedTimes: Times;
+  readonly stoppedMonitor: CrmMonitor | undefined;
   /** The parameters and meta attributes of single operations, by `NAME INTERVAL_MS`, such as `monitor 10000`. */
   readonly perOperation: Pick<AgentCall, 'operations' | 'operationMeta'>;
 }
@@ -97,6 +98,7 @@ export function prepareOperations(
   return {
     times: timesFor(started, 'start', 'stop'),
     promotedTimes: timesFor(promoted, 'promote', 'demote'),
+    stoppedMonitor: isMonitored ? monitorsOf(written, stopped)[0] : undefined,
     perOperation: {
       // `pairs` evaluates the operation's `instance_attributes`, with their rules, into names and values.
       operations: byOperation(written, ({ operation }) => Object.fromEntries(cibReader.pairs(operation.params))),

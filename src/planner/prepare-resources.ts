@@ -15,6 +15,7 @@ import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ClusterState, Environment } from '../core/scheduler/model.ts';
+import { withParents } from '../core/scheduler/resource-queries.ts';
 import type { AgentCall } from '../ports/planner.ts';
 import { type AgentName, agentOf, agentText, templateOf } from './agent-of.ts';
 import { metaForAgent, prepareOperations } from './operations.ts';
@@ -137,7 +138,12 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   const parameters = Object.fromEntries(cibReader.pairs(parameterSets, { attributes: context.nodeAttributes }));
   // `times` has the timeouts and monitor intervals for the daemon, and `promotedTimes` those of the promoted role,
   // whose start is a promote and whose stop is a demote.
-  const { times, promotedTimes, perOperation } = prepareOperations(primitive, template, cibReader, isMonitored);
+  const { times, promotedTimes, stoppedMonitor, perOperation } = prepareOperations(
+    primitive,
+    template,
+    cibReader,
+    isMonitored,
+  );
   const call = callName(id, agent, parameterSets, context);
   // The agent receives these as `OCF_RESKEY_CRM_meta_*`.
   const agentMeta = { ...metaForAgent(meta), on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
@@ -146,11 +152,13 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   // The other IDs that refer to this entry: its group and clone, and for a unique instance the cloned primitive.
   const within = id === primitive.id ? parents : [primitive.id, ...parents];
   const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
+  const skipsProbe = forbidsDiscovery(cluster, id, node.name);
   const common = {
     agent: agentText(agent),
     call,
     ...(within.length === 0 ? {} : { within }),
     ...(failureTimeoutMs === undefined ? {} : { failureTimeoutMs }),
+    ...(skipsProbe ? { skipsProbe } : {}),
     ...(!isManaged || node.isInMaintenance ? { isUnmanaged: true as const } : {}),
   };
   const targetRole = meta.get('target-role')?.toLowerCase() ?? '';
@@ -162,6 +170,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     ...addressFieldsOf(agent, parameters, instance),
     ...(instance?.isShared === true ? { isShared: true } : {}),
     ...times,
+    ...(stoppedMonitor === undefined || skipsProbe ? {} : { stoppedMonitor }),
   });
 
   // The role comes after its instance, because the daemon stops resources in reverse order.
@@ -176,6 +185,25 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     // The promoted roles of the other instances, if only one of them may be active at a time.
     ...(role.exclusiveWith === undefined ? {} : { exclusiveWith: role.exclusiveWith(primitive.id) }),
     ...promotedTimes,
+  });
+}
+
+/**
+ * Returns whether a location of the resource, its group or its clone forbids probes on the node: one with
+ * `resource-discovery=never` names the node, or there are some with `exclusive` and none of them does.
+ */
+function forbidsDiscovery(cluster: ClusterState, id: string, nodeName: string): boolean {
+  const primitive = primitiveFor(cluster, id);
+  const restricting = cluster.locations.filter(({ discovery }) => discovery === 'never' || discovery === 'exclusive');
+  if (primitive === undefined || restricting.length === 0) return false;
+  return withParents(primitive).some((resource) => {
+    const own = restricting.filter((location) => location.resource === resource);
+    const here = own.filter(({ scores }) => [...scores.keys()].some(({ name }) => name === nodeName));
+    if (here.some(({ discovery }) => discovery === 'never')) return true;
+    // As in placement, `exclusive` is ignored on a member of a group.
+    return (
+      resource.parent?.kind !== 'group' && here.length === 0 && own.some(({ discovery }) => discovery === 'exclusive')
+    );
   });
 }
 

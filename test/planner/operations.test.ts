@@ -107,3 +107,20 @@ it('pass meta attributes to the agent, without changing the name of the call', (
     OCF_RESKEY_CRM_meta_timeout: '3600000',
   });
 });
+
+it('include the monitor of the Stopped role apart from the others', () => {
+  const { monitors, stoppedMonitor } = resourceOf('<op id="d" name="monitor" interval="7s" role="Stopped"/>');
+  expect({ monitors, stoppedMonitor }).toEqual({ stoppedMonitor: { intervalMs: 7000, timeoutMs: 20_000 } });
+});
+
+it.each([
+  ['never', 'node1', true],
+  ['never', 'node2', undefined],
+  ['exclusive', 'node1', undefined],
+  ['exclusive', 'node2', true],
+  ['always', 'node1', undefined],
+])('with resource-discovery=%s of their group on %s, skip the probe on node1: %s', (discovery, node, skipsProbe) => {
+  const location = `<rsc_location id="l" rsc="g" node="${node}" score="0" resource-discovery="${discovery}"/>`;
+  const cib = cibOf(`<group id="g">${dummy('web')}</group>`, {}, location);
+  expect(prepareConfiguration(cib, 'd', 'node1', planning).configuration.resources[0]!.skipsProbe).toBe(skipsProbe);
+});

@@ -72,7 +72,8 @@ export function runScript(
 ): ScriptRun {
   let current: AgentProcess | undefined;
   let killed = false;
-  const deadline = performance.now() + operation.timeoutMs;
+  const beginMs = performance.now() + startDelayMsOf(operation, settings);
+  const deadline = beginMs + operation.timeoutMs;
 
   /**
    * Runs the agent. If the machine temporarily cannot create a process, every action but a status query is retried
@@ -91,6 +92,8 @@ export function runScript(
   };
 
   const callOnce: Call = async (agent, action) => {
+    // The start delay passes in short steps, so that `kill` ends it soon.
+    while (!killed && performance.now() < beginMs) await delay(Math.min(retryDelayMs, beginMs - performance.now()));
     // After `kill`, no further process is started. The result is that of a process that was killed.
     if (killed) return { kind: 'timeout', output: '', errorOutput: '' };
     current = runAgentProcess({
@@ -111,6 +114,14 @@ export function runScript(
       current?.kill();
     },
   };
+}
+
+/** Returns the `start-delay` of a start or promotion in crm mode. The daemon applies that of a monitor. */
+function startDelayMsOf(operation: Operation, settings: HostSettings): number {
+  if (operation.action !== 'start') return 0;
+  const call = callOf(operation, settings);
+  const meta = call.ok ? call.value?.operationMeta?.[isRole(operation) ? 'promote 0' : 'start 0'] : undefined;
+  return Number(meta?.['start_delay']) || 0;
 }
 
 /** `action` is an action of the agent, or the complete argument list for systemctl. */

@@ -53,6 +53,10 @@ export interface CrmResource {
   readonly timeoutsMs?: Readonly<Record<string, number>>;
   /** The recurring monitors, the most frequent first. Absent if none is configured. */
   readonly monitors?: readonly CrmMonitor[];
+  /** The most frequent monitor with `role=Stopped`, which runs while the resource is stopped on this node. */
+  readonly stoppedMonitor?: CrmMonitor;
+  /** Present if `resource-discovery` forbids looking for the resource on this node. */
+  readonly skipsProbe?: true;
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
   readonly failureTimeoutMs?: number;
 }

@@ -42,6 +42,7 @@ import { handleReloadResult } from './groups/reload-parameters.ts';
 import { adoptStopOrder } from './groups/removed.ts';
 import { isAgentNameInInventory, resolveInventory } from './groups/renaming/identity.ts';
 import { reprobe } from './groups/reprobe.ts';
+import { handleStoppedMonitorResult } from './groups/stopped-monitor.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
 import type { Manager } from './manager.ts';
 import { sendToMembership, waitForPeer } from './membership/stage.ts';
@@ -223,6 +224,7 @@ export function operationResult(state: NodeState, result: OperationResult, manag
   if (
     handleProbeResult(state, result) ||
     handleCheckResult(state, result, manager) ||
+    handleStoppedMonitorResult(state, result) ||
     handleNotifyResult(state, result)
   )
     return;

@@ -42,6 +42,7 @@ import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/iden
 import { reprobeManagedAgain } from './groups/reprobe.ts';
 import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/settle.ts';
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';
+import { settleStoppedMonitors } from './groups/stopped-monitor.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
 import { handoverTimer, settleHeartbeat3Peer, settleHeartbeat3Split } from './heartbeat-protocol.ts';
 import {
@@ -260,6 +261,7 @@ function settle(state: NodeState, manager: Manager): void {
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);
+    settleStoppedMonitors(state);
     // A dispute is a group that both nodes hold after a split brain. With Heartbeat 3, the whole node may have to yield
     // instead.
     if (!settleHeartbeat3Split(state)) settleDisputes(state);

@@ -21,7 +21,7 @@ afterEach(() => {
 
 const web: ResourceConfiguration = { written: 'web', kind: 'script', type: 'web', args: [] };
 
-function run(action: AgentAction, timeoutMs = 20_000, resource = web): ScriptRun {
+function run(action: AgentAction, timeoutMs = 20_000, resource = web, more = {}): ScriptRun {
   const settings = {
     haDir: directory,
     initDir: '/nonexistent',
@@ -30,6 +30,7 @@ function run(action: AgentAction, timeoutMs = 20_000, resource = web): ScriptRun
     environment: { PATH: '/usr/bin:/bin' },
     conflictCheck: false,
     stopTimeoutMs: 5000,
+    ...more,
   };
   const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs };
   return runScript(operation, settings, 'test', false, () => undefined);
@@ -134,5 +135,27 @@ describe('the status of a script that is replaced', () => {
     expect(await run('status').result).toMatchObject({ outcome: 'running' });
     rmSync(join(directory, 'up'));
     expect(await run('status').result).toMatchObject({ outcome: 'not-running' });
+  });
+});
+
+describe('a start with a start-delay', () => {
+  function start(delayMs: number): ScriptRun {
+    mkdirSync(join(directory, 'ocf/resource.d/own'), { recursive: true });
+    writeFileSync(join(directory, 'ocf/resource.d/own/Web'), '#!/bin/sh\n', { mode: 0o755 });
+    const operationMeta = { 'start 0': { start_delay: String(delayMs) } };
+    const call = { resource: 'web', class: 'ocf', provider: 'own', type: 'Web', parameters: {}, operationMeta };
+    return run('start', 20_000, { written: 'web', kind: 'call', type: 'Web', args: ['c'] }, { calls: { c: call } });
+  }
+
+  it('calls the agent after the delay', async () => {
+    const beginMs = performance.now();
+    expect(await start(400).result).toMatchObject({ outcome: 'done' });
+    expect(performance.now() - beginMs).toBeGreaterThanOrEqual(400);
+  });
+
+  it('ends without calling the agent if it is killed meanwhile', async () => {
+    const started = start(3_600_000);
+    started.kill();
+    expect(await started.result).toMatchObject({ outcome: 'timeout' });
   });
 });

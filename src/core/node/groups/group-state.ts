@@ -110,6 +110,8 @@ export interface GroupState extends OwnershipRecord {
   isNew?: boolean | undefined;
   /** Whether the peer is migrating the group here, so that it may run here without having been started here. */
   isArriving?: boolean | undefined;
+  /** In crm mode, the next check that the resource is still stopped. `operation` is set until the agent answers. */
+  stoppedCheck?: { readonly dueUs: Microseconds; readonly operation?: number } | undefined;
   /** The notification variables that describe the other instances of its clone to the agent. */
   notifyVariables?: Readonly<Record<string, string>> | undefined;
   /** The schedule and the results of the recurring status checks of the group's resources. */
@@ -205,6 +207,7 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     ranUntilUs: undefined,
     isNew: undefined,
     isArriving: undefined,
+    stoppedCheck: undefined,
     notifyVariables: undefined,
     newParameters: undefined,
     isMonitorSuspended: undefined,

@@ -89,7 +89,8 @@ export function selectDueMonitor(
   startedUs: Microseconds,
   nowUs: Microseconds,
 ): CrmMonitor | undefined {
-  const isDue = ({ intervalMs }: CrmMonitor): boolean =>
+  const isDue = ({ intervalMs, startDelayMs = 0 }: CrmMonitor): boolean =>
+    nowUs - startedUs >= startDelayMs * usPerMs &&
     nowUs - Math.max(startedUs, lastRunUs[intervalMs] ?? 0) >= intervalMs * usPerMs;
   return monitors?.findLast(isDue) ?? monitors?.[0];
 }

@@ -46,6 +46,7 @@
 import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
+import { crmResource } from '../../config/crm-configuration.ts';
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { type InventoryEntry, isNotRunningResult, type Operation, type OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
@@ -108,6 +109,9 @@ export function startProbe(
     nextProbeUs: 0,
     ...(wasUnmanaged ? { wasUnmanaged } : {}),
   };
+  // With `resource-discovery`, the probe finds nothing without asking the agent. That does not hold for a resource that
+  // this node has started, or that an administrator was free to start: it could end up on both nodes.
+  if (crmResource(state.options.crm, group.key)?.skipsProbe === true && entries.length === 0 && !wasUnmanaged) return;
   requestStatus(state, group, group.configuration.resources.keys());
 }
 

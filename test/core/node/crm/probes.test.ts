@@ -1,4 +1,4 @@
-/** Tests the timeout of a probe in crm mode, and what follows when it expires. */
+/** Tests probes in crm mode: their timeout, `resource-discovery`, and the monitors of the Stopped role. */
 
 import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
@@ -13,8 +13,8 @@ const db = {
   resources: nonEmpty([{ written: 'db', kind: 'call' as const, type: '', args: ['db'] }]),
 };
 
-/** Returns a node that was told to probe `db`, and whose agent has not answered yet. */
-function probing(more: Partial<CrmResource> = {}): LoneNode {
+/** Returns a node on which `db` is stopped, and whose agent no longer answers by itself. */
+function member(more: Partial<CrmResource> = {}): LoneNode {
   const crm = {
     digest: '0123456789abcdef',
     resources: [{ id: 'db', agent: '', call: 'db', startTimeoutMs: 1000, stopTimeoutMs: 1000, ...more }],
@@ -25,9 +25,10 @@ function probing(more: Partial<CrmResource> = {}): LoneNode {
   const node = new LoneNode({ crm, groups: [db] });
   node.boot().heard().peerReports();
   node.answer = () => 'hold';
-  node.command({ verb: 'cleanup', reprobe: true });
   return node;
 }
+
+const probing = (more?: Partial<CrmResource>): LoneNode => member(more).command({ verb: 'cleanup', reprobe: true });
 
 it('has the timeout of its resource, or else the default of the CIB', () => {
   expect(probing({ timeoutsMs: { status: 77_000 } }).held).toMatchObject([{ action: 'status', timeoutMs: 77_000 }]);
@@ -38,4 +39,38 @@ it('does not count as "stopped" if it times out', () => {
   const node = probing();
   node.result(node.held[0]!, 'timeout');
   expect(node.state.groups[0]!.ownership).not.toBe('stopped');
+});
+
+it('calls no agent where resource-discovery forbids it, unless the resource is unmanaged', () => {
+  const node = probing({ skipsProbe: true });
+  expect(node.effects.filter(({ type }) => type === 'operation')).toEqual([]);
+  expect(node.state.groups[0]!.ownership).toBe('stopped');
+  const unmanaged = member({ skipsProbe: true, isUnmanaged: true });
+  expect(unmanaged.effects).toContainEqual(expect.objectContaining({ type: 'operation' }));
+});
+
+/** Returns a node whose monitor of the Stopped role is in flight while the peer reports `atPeer`. */
+function checking(atPeer: 'running' | 'migrating'): LoneNode {
+  const node = member({ stoppedMonitor: { intervalMs: 500, timeoutMs: 7000 } });
+  return node.peerReports({ db: atPeer }).pass(500);
+}
+
+it('repeats a monitor of the Stopped role without changing the state of the resource', () => {
+  const node = checking('running');
+  expect(node.held).toMatchObject([{ action: 'status', intervalMs: 500, timeoutMs: 7000 }]);
+  expect(node.state.groups[0]!.ownership).toBe('stopped');
+  node.result(node.held[0]!, 'not-running');
+  expect(node.held).toEqual([]);
+  expect(node.pass(500).held).toMatchObject([{ action: 'status', intervalMs: 500 }]);
+});
+
+it('stops a second copy that a monitor of the Stopped role finds', () => {
+  const node = checking('running');
+  node.result(node.held[0]!, 'running');
+  node.result(node.held[0]!, 'running');
+  expect(node.held).toMatchObject([{ action: 'stop' }]);
+});
+
+it('runs no monitor of the Stopped role during a migration', () => {
+  expect(checking('migrating').held.filter(({ action }) => action === 'status')).toEqual([]);
 });
