@@ -125,7 +125,7 @@ function serve(
     net,
     nowUs: clock.nowUs,
     haDir: () => settings?.haDir ?? '',
-    settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir: runtimeUnitDirectory }),
+    settings: () => settings ?? initialHostSettings,
     conflictCheck: () => settings?.conflictCheck ?? true,
     entries: inventory.entries,
     peerAddresses: () => networkRefresher.peerAddresses(),
@@ -146,7 +146,7 @@ function serve(
     inventory,
     builtIn,
     tokenPrefix: `${process.pid}.${startTime()}`,
-    settings: () => settings ?? initialHostSettings,
+    settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir: runtimeUnitDirectory }),
   });
   const hooks = createHookRunner(() => settings ?? initialHostSettings, log);
   const watchdog = createWatchdog({
