@@ -152,17 +152,19 @@ function byOperation(
   return Object.fromEntries([...byKey].filter(([, values]) => Object.keys(values).length > 0));
 }
 
-function metaOf({ values, timeoutMs }: ReadOperation): Record<string, string> {
+function metaOf({ name, operation, values, timeoutMs }: ReadOperation): Record<string, string> {
   const startDelayMs = parseDurationMs(values.get('start-delay'));
   return {
     ...metaForAgent(values),
+    // As in Pacemaker, only an action that has an `<op>` is told its name.
+    ...(implicitOperations.includes(operation) ? {} : { name }),
     ...(startDelayMs === undefined ? {} : { start_delay: String(startDelayMs) }),
     // The agent host takes a timeout of one hour for the default of haresources mode, and would report a shorter one.
     ...(timeoutForAgents(timeoutMs) === timeoutMs ? {} : { timeout: String(timeoutMs) }),
   };
 }
 
-/** The agent host sets these for each call, so no meta attribute may replace them. */
+/** These describe the call itself, so no meta attribute may replace them. */
 const setForEachCall: ReadonlySet<string> = new Set(['name', 'interval', 'timeout']);
 
 /**

@@ -11,6 +11,7 @@
 
 import { compareText } from '../core/base/types.ts';
 import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
+import { optionNamed } from '../core/cib/options.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
@@ -145,8 +146,17 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     isMonitored,
   );
   const call = callName(id, agent, parameterSets, context);
-  // The agent receives these as `OCF_RESKEY_CRM_meta_*`.
-  const agentMeta = { ...metaForAgent(meta), on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
+  // The agent receives these as `OCF_RESKEY_CRM_meta_*`. As in Pacemaker, it does not get the options that are meant
+  // for the scheduler, such as `target-role`.
+  const customMeta = new Map(
+    [...meta].filter(([name]) => (optionNamed('clone', name) ?? optionNamed('group', name)) === undefined),
+  );
+  const agentMeta = {
+    ...metaForAgent(customMeta),
+    on_node: node.name,
+    on_node_uuid: context.nodeId,
+    ...instance?.agentMeta,
+  };
   prepared.calls[call] = { resource: id, ...agent, parameters, metaAttributes: agentMeta, ...perOperation };
 
   // The other IDs that refer to this entry: its group and clone, and for a unique instance the cloned primitive.

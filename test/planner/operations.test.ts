@@ -90,7 +90,10 @@ it('take the defaults that rules select by agent and operation', () => {
 it('pass meta attributes to the agent, without changing the name of the call', () => {
   const operations = `<operations><op id="a" name="monitor" interval="9s" role="Promoted"/>
     <op id="b" name="promote" interval="0" timeout="1h">${pairs('p', { 'own-option': 'x' })}</op></operations>`;
-  const { calls } = withDefaults(dummy('web', pairs('m', { 'my-site': 'north', timeout: '1' }) + operations), '');
+  const { calls } = withDefaults(
+    dummy('web', pairs('m', { 'my-site': 'north', 'target-role': 'Started', timeout: '1' }) + operations),
+    '',
+  );
   expect(Object.keys(calls)).toEqual(Object.keys(prepared('').calls));
   const variables = (operation: Partial<Operation>) => {
     const resource = { kind: 'call', written: 'web#promoted', type: 'Dummy', args: ['name', 'promoted'] };
@@ -105,7 +108,13 @@ it('pass meta attributes to the agent, without changing the name of the call', (
   expect(variables({ action: 'start', timeoutMs: 3_600_000 })).toMatchObject({
     OCF_RESKEY_CRM_meta_own_option: 'x',
     OCF_RESKEY_CRM_meta_timeout: '3600000',
+    OCF_RESKEY_CRM_meta_name: 'promote',
   });
+  // As in Pacemaker, an action without an `<op>` gets no name and no interval, and none gets the scheduler's options.
+  const names = Object.keys(variables({ action: 'stop', timeoutMs: 20_000 })).flatMap((name) =>
+    name.split('_meta_').slice(1),
+  );
+  expect(names.sort()).toEqual(['my_site', 'on_node', 'on_node_uuid', 'timeout']);
 });
 
 it('include the monitor of the Stopped role apart from the others', () => {

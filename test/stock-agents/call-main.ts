@@ -5,7 +5,7 @@
 
 import { groupKey } from '../../src/core/base/types.ts';
 import { agentEnvironment } from '../../src/daemon/configuration/agent-environment.ts';
-import { actionVariable, ocfEnvironment } from '../../src/io/agents/agent-environment.ts';
+import { ocfEnvironment } from '../../src/io/agents/agent-environment.ts';
 import { runAgentProcess } from '../../src/io/process/agent-process.ts';
 import { summarizeOutput } from '../../src/io/process/output-summary.ts';
 import { defaultDirectories } from '../../src/protocol/directories.ts';
@@ -57,7 +57,7 @@ async function take(action: string): Promise<AgentWord> {
   const end = await runAgentProcess({
     file: `/usr/lib/ocf/resource.d/${provider}/${type}`,
     args: [named],
-    environment: { ...ocfEnvironment(settings, 'life', operation, parameters, call), [actionVariable]: named },
+    environment: { ...ocfEnvironment(settings, 'life', operation, parameters, call), OCF_RESKEY_CRM_meta_name: named },
     timeoutMs,
     started: () => undefined,
   }).ended;

@@ -12,7 +12,7 @@
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
-import { actionVariable, agentEnvironment, ocfEnvironment } from '../../io/agents/agent-environment.ts';
+import { agentEnvironment, ocfEnvironment } from '../../io/agents/agent-environment.ts';
 import { isRole } from '../../io/agents/built-in/lookup.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { explainLookupFailure } from '../../io/agents/lookup-failures.ts';
@@ -176,10 +176,11 @@ async function perform(
   }
   if (convention === 'ocf' && isRole(operation)) {
     // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.
-    // `actionVariable` is OCF_RESKEY_CRM_meta_name, which must name the action that the agent is really called with.
-    const asRole = (action: string): Promise<ProcessResult> =>
-      call({ ...agent, environment: { ...agent.environment, [actionVariable]: action } }, action);
-    return runRole(operation, asRole, (end) => actionResult(operation, end));
+    return runRole(
+      operation,
+      (action) => call(agent, action),
+      (end) => actionResult(operation, end),
+    );
   }
   if (operation.action === 'status') return statusOf(agent, call);
   // Only OCF agents have the `notify` action.
