@@ -48,6 +48,7 @@ function codesIn({ text }: Source): string[] {
  */
 const otherHyphenatedWords = new Set(
   `
+    a-z
     acknowledge-split
     pairbeat-serve
     aes-256-gcm
