@@ -134,11 +134,6 @@ export const cibMessages: MessageTable = {
     meaning: '{meaning}',
     advice: 'Remove the option.',
   },
-  'cib-option-unsafe': {
-    what: '{option}={value}[ of {owner}] is not supported, and ignoring it would be unsafe.',
-    meaning: '{consequence} Nothing was changed.',
-    advice: 'Remove the option, and commit again.',
-  },
   'cib-option-unsupported': {
     what: '[Line {line}, column {column}: ]{option}={value}[ of {owner}] is not supported.',
     meaning: '{consequence}',

@@ -17,6 +17,11 @@ export const crmMessages: MessageTable = {
     meaning: 'The first error is: {first} Resources keep running under the last valid configuration, if there was one.',
     advice: 'To list all errors, run "pairbeat simulate --check --cib /var/lib/heartbeat/crm/cib.xml".',
   },
+  'crm-option-unsafe': {
+    what: '{option}={value}[ of {owner}] is not supported, and ignoring it would be unsafe.',
+    meaning: '{consequence} Nothing was changed.',
+    advice: 'Remove the option, and commit again.',
+  },
   'crm-configuration-too-many': {
     what: 'The cluster configuration has {resources} resource instances, and the limit is {limit}.',
     meaning:

@@ -122,7 +122,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'configuration-not-in-sync': 'timeout',
   'configuration-weak-key': 'not-configured',
   'configuration-outcome-unknown': 'indeterminate',
-  'cib-option-unsafe': 'configuration',
+  'crm-option-unsafe': 'configuration',
   'crm-configuration-invalid': 'configuration',
   'crm-configuration-too-many': 'configuration',
   'crm-misuse': 'usage',

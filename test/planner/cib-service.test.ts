@@ -94,7 +94,7 @@ describe('an option that is unsafe to ignore', () => {
 
   it('is refused in a commit that adds it', async () => {
     const { text, base } = await withDatabase();
-    const problem = { code: 'cib-option-unsafe', fields: { option: 'remote-node', owner: 'db' } };
+    const problem = { code: 'crm-option-unsafe', fields: { option: 'remote-node', owner: 'db' } };
     expect(await commit(withGuest(text), base)).toMatchObject({ ok: false, problem });
     expect((await read()).base).toBe(base);
   });

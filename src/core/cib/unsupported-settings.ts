@@ -32,7 +32,7 @@ export function unsupportedSettingsIn(root: RawElement): UnsupportedSetting[] {
     const owner = resourceElements.has(parent.name) ? parent.attributes['id'] : outerOwner;
     const check = (scope: OptionScope, element: RawElement, name = '', value = ''): void => {
       const option = optionNamed(scope, name);
-      const mark = option && unsupportedMarkOf(option, value);
+      const mark = option && (unsupportedMarkOf(option, value) ?? markForAction(parent, option, value));
       if (option !== undefined && mark !== undefined) found.push({ option, mark, name, value, element, owner });
     };
     if (parent.name === 'op')
@@ -60,6 +60,21 @@ function unsupportedMarkOf(option: OptionDefinition, value: string): Unsupported
   // In Pacemaker, an empty value and `#default` mean that the option is not set.
   if (mark.kind !== 'unsupported' || value === '' || value === '#default') return undefined;
   return mark.except !== undefined && meaningOf(option, value) === meaningOf(option, mark.except) ? undefined : mark;
+}
+
+/** The times of an `<op>` that work only for some actions. */
+const actionsByTime: Readonly<Record<string, { readonly actions: readonly string[]; readonly consequence: string }>> = {
+  interval: { actions: ['monitor'], consequence: 'Only the action monitor is repeated.' },
+  'start-delay': {
+    actions: ['monitor', 'start', 'promote'],
+    consequence: 'Only starts, promotions and recurring monitors are delayed.',
+  },
+};
+
+function markForAction(owner: RawElement, { name }: OptionDefinition, value: string): Unsupported | undefined {
+  const rule = owner.name === 'op' ? actionsByTime[name] : undefined;
+  if (rule === undefined || rule.actions.includes(owner.attributes['name'] ?? '')) return undefined;
+  return (parseDurationMs(value) ?? 0) === 0 ? undefined : { kind: 'unsupported', consequence: rule.consequence };
 }
 
 /** Returns a value in a form in which its spellings are equal, such as `off` and `false`, or `0s` and `0`. */
@@ -104,7 +119,7 @@ export function checkUnsafeAdditions(readBefore: () => RawElement | undefined, a
     const former = stored.filter((setting) => setting.option === option);
     if (present.length <= former.length) continue;
     const added = present.find(({ owner }) => !former.some((setting) => setting.owner === owner)) ?? present[0]!;
-    return failure('cib-option-unsafe', fieldsOf(added));
+    return failure('crm-option-unsafe', fieldsOf(added));
   }
   return success(undefined);
 }

@@ -42,7 +42,7 @@
         </clone>
       </clone>
       <primitve id="typo" class="systemd" type="x"/>
-      <primitive id="dev" class="stonith" type="fence_ipmilan"/>
+      <primitive id="dev" class="stonith" type="fence_ipmilan"><instance_attributes id="dev-p"><nvpair id="dev-secret" name="password" value="lrm://"/></instance_attributes></primitive>
       <primitive id="vip" class="systemd" type="x"/>
       <bundle id="box">
         <podman image="x"/>

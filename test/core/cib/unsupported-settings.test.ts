@@ -36,6 +36,15 @@ it('finds meta attributes, single values, and the attributes of operations and f
   expect(found(dummy('a', retries))).toEqual([]);
 });
 
+it.each([
+  ['name="backup" interval="1h"', ['interval a']],
+  ['name="stop" interval="0s" start-delay="5s"', ['start-delay a']],
+  ['name="start" interval="0" start-delay="5s"', []],
+  ['name="monitor" interval="10s" start-delay="5s"', []],
+])('an operation with %s has the unsupported settings %j', (attributes, expected) => {
+  expect(found(dummy('a', `<operations><op id="o" ${attributes}/></operations>`))).toEqual(expected);
+});
+
 it('is only a warning of validation, even if it is unsafe', () => {
   expect(validateCib(cibOf('', { 'enable-acl': 'true' }))).toMatchObject([
     { severity: 'warning', code: 'cib-option-unsupported', againstSchema: false },

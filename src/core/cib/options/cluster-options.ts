@@ -303,10 +303,11 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'cluster-recheck-interval',
-    mark: unsupported('The scheduler runs on events and at the times that it can foresee, and not at an interval.'),
+    mark: honoured,
     type: 'duration',
     default: '15min',
-    description: 'The interval at which the scheduler runs without an event, to apply time-based rules.',
+    description:
+      'The longest wait for the date in a rule. After it, the clock is read again, in case it was set. 0 means a day.',
   },
   {
     name: 'dc-deadtime',

@@ -15,7 +15,8 @@ export const operationOptions: readonly OptionDefinition[] = [
     mark: honoured,
     type: 'duration',
     default: '0',
-    description: 'The interval at which the operation repeats. 0 means that it is not recurring.',
+    description:
+      'The interval at which the operation repeats. 0 means that it is not recurring. Repeating another action than monitor is unsupported.',
   },
   {
     name: 'timeout',
@@ -60,7 +61,8 @@ export const operationOptions: readonly OptionDefinition[] = [
     type: 'duration',
     default: '0',
     status: 'deprecated',
-    description: 'The delay before the operation first runs.',
+    description:
+      'The delay before a start, a promotion or the first run of a recurring monitor. It is unsupported for other actions.',
   },
   {
     name: 'interval-origin',

@@ -18,6 +18,7 @@ import { addColocationDependencies, unnecessaryStopDependencies } from './coloca
 import { addContainerDependencies } from './containers.ts';
 import { addGroupOrder } from './groups.ts';
 import { addMigration, withMigrationOrdering } from './migration.ts';
+import { addInstanceOrder } from './ordered-clones.ts';
 import { addOrderDependencies } from './orders.ts';
 import { resolveActions } from './resolve.ts';
 import { sortTransition } from './sort.ts';
@@ -64,11 +65,12 @@ export function buildTransition(cluster: ClusterState, placement: Placement): De
   };
 }
 
-/** Adds what a group or clone needs: its pseudo-actions, and the order of its members or its notifications. */
+/** Adds what a group or clone needs: its pseudo-actions, the order of its parts, and its notifications. */
 function addCollective(graph: GraphBuilder, resource: Resource): void {
   if (resource.kind === 'primitive') return;
   if (resource.kind === 'clone') for (const instance of resource.instances) addCollective(graph, instance);
   const pseudoActions = addPseudoActions(graph, resource);
+  if (resource.kind === 'clone') addInstanceOrder(graph, resource);
   if (resource.kind === 'group') addGroupOrder(graph, resource);
   else if (resource.notify) addNotifications(graph, resource, pseudoActions);
 }
