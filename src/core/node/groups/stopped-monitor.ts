@@ -25,7 +25,6 @@ const checksMax = 2;
 
 /** Issues the checks that are due. This runs in every round of the rules. */
 export function settleStoppedMonitors(state: NodeState): void {
-  if (state.options.crm === undefined) return;
   const { nowUs } = state;
   let nextUs = Number.POSITIVE_INFINITY;
   for (const group of state.groups) {
