@@ -154,7 +154,11 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   if (result.outcome === 'unknown' && !isRetry) requestStatus(state, group, [index], /* isRetry */ true);
   else if (countsAsRunning(group, index, result))
     group.probe.running = [...new Set([...group.probe.running, index])].sort(byNumber);
-  else group.probe.running = group.probe.running.filter((other) => other !== index);
+  else if (mayRunAfterTimeout(state, group, result)) {
+    // In crm mode a group has one resource.
+    group.probe.running = [index];
+    if (!isProbedAsUnmanaged(state, group)) group.probe.hasTimedOut = true;
+  } else group.probe.running = group.probe.running.filter((other) => other !== index);
   if (result.conflictWith !== undefined) group.probe.conflict = true;
   return true;
 }
@@ -222,6 +226,8 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   const { peer } = state;
   if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
   if (probe.conflict) return 'release';
+  // Keeping it would start or promote a resource that may never have run here, even against a ban or its target role.
+  if (probe.hasTimedOut === true && !isUnmanaged(state, group)) return 'release';
   // In crm mode (`stopsProbedOrphans`), a resource that is no longer configured stops whatever the peer reports.
   if (group.wanted === undefined && traitsOf(state).stopsProbedOrphans && !survivesRemoval(state, group))
     return 'release';
@@ -473,11 +479,18 @@ function countsAsRunning({ configuration, probe }: GroupState, index: number, re
   if (probe?.followsFailedStop === true || (probe?.wasUnmanaged === true && probe.recorded))
     return !isNotRunningResult(result);
   if (isAddress(resource)) return outcome !== 'not-running';
-  // In crm mode a probe has a short timeout, so a slow agent must not let the peer start a second copy. A Promoted role
-  // is left out, because keeping it would promote the instance.
-  if (outcome === 'timeout') return resource.kind === 'call' && configuration.roleOf === undefined;
   if (outcome === 'failed') return resource.kind !== 'script' && failedButActiveCodes.has(exitCode ?? 0);
   return outcome === 'running';
+}
+
+/**
+ * In crm mode a probe has a short timeout, so a slow agent must not let the peer start or promote a second copy. An
+ * unmanaged Promoted role is left out, because an instance that was never promoted would be adopted as promoted.
+ */
+function mayRunAfterTimeout(state: NodeState, group: GroupState, { outcome }: OperationResult): boolean {
+  const { resources, roleOf } = group.configuration;
+  if (outcome !== 'timeout' || resources[0].kind !== 'call') return false;
+  return roleOf === undefined || !isProbedAsUnmanaged(state, group);
 }
 
 const hasAddress = ({ running }: Probe, resources: readonly ResourceConfiguration[]): boolean =>

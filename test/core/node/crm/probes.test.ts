@@ -3,7 +3,8 @@
 import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
-import type { CrmResource } from '../../../../src/core/config/crm-configuration.ts';
+import type { GroupConfiguration } from '../../../../src/core/config/configuration.ts';
+import { type CrmResource, promotedRole } from '../../../../src/core/config/crm-configuration.ts';
 import { LoneNode, node1 } from '../lone-node.ts';
 
 const db = {
@@ -14,7 +15,7 @@ const db = {
 };
 
 /** Returns a node on which `db` is stopped, and whose agent no longer answers by itself. */
-function member(more: Partial<CrmResource> = {}): LoneNode {
+function member(more: Partial<CrmResource> = {}, others: readonly GroupConfiguration[] = []): LoneNode {
   const crm = {
     digest: '0123456789abcdef',
     resources: [{ id: 'db', agent: '', call: 'db', startTimeoutMs: 1000, stopTimeoutMs: 1000, ...more }],
@@ -22,7 +23,7 @@ function member(more: Partial<CrmResource> = {}): LoneNode {
     requiresFencing: false,
     isStartFailureFatal: true,
   };
-  const node = new LoneNode({ crm, groups: [db] });
+  const node = new LoneNode({ crm, groups: [db, ...others] });
   node.boot().heard().peerReports();
   node.answer = () => 'hold';
   return node;
@@ -39,6 +40,28 @@ it('does not count as "stopped" if it times out', () => {
   const node = probing();
   node.result(node.held[0]!, 'timeout');
   expect(node.state.groups[0]!.ownership).not.toBe('stopped');
+});
+
+it('is followed by a stop if it times out, because nobody has asked for a start', () => {
+  const node = probing();
+  node.result(node.held[0]!, 'timeout');
+  expect(node.held).toMatchObject([{ action: 'stop' }]);
+});
+
+it('stops no unmanaged resource if it times out', () => {
+  const node = probing({ isUnmanaged: true });
+  node.result(node.held[0]!, 'timeout');
+  expect(node.held.filter(({ action }) => action !== 'status')).toEqual([]);
+});
+
+it('holds a Promoted role until it is demoted if it times out', () => {
+  const key = groupKey('db#promoted');
+  const resources = nonEmpty([{ written: key, kind: 'call' as const, type: '', args: ['db', promotedRole] }]);
+  const node = member({}, [{ ...db, key, index: 1, resources, roleOf: db.key }]);
+  node.command({ verb: 'cleanup', reprobe: true });
+  for (const probe of [...node.held]) node.result(probe, probe.group === key ? 'timeout' : 'not-running');
+  expect(node.held).toMatchObject([{ group: key, action: 'stop' }]);
+  expect(node.state.groups[1]!.ownership).toBe('stopping');
 });
 
 it('calls no agent where resource-discovery forbids it, unless the resource is unmanaged', () => {
