@@ -49,6 +49,7 @@ while [ "\${1#-}" != "$1" ]; do shift; done
 verb=$1
 for unit; do :; done
 if [ "$unit" = --property=SystemState ]; then echo "SystemState=$(cat ${directory}/system 2>/dev/null || echo running)"; exit 0; fi
+if [ "$verb" = daemon-reload ] && [ -e ${directory}/reload-hangs ]; then exec sleep 600; fi
 if [ "$verb" = daemon-reload ]; then [ ! -e ${directory}/reload-fails ]; exit; fi
 if [ "$2" = --property=After ]; then echo "After=$(cat ${directory}/after 2>/dev/null)"; exit 0; fi
 file="${directory}/$unit.unit"

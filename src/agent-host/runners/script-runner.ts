@@ -73,7 +73,7 @@ export function runScript(
   let current: AgentProcess | undefined;
   let killed = false;
   const beginMs = performance.now() + startDelayMsOf(operation, settings);
-  const deadline = beginMs + operation.timeoutMs;
+  let deadline = beginMs + operation.timeoutMs;
 
   /**
    * Runs the agent. If the machine temporarily cannot create a process, every action but a status query is retried
@@ -107,8 +107,15 @@ export function runScript(
     return current.ended;
   };
 
+  const uncounted: Uncounted = async (work) => {
+    const sinceMs = performance.now();
+    const result = await work();
+    deadline += performance.now() - sinceMs;
+    return result;
+  };
+
   return {
-    result: perform(operation, settings, token, statusSeenRunning, changed, call),
+    result: perform(operation, settings, token, statusSeenRunning, changed, call, uncounted),
     kill() {
       killed = true;
       current?.kill();
@@ -127,6 +134,9 @@ function startDelayMsOf(operation: Operation, settings: HostSettings): number {
 /** `action` is an action of the agent, or the complete argument list for systemctl. */
 type Call = (agent: Agent, action: string | readonly string[]) => Promise<ProcessResult>;
 
+/** Runs `work` within the time that the operation has left, and then gives the operation that time back. */
+type Uncounted = <Value>(work: () => Promise<Value>) => Promise<Value>;
+
 async function perform(
   operation: Operation,
   settings: HostSettings,
@@ -134,6 +144,7 @@ async function perform(
   statusSeenRunning: boolean,
   changed: readonly string[],
   call: Call,
+  uncounted: Uncounted,
 ): Promise<ScriptResult> {
   const lookedUp = callOf(operation, settings);
   if (!lookedUp.ok) return notCallable(operation, lookedUp.problem);
@@ -172,7 +183,8 @@ async function perform(
     // In crm mode the name may lack its suffix, which systemctl adds but the drop-in's directory needs.
     const dropIn = runtimeUnitDir === undefined ? undefined : unitDropIn(runtimeUnitDir, unitName(file) ?? file);
     const manager = createSystemctl((args) => call(agent, args));
-    return runUnit(operation, file, manager, dropIn);
+    // The timeout is meant for the unit. A slow reload of systemd must not fail its stop, for which a node is fenced.
+    return runUnit(operation, file, { ...manager, reload: () => uncounted(manager.reload) }, dropIn);
   }
   if (convention === 'ocf' && isRole(operation)) {
     // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.

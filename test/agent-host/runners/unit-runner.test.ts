@@ -179,6 +179,13 @@ describe('the runtime drop-in', () => {
     expect(existsSync(path())).toBe(true);
   });
 
+  it('leaves a stop its whole timeout when the reload hangs', async () => {
+    setUnit(directory, 'web.service', {});
+    await run('start');
+    writeFileSync(join(directory, 'reload-hangs'), '');
+    expect(await run('stop', 'systemd::web', 5000)).toEqual({ outcome: 'done' });
+  }, 30_000);
+
   it('leaves other drop-ins of the unit in place', async () => {
     setUnit(directory, 'web.service', {});
     await run('start');
