@@ -10,6 +10,7 @@ import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-s
 import type { ClusterState } from '../core/scheduler/model.ts';
 import { type OpenTree, readTree } from './cib-session.ts';
 import { md5 } from './preview/prepare-simulation.ts';
+import { withoutInstanceNumber } from './resources.ts';
 import { type ResourceView, type StatusView, statusView } from './status-view.ts';
 
 export interface ClusterView {
@@ -42,6 +43,12 @@ export function findResource(
     if (top.kind === 'clone' && top.child === id) return { found: top, top };
     const deeper = findResource(children, id);
     if (deeper !== undefined) return { found: deeper.found, top };
+    if (top.kind !== 'clone') continue;
+    // A member of a cloned group also stands for all of its instances, so the clone is returned with only those.
+    const instances = top.instances
+      .flatMap((instance) => (instance.kind === 'group' ? instance.members : []))
+      .filter((member) => withoutInstanceNumber(member.id) === id);
+    if (instances.length > 0) return { found: { ...top, child: id, instances }, top };
   }
   return undefined;
 }

@@ -7,6 +7,7 @@
  * `utilization`) and its `name`.
  */
 import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
+import { scheduledOptionsOf } from '../../../admin/resource-locations.ts';
 import {
   checkOptionValue,
   deleteOption,
@@ -57,7 +58,9 @@ function show(call: Call, address: OptionAddress): Promise<number> {
 export function readResourceValue(cib: Cib, address: OptionAddress): Result<string> {
   const { owner, name } = address;
   if (agentsOf(cib, owner) === undefined) return noSuchObject(owner, 'resource');
-  const value = readOption(cib, address);
+  // A meta attribute may be inherited from the enclosing group or clone, a template or the defaults.
+  const value =
+    readOption(cib, address) ?? (address.kind === 'meta' ? scheduledOptionsOf(cib, owner)?.meta.get(name) : undefined);
   return value === undefined ? failure('crm-no-such-value', { owner, name }) : success(value);
 }
 
