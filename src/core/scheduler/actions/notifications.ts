@@ -37,7 +37,7 @@ const phases = [
 
 export function addNotifications(graph: GraphBuilder, clone: Clone, pseudoActions: PseudoActions): void {
   const why: Reason = { rule: 'notify', by: clone.id };
-  let previousPhase: Action | undefined;
+  const earlierPhases: Action[] = [];
   for (const [beginning, ending, preRecipients, postRecipients] of phases) {
     const begin = pseudoActions[beginning];
     const end = pseudoActions[ending];
@@ -46,8 +46,10 @@ export function addNotifications(graph: GraphBuilder, clone: Clone, pseudoAction
     const after = addNotificationRound(graph, clone, `post_notify_${ending}`, end, postRecipients);
     addDependency(graph, begin, 'after', [before.over], why);
     addDependencyOnEach(graph, after.first, 'after', [end, before.over], why);
-    if (previousPhase !== undefined) addDependency(graph, before.first, 'after', [previousPhase], why);
-    previousPhase = after.over;
+    // A phase that does not happen passes no order on, so each phase waits for all earlier ones. In a switchover, for
+    // example, nothing stops or starts between the demotion and the promotion.
+    addDependencyOnEach(graph, before.first, 'after', earlierPhases, why);
+    earlierPhases.push(after.over);
   }
 }
 

@@ -187,6 +187,42 @@ describe('a clone with notify=true', () => {
     ]);
   });
 
+  it.each(['node1', 'node2'] as const)('announces the promotion only after %s has been demoted', (home) => {
+    const pair = score(new Pair(notified), home, '10').rounds(20);
+    const [from, to] = [pair.nodes[home], other(home)];
+    const before = calls(pair, to).length;
+    from.answer = ({ action }) => (action === 'stop' ? 'hold' : 'done');
+    score(pair, to, '20').rounds(20);
+    expect(calls(pair, to).slice(before)).toEqual([`pre-demote ${to}`]);
+    from.result(from.held[0]!, 'done');
+    pair.rounds(30);
+    expect(calls(pair, to).slice(before)).toEqual([
+      `pre-demote ${to}`,
+      `post-demote ${to}`,
+      `pre-promote ${to}`,
+      `start ${role}`,
+      `post-promote ${to}`,
+    ]);
+    expect(pair.nodes[to].ofType('operation')[before + 2]?.operation.metaAttributes).toMatchObject({
+      notify_demote_uname: home,
+      notify_master_uname: home,
+    });
+  });
+
+  it.each(['node1', 'node2'] as const)('announces the promotion only after %s has stopped for standby', (home) => {
+    const to = other(home);
+    const pair = score(score(new Pair(notified), home, '10').rounds(20), to, '5');
+    const from = pair.nodes[home];
+    const before = calls(pair, to).length;
+    from.answer = ({ action, group }) => (action === 'stop' && group === 'db' ? 'hold' : 'done');
+    setDampenedAttribute(from.state, 'standby', 'on', 0);
+    from.heard();
+    pair.rounds(40);
+    expect(calls(pair, to).slice(before)).toEqual([`pre-demote ${to}`, `post-demote ${to}`, `pre-stop ${to}`]);
+    from.result(from.held[0]!, 'done');
+    expect(calls(pair.rounds(30), to).slice(before + 3, before + 6)).toEqual([`post-stop ${to}`, `pre-promote ${to}`, `start ${role}`]);
+  });
+
   it('keeps no record of finished notifications, whichever node coordinates', () => {
     const pair = new Pair(notified);
     for (const value of ['10', '0', '10', '0', '10', '0']) {
