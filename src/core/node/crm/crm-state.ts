@@ -38,6 +38,11 @@ export interface RunningPlan extends CrmPlan {
   /** The indexes of the tasks that have begun. */
   readonly begun: Set<number>;
   readonly done: Set<number>;
+  /**
+   * Set if the plan demotes, and has had to wait for an agent's scores (promotion-scores.ts): `scored` until the agent
+   * has finished, and then the time at which the plan may begin.
+   */
+  heldUntil?: 'scored' | Microseconds;
 }
 
 /** A resource that ran on `node` when that was shut down, and waits for its return (shutdown-lock.ts). */
@@ -99,9 +104,10 @@ export interface CrmState extends UnmanagedAtPeerStore {
   suspendedMonitors?: readonly { readonly instance: string; readonly node: string }[];
   /**
    * The notification calls on this node by ID. A value holds the operation in flight and, as `signature`, the text that
-   * identifies equal calls. It is `undefined` once the call has finished.
+   * identifies equal calls. It is `undefined` once the call has finished. `postNotified` names the instance if the
+   * notification is of the type `post`.
    */
-  readonly calls: Map<string, { readonly operation: number; readonly signature: string } | undefined>;
+  readonly calls: Map<string, { readonly operation: number; readonly signature: string; readonly postNotified?: string } | undefined>;
   /** The generation of the coordinator that assigned the IDs in `calls`. */
   callsGeneration: number;
   /** The time since which the peer has had a different configuration. */

@@ -69,6 +69,7 @@ import {
   withdrawOffer,
   withdrawOffers,
 } from './plan-runner.ts';
+import { scoringInstances, waitsForScores } from './promotion-scores.ts';
 import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
 import { handleFailCountRequest } from './set-failures.ts';
 import { clearShutdownLocks, settleShutdownLocks } from './shutdown-lock.ts';
@@ -217,6 +218,7 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
       .map(({ lastUs: _, ...failure }) => failure),
     ...outdatedHere(state),
     ...suspendedMonitorsAtPeer(state, crm),
+    ...scoringHere(state, crm),
     ...formerNamesHere(state),
     ...(requestsOwnFencing(state, crm) ? { requestsFencing: true } : {}),
     ...ownFencePriority(state),
@@ -257,6 +259,12 @@ function suspendedMonitorsAtPeer({ options }: NodeState, crm: CrmState): Pick<Cr
   return suspendedMonitors.length === 0 ? {} : { suspendedMonitors };
 }
 
+/** Only the coordinator needs to know which agents may be setting promotion scores. */
+function scoringHere(state: NodeState, crm: CrmState): Pick<CrmReport, 'scoring'> {
+  const scoring = crm.coordinator === state.options.self ? [] : scoringInstances(state, crm);
+  return scoring.length === 0 ? {} : { scoring };
+}
+
 /** Lists the resources that were renamed while they ran here, with the names that their agents still receive. */
 function formerNamesHere(state: NodeState): Pick<CrmReport, 'formerNames'> {
   const formerNames = formerAgentNames(state);
@@ -283,7 +291,7 @@ function coordinate(state: NodeState, crm: CrmState): void {
   }
   // This checks off the notifications of aborted plans that the peer has delivered by now.
   settlePendingNotifications(state, crm);
-  if (crm.plan !== undefined) executePlan(state, crm, crm.plan);
+  if (crm.plan !== undefined && !waitsForScores(state, crm, crm.plan)) executePlan(state, crm, crm.plan);
   // An offer orders the peer to start a group. It is withdrawn once it is taken up, or no task needs it any more.
   withdrawOffers(state, crm.plan);
 

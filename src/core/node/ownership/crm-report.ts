@@ -7,6 +7,7 @@
  *   pbcrf   its failures                       pbcro   resources that run with outdated parameters
  *   pbcrq   monitors to suspend                pbcrk   former names that agents receive, as CURRENT/FORMER
  *   pbcre   a request to be fenced             pbcrw   its priority in a fencing race
+ *   pbcrb   instances whose agents may be setting promotion scores
  *
  * notification-fields.ts adds the fields for clone notifications.
  *
@@ -55,6 +56,7 @@ export function encodeCrmReport(report: CrmReport): Field[] {
   if (outdated !== undefined) fields.push({ name: 'pbcro', value: outdated.join(' ') });
   // These are the receiver's instances that the plan is about to demote or stop.
   if (suspendedMonitors !== undefined) fields.push({ name: 'pbcrq', value: suspendedMonitors.join(' ') });
+  if (report.scoring !== undefined) fields.push({ name: 'pbcrb', value: report.scoring.join(' ') });
   if (formerNames !== undefined)
     fields.push({ name: 'pbcrk', value: Object.entries(formerNames).map(pairText).join(' ') });
   // The coordinator asks the receiver to fence it if its own plan demands that, for example after a failed stop.
@@ -74,6 +76,7 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
     .map(failureOf);
   const outdated = textOf(message, 'pbcro');
   const suspendedMonitors = listField(message, 'pbcrq');
+  const scoring = listField(message, 'pbcrb');
   const formerNames = listField(message, 'pbcrk').map((text) => text.split('/'));
   const fencePriority = textOf(message, 'pbcrw') ?? '';
   if (failures.length > failuresMax || failures.includes(undefined)) return undefined;
@@ -88,6 +91,7 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
     failures: failures.filter((failure) => failure !== undefined),
     ...(outdated === undefined ? {} : { outdated: outdated.split(' ') }),
     ...(suspendedMonitors.length === 0 ? {} : { suspendedMonitors }),
+    ...(scoring.length === 0 ? {} : { scoring }),
     ...(formerNames.length === 0
       ? {}
       : { formerNames: Object.fromEntries(formerNames.map(([name, former = '']) => [name, former])) }),

@@ -130,6 +130,8 @@ export interface CrmReport {
   readonly starts: readonly string[];
   /** The instances on the receiver that a plan demotes or stops, and whose monitors are suspended until then. */
   readonly suspendedMonitors?: readonly string[];
+  /** The instances on the sender whose agents may be setting promotion scores (crm/promotion-scores.ts). */
+  readonly scoring?: readonly string[];
   /** The groups that the receiver is to migrate to the sender. */
   readonly moves: readonly string[];
   /** The clone notifications that the receiver is to deliver. */
