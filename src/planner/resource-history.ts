@@ -30,19 +30,6 @@ export interface StatusOptions {
 /** The exit code of a failure that only carries a fail count set by an administrator. */
 const manualFailCount = 0;
 
-/** The operations after the start that lead to each state of the promoted role. */
-const roleOperations: Readonly<Record<CrmPresence, readonly (readonly [task: string, rc: number])[]>> = {
-  running: [['promote', ocfExit.success]],
-  outdated: [['promote', ocfExit.success]],
-  changing: [['promote', ocfExit.success]],
-  stopped: [],
-  'start-failed': [['promote', ocfExit.error]],
-  'stop-failed': [
-    ['promote', ocfExit.success],
-    ['demote', ocfExit.error],
-  ],
-};
-
 /**
  * One operation record. `rc` is its exit code, and any code other than `expected` (0 by default) is a failure.
  * `isPending` marks an operation that has no result yet.
@@ -67,7 +54,11 @@ export function recordHistory(
   );
   // The order matters: the operations after a failure show that it has been recovered.
   const results = [
-    ...pastFailures.flatMap((failure) => pastFailureResult(failure, options)),
+    // The failures are listed oldest first, and the history keeps only the last one.
+    ...node.failures.flatMap((failure) => {
+      if (failure.resource === roleKey(key)) return pastRoleFailureResult(failure, options);
+      return pastFailures.includes(failure) ? pastFailureResult(failure, options) : [];
+    }),
     ...stateResults(node, key, presence, pastFailures, options),
     ...(isRunning ? monitorResults(node, key, options) : []),
     ...promotedMonitorResults(node, key),
@@ -98,6 +89,38 @@ function pastFailureResult(failure: CrmFailure, { nowS }: StatusOptions): Result
   ];
 }
 
+/**
+ * Returns the record of a failed promotion, demotion or monitor of the promoted role. If it still needs recovery, it is
+ * recorded again after the instance's start.
+ */
+function pastRoleFailureResult(failure: CrmFailure, { nowS }: StatusOptions): Result[] {
+  const { task, intervalMs, exitCode: rc } = failure;
+  const extraAttributes = { ...timeOf(failure, nowS), ...exitReasonOf(failure) };
+  if (task !== 'monitor') return [{ task: task === 'start' ? 'promote' : 'demote', rc, extraAttributes }];
+  // A role without a monitor of its own fails with the interval 0, which would be read as a probe.
+  if (intervalMs === 0 || isDegradedResult(failure)) return [];
+  return [{ task, intervalMs, rc, expected: ocfExit.runningPromoted, extraAttributes }];
+}
+
+/**
+ * Returns the operations of the promoted role since the instance's start. The daemon demotes at once after a failed
+ * promotion, and leaves the rest of the recovery to the scheduler, which by default restarts the instance.
+ */
+function roleResults(node: CrmNode, key: string, presence: CrmPresence, options: StatusOptions): Result[] {
+  const lastFailure = (task: CrmFailure['task']): CrmFailure | undefined =>
+    node.failures.find((failure) => failure.resource === roleKey(key) && failure.task === task);
+  const failed = (task: string, failure: CrmFailure | undefined): Result => {
+    if (failure === undefined) return { task, rc: ocfExit.error };
+    const time = options.isForDisplay === true ? timeOf(failure, options.nowS) : {};
+    return { task, rc: failure.exitCode, extraAttributes: { ...time, ...exitReasonOf(failure) } };
+  };
+  const promotion = lastFailure('start');
+  if (presence === 'start-failed') return [failed('promote', promotion)];
+  if (presence === 'stop-failed') return [{ task: 'promote' }, failed('demote', lastFailure('stop'))];
+  if (presence !== 'stopped') return [{ task: 'promote' }];
+  return promotion?.isPresent === true ? [failed('promote', promotion), { task: 'demote' }] : [];
+}
+
 /** Returns the operations that lead to the resource's current state. */
 function stateResults(
   node: CrmNode,
@@ -126,7 +149,8 @@ function stateResults(
   const rolePresence = node.resources[roleKey(key)];
   const pendingRole = pending[roleKey(key)];
   if (rolePresence !== undefined && (pendingRole === undefined || pendingRole === 'stop'))
-    for (const [task, rc] of roleOperations[rolePresence]) results.push({ task, rc, extraAttributes });
+    for (const result of roleResults(node, key, rolePresence, options))
+      results.push({ ...result, extraAttributes: { ...extraAttributes, ...result.extraAttributes } });
   if (pendingRole === 'start') results.push({ task: 'promote', isPending: true });
   if (pendingRole === 'stop') results.push({ task: 'demote', isPending: true });
   if (pending[key] === 'stop') results.push({ task: 'stop', isPending: true });

@@ -315,6 +315,11 @@ export interface NodeHistory {
    * (`anywhere`).
    */
   readonly refused?: { readonly where: 'here' | 'anywhere'; readonly why: Reason };
+  /**
+   * A promotion has failed on this node, so none is tried there while the failure is recorded, even after a restart. It
+   * is not set with `on-fail=demote` or `ignore`.
+   */
+  readonly promotionFailed?: true;
 }
 
 // ---- Stage 2: placement ----

@@ -107,7 +107,10 @@ export interface CrmState extends UnmanagedAtPeerStore {
    * identifies equal calls. It is `undefined` once the call has finished. `postNotified` names the instance if the
    * notification is of the type `post`.
    */
-  readonly calls: Map<string, { readonly operation: number; readonly signature: string; readonly postNotified?: string } | undefined>;
+  readonly calls: Map<
+    string,
+    { readonly operation: number; readonly signature: string; readonly postNotified?: string } | undefined
+  >;
   /** The generation of the coordinator that assigned the IDs in `calls`. */
   callsGeneration: number;
   /** The time since which the peer has had a different configuration. */

@@ -3,7 +3,8 @@
  * restarted daemon, and includes them in its report, so that the coordinator can pass those of both nodes to the
  * scheduler. A failure ends with a cleanup or its `failure-timeout`. A `call` identifies one definition of a resource
  * (agent and parameters), and a failure with a `call` ends when the definition changes. `isPresent` marks a failed
- * monitor from which the resource has not recovered yet.
+ * monitor or promotion from which the resource has not recovered yet. A promotion is the start of the Promoted role,
+ * which is a group of its own whose `roleOf` names the instance.
  *
  * A report holds the group states that a node sends in every keepalive. The coordinator is the node that runs the
  * scheduler's plan (Pacemaker's DC). The agent host is the separate process that runs resource agents and outlives the
@@ -12,7 +13,7 @@
 
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
-import { crmResource } from '../../config/crm-configuration.ts';
+import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import { notInstalled, type Operation, type OperationResult } from '../agents.ts';
 import type { CrmFailure } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
@@ -28,6 +29,12 @@ const expiryTimer = 'crm failure';
 /** The OCF exit code that is recorded if the agent gave none. */
 const genericError = 1;
 
+/**
+ * This many failed promotions in a row count as a failed start. A promotion is tried again with `on-fail=demote` or a
+ * `failure-timeout`, and an instance with the highest score would otherwise take the role from a healthy peer for ever.
+ */
+const promotionAttemptsMax = 3;
+
 /** Counts a failed operation. With `start-failure-is-fatal`, a failed start sets the count to INFINITY. */
 export function countFailure(
   state: NodeState,
@@ -40,9 +47,18 @@ export function countFailure(
     failure.resource === group && failure.task === task && failure.intervalMs === intervalMs;
   const known = crm.failures.find(isSame);
   // Each monitor finds a dead service again until it is recovered, and that is one failure.
-  if (known?.isPresent === true) return;
+  if (task === 'monitor' && known?.isPresent === true) return;
   const before = known?.count ?? 0;
-  const isFatal = task === 'start' && state.options.crm?.isStartFailureFatal === true;
+  const failed = findGroup(state, group);
+  const isPromotion = task === 'start' && failed?.configuration.roleOf !== undefined;
+  // `backOff` counts the failures since the last success, including this one.
+  const mayRetry = isPromotion && (failed.backOff?.start?.failures ?? 0) < promotionAttemptsMax;
+  // If the demotion after a failed promotion fails too, the instance must stay stopped for the demotion to be repeated
+  // (`settleRole`).
+  const isFailedUndo =
+    task === 'stop' &&
+    crm.failures.some((other) => other.resource === group && other.task === 'start' && other.isPresent);
+  const isFatal = ((task === 'start' && !mayRetry) || isFailedUndo) && state.options.crm?.isStartFailureFatal === true;
   const failure = {
     resource: group,
     task,
@@ -50,7 +66,7 @@ export function countFailure(
     exitCode: exitCode ?? genericError,
     ...(reason === undefined || reason === '' ? {} : { reason }),
     count: isFatal ? infinity : Math.min(infinity, before + 1),
-    ...(task === 'monitor' ? { isPresent: true as const } : {}),
+    ...(task === 'monitor' || isPromotion ? { isPresent: true as const } : {}),
     lastUs: state.nowUs,
   } as const;
   // Only the newest `failuresMax` entries are kept, because all of them travel in every keepalive.
@@ -102,13 +118,14 @@ export const isNotInstalled = ({ crm }: NodeState, key: string): boolean =>
 
 /**
  * Marks the failed monitors of a resource as past, because it was started again or the monitor with this interval has
- * succeeded. They still count.
+ * succeeded. A start also ends the failed promotion of that instance. They still count.
  */
 export function markRecovered(crm: CrmState, resource: string, intervalMs?: number): void {
-  const isOver = (failure: OwnFailure): boolean =>
-    failure.isPresent === true &&
-    failure.resource === resource &&
-    (intervalMs === undefined || failure.intervalMs === intervalMs);
+  const isOver = (failure: OwnFailure): boolean => {
+    if (failure.isPresent !== true) return false;
+    if (intervalMs !== undefined) return failure.resource === resource && failure.intervalMs === intervalMs;
+    return failure.resource === resource || (failure.task === 'start' && instanceOf(failure.resource) === resource);
+  };
   if (!crm.failures.some(isOver)) return;
   crm.failures = crm.failures.map((failure) => {
     if (!isOver(failure)) return failure;

@@ -119,7 +119,10 @@ function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, ope
   // Agents often set attributes, and each change causes a new plan. So a notification that is already in flight is not
   // sent again.
   const same = [...crm.calls.values()].find((call) => call?.signature === signature);
-  crm.calls.set(id, same ?? { operation: notify.id, signature, ...(type === 'post' ? { postNotified: resource } : {}) });
+  crm.calls.set(
+    id,
+    same ?? { operation: notify.id, signature, ...(type === 'post' ? { postNotified: resource } : {}) },
+  );
   if (same !== undefined) return;
   // The agent handles one call at a time, so the instance's pending monitors are dropped and repeated a second later.
   postponeChecks(state, group.configuration.key);

@@ -19,7 +19,7 @@
  * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
  */
 
-import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
+import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
@@ -136,12 +136,24 @@ export function basisOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({ ...rest, nodes: nodes.map(withoutAges) });
 }
 
-/** Returns the basis without the resource states and shutdown locks, which a plan expects to change. */
+/**
+ * Returns the basis without what a plan expects to change: the resource states, the shutdown locks, and whether an
+ * instance has been restarted since its promotion failed.
+ */
 export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({
     ...rest,
-    nodes: nodes.map(({ awaited: _, ...node }) => ({ ...withoutAges(node), resources: {} })),
+    nodes: nodes.map(({ awaited: _, ...node }) => ({
+      ...withoutAges({ ...node, failures: node.failures.map(withoutRestartMark) }),
+      resources: {},
+    })),
   });
+}
+
+/** The only failed `start` that has `isPresent` is a promotion. */
+function withoutRestartMark(failure: CrmFailure): CrmFailure {
+  const { isPresent: _, ...unmarked } = failure;
+  return failure.task === 'start' ? unmarked : failure;
 }
 
 function withoutAges({ failures, awaited, ...node }: CrmNode): object {

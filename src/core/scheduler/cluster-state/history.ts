@@ -70,6 +70,8 @@ export interface HistorySummary {
   known: boolean;
   /** The pending operation of any kind, including a monitor. */
   anyPending?: string;
+  /** A promotion has failed, which outlasts the recovery (`NodeHistory.promotionFailed`). */
+  promotionFailed?: true;
   /** A failure was ignored because of `on-fail=ignore`. */
   ignored?: true;
   /**
@@ -365,6 +367,7 @@ function applyFailure(
   if (summary.role === promoted || (operation !== 'monitor' && operation !== 'stop')) summary.onlyStarted = false;
 
   summary.failure = { node, operation, intervalMs, code, onFail };
+  if (operation === 'promote' && onFail !== 'demote') summary.promotionFailed = true;
   if (onFail === 'stop') summary.halted = reason('failure', history.id, { operation, code });
   // The effect of a failure on its node lasts as long as the failure is recorded.
   if (onFail === 'fence') markForFencing(node, reason('failed-there', history.id.replace(/:\d+$/, '')));

@@ -148,6 +148,7 @@ function nodeHistories(
       definition: hasAgentChanged && summary.role > stopped ? 'restart' : summary.definition,
       obsolete: (primitive.removed && options.stopRemovedResources) || hasAgentChanged,
       ...(summary.refused === undefined ? {} : { refused: summary.refused }),
+      ...optional('promotionFailed', summary.promotionFailed),
     });
   }
   return histories;

@@ -142,6 +142,7 @@ function instanceScore(
 ): number {
   const members = primitivesOf(instance);
   if (members.some(({ active }) => active.some(({ failure }) => failure?.operation === 'promote'))) return -infinity;
+  if (members.some(({ records }) => records.get(node)?.promotionFailed === true)) return -infinity;
   if (members.some((member) => state.assignments.get(member)?.node === undefined)) return -infinity;
   if (members.some(untouchableReason)) return isUntouchablyPromoted(instance) ? infinity : -infinity;
 

@@ -55,8 +55,9 @@ describe.each(['node1', 'node2'] as const)('in crm mode on %s', (at) => {
     expect(pair.rounds(12).held[at]).toContain('web');
   });
 
-  it('a failed promotion is retried with a growing delay', () => {
-    const pair = new Pair(cibOf(database, retried));
+  it('a failed promotion with on-fail=demote is retried with a growing delay', () => {
+    const operations = '<operations><op id="o" name="promote" interval="0" on-fail="demote"/></operations>';
+    const pair = new Pair(cibOf(`<clone id="all">${promotable}${dummy('db', operations)}</clone>`, retried));
     const calledUs = failing(pair.nodes[at], 'failed', 'start db#promoted#0');
     setAttribute(pair, at, 'master-db', '10');
     passSeconds(pair, 8);

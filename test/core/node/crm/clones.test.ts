@@ -220,7 +220,11 @@ describe('a clone with notify=true', () => {
     pair.rounds(40);
     expect(calls(pair, to).slice(before)).toEqual([`pre-demote ${to}`, `post-demote ${to}`, `pre-stop ${to}`]);
     from.result(from.held[0]!, 'done');
-    expect(calls(pair.rounds(30), to).slice(before + 3, before + 6)).toEqual([`post-stop ${to}`, `pre-promote ${to}`, `start ${role}`]);
+    expect(calls(pair.rounds(30), to).slice(before + 3, before + 6)).toEqual([
+      `post-stop ${to}`,
+      `pre-promote ${to}`,
+      `start ${role}`,
+    ]);
   });
 
   it('keeps no record of finished notifications, whichever node coordinates', () => {

@@ -1,9 +1,11 @@
 /** The final result of each `on-fail` value when a monitor fails once, on two nodes with the real planner. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
+import { situationNow } from '../../../../src/core/node/crm/question.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { cibOf, dummy } from '../../../planner/cluster.ts';
-import { Pair } from './pair.ts';
+import { PlanService } from '../../../../src/planner/plan-service.ts';
+import { cibOf, dummy, environment, nowS } from '../../../planner/cluster.ts';
+import { other, Pair } from './pair.ts';
 
 const fencing: FencingSettings = {
   devices: [{ name: 'board', type: 'fence_ipmilan' }],
@@ -71,18 +73,61 @@ it('on-fail=demote: the instance is demoted and promoted again, and keeps runnin
   expect(pair.held).toEqual({ node1: ['db', 'db#promoted'], node2: ['db'] });
 });
 
-it('a failed promotion counts as a failed start: it is not repeated, and the other node is promoted', () => {
+describe.each(['node1', 'node2'] as const)('a failed promotion on %s', (home) => {
   const meta = '<meta_attributes id="c"><nvpair id="p" name="promotable" value="true"/></meta_attributes>';
-  const pair = new Pair(cibOf(`<clone id="all">${meta}${dummy('db')}</clone>`));
-  const { node1, node2 } = pair.nodes;
-  node1.answer = ({ action, group }) =>
-    action === 'status' ? 'running' : action === 'start' && group === 'db#promoted' ? 'failed' : 'done';
-  setDampenedAttribute(node1.state, 'master-db', '10', 0);
-  node1.forget().heard();
-  pair.rounds(30);
-  setDampenedAttribute(node2.state, 'master-db', '5', 0);
-  node2.heard();
-  pair.rounds(30);
-  expect(node1.changes).toEqual(['start db#promoted#0', 'stop db#promoted#0', 'stop db#0']);
-  expect(pair.held).toEqual({ node1: [], node2: ['db', 'db#promoted'] });
+  const database = (operations = '') => cibOf(`<clone id="all">${meta}${dummy('db', operations)}</clone>`);
+  const demoteOnly = '<operations><op id="o" name="promote" interval="0" on-fail="demote"/></operations>';
+  const [promote, demote] = ['start db#promoted#0', 'stop db#promoted#0'];
+
+  /** Gives `home` the highest score, and lets its first promotions fail. Returns the pair and the actions of `home`. */
+  function failing(times: number, cib = database(), peerScore = '-1') {
+    const pair = new Pair(cib);
+    const node = pair.nodes[home];
+    const before = node.changes.length;
+    let attempts = 0;
+    node.answer = ({ action, group }) => {
+      if (action === 'status') return 'running';
+      return action === 'start' && group === 'db#promoted' && attempts++ < times ? 'failed' : 'done';
+    };
+    for (const [at, score] of [
+      [home, '10'],
+      [other(home), peerScore],
+    ] as const) {
+      setDampenedAttribute(pair.nodes[at].state, 'master-db', score, 0);
+      pair.nodes[at].heard();
+      pair.rounds(4);
+    }
+    return { pair: pair.rounds(250), changes: node.changes.slice(before) };
+  }
+
+  it('restarts the instance, which is promoted again only after a cleanup', () => {
+    const { pair, changes } = failing(1);
+    expect(changes).toEqual([promote, demote, 'stop db#0', 'start db#0']);
+    expect(pair.nodes[home].state.crm?.failures).toMatchObject([{ task: 'start', count: 1 }]);
+    pair.nodes[home].command({ verb: 'cleanup' });
+    expect(pair.rounds(30).held[home]).toContain('db#promoted');
+  });
+
+  it('leaves the role to the peer, and keeps the replica', () => {
+    expect(failing(1, database(), '5').pair.held).toEqual({ [home]: ['db'], [other(home)]: ['db', 'db#promoted'] });
+  });
+
+  it('stays in the status after the recovery', () => {
+    const cib = database();
+    const question = situationNow(failing(1, cib).pair.nodes.node1.state)!;
+    const { status } = new PlanService(cib, environment).withStatus(cib, question, nowS);
+    const operations = status.nodes.find(({ uname }) => uname === home)?.history[0]?.operations;
+    const failure = operations?.find(({ id }) => id === 'db_last_failure_0');
+    expect(failure?.attributes).toMatchObject({ operation: 'promote', 'rc-code': '1' });
+  });
+
+  it('only demotes with on-fail=demote', () => {
+    expect(failing(1, database(demoteOnly)).changes).toEqual([promote, demote, promote]);
+  });
+
+  it('is fatal the third time in a row, so that the peer keeps the role', () => {
+    const { pair, changes } = failing(Number.POSITIVE_INFINITY, database(demoteOnly), '5');
+    expect(changes.filter((change) => change === promote)).toHaveLength(3);
+    expect(pair.held).toEqual({ [home]: [], [other(home)]: ['db', 'db#promoted'] });
+  });
 });
