@@ -75,6 +75,9 @@ function cloneMetaOf(clone: Clone, instanceCount: number): Record<string, string
     clone_node_max: String(clone.nodeMax),
     globally_unique: String(clone.unique),
     notify: String(clone.notify),
+    interleave: String(clone.interleave),
+    ordered: String(clone.ordered),
+    promotable: String(clone.promotable),
   };
   if (!clone.promotable) return meta;
   return {

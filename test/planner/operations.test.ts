@@ -110,11 +110,11 @@ it('pass meta attributes to the agent, without changing the name of the call', (
     OCF_RESKEY_CRM_meta_timeout: '3600000',
     OCF_RESKEY_CRM_meta_name: 'promote',
   });
-  // As in Pacemaker, an action without an `<op>` gets no name and no interval, and none gets the scheduler's options.
+  // No action gets the scheduler's options. Name and interval are always set, as in release 0373321f.
   const names = Object.keys(variables({ action: 'stop', timeoutMs: 20_000 })).flatMap((name) =>
     name.split('_meta_').slice(1),
   );
-  expect(names.sort()).toEqual(['my_site', 'on_node', 'on_node_uuid', 'timeout']);
+  expect(names.sort()).toEqual(['interval', 'my_site', 'name', 'on_node', 'on_node_uuid', 'timeout']);
 });
 
 it('include the monitor of the Stopped role apart from the others', () => {

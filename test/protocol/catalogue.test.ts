@@ -56,6 +56,7 @@ const otherHyphenatedWords = new Set(
     chacha20-poly1305
     changed-packet-accepted
     daemon-reload
+    dynamic-list
     generation-waiting
     given-up
     ha-cluster

@@ -73,11 +73,10 @@ export function ocfEnvironment(
     // `timeoutForAgents` reports 60 s in place of the default timeout, because some agents wait for most of their
     // timeout before they kill a process. Any other timeout is passed as it is.
     OCF_RESKEY_CRM_meta_timeout: String(timeoutForAgents(operation.timeoutMs)),
-    // An interval of 0, or none, marks a probe. Many agents check less thoroughly then. In crm mode these two are set
-    // as Pacemaker sets them: the interval only if it recurs, and the name only for an `<op>` (`operationMeta`).
-    ...(kind === 'call' && intervalMs === 0
-      ? {}
-      : { OCF_RESKEY_CRM_meta_interval: String(intervalMs), OCF_RESKEY_CRM_meta_name: name }),
+    // An interval of 0 marks a probe. Many agents check less thoroughly then. Pacemaker leaves these two out of some
+    // calls, but earlier releases always set them, and users' agents may rely on that.
+    OCF_RESKEY_CRM_meta_interval: String(intervalMs),
+    OCF_RESKEY_CRM_meta_name: name,
     ...(checkLevel === undefined ? {} : { OCF_CHECK_LEVEL: checkLevel }),
     ...withPrefix('OCF_RESKEY_CRM_meta_', {
       ...call?.metaAttributes,
