@@ -1,0 +1,20 @@
+/** The differences that are deliberate. Each names its row in docs/reference/pacemaker-differences.md. */
+import type { Difference } from './compare.ts';
+
+export interface Excuse {
+  /** The first cell of the row. */
+  readonly row: string;
+  /** It is tested against `STORY, WHERE, KIND: TEXT`. */
+  readonly pattern: RegExp;
+}
+
+export const excuses: readonly Excuse[] = [];
+
+export function describeDifference(story: string, { where, kind, text }: Difference): string {
+  return `${story}, ${where}, ${kind}: ${text}`;
+}
+
+/** An excuse holds only while `page` has its row. */
+export function isExcused(line: string, page: string, known = excuses): boolean {
+  return known.some(({ row, pattern }) => pattern.test(line) && page.includes(`\n| ${row} |`));
+}
