@@ -208,7 +208,7 @@ const startup: DoctorRule = ({ option, primitives }) => [
           id: 'startup-probes-off',
           severity: 'error',
           about: 'enable-startup-probes',
-          reason: 'Resources are not probed before they are started, so one may run on both nodes.',
+          reason: 'Pairbeat probes anyway. Under Pacemaker, this setting could let a resource run on both nodes.',
           fix: 'crm configure property enable-startup-probes=true',
         } as const,
       ]
