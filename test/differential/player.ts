@@ -11,6 +11,7 @@ import { type Configuration, configurationXml, describeStep, type Step, type Sto
 /** A step is over when nothing is pending and the agent has had no notable call for this time. */
 const quietMs = 1200;
 const boundMs = 40_000;
+const replace = ['cibadmin', '--replace', '-o', 'configuration', '--xml-pipe'];
 
 export class Player {
   readonly #site: Site;
@@ -69,7 +70,9 @@ export class Player {
     await Promise.all(absent.map((host) => this.#join(host)));
     if (isFirst) {
       this.#nodes = await this.#console.must(['cibadmin', '-Q', '-o', 'nodes']);
-      await this.#commit(empty);
+      // Just after its first start, Pairbeat may still be writing its own first configuration, and asks to try again.
+      const input = configurationXml(empty, this.#nodes);
+      await this.#until('the first commit', async () => (await this.#console.run(replace, { input })).code === 0);
     }
     const isClean = async (): Promise<boolean> => {
       await this.#console.run(['crm_resource', '--wait'], { timeoutMs: boundMs });
@@ -124,7 +127,7 @@ export class Player {
 
   #commit(configuration: Configuration): Promise<void> {
     const xml = configurationXml(configuration, this.#nodes);
-    return this.#command(['cibadmin', '--replace', '-o', 'configuration', '--xml-pipe'], xml);
+    return this.#command(replace, xml);
   }
 
   async #command(argv: readonly string[], input = ''): Promise<void> {
