@@ -39,6 +39,12 @@ export interface DatabasePair {
   readonly isCopied?: boolean;
   /** Prepares a node before it returns from standby, because it may have writes that the primary lacks. */
   readonly beforeReturn?: (host: Host) => Promise<void>;
+  /** Repairs a crashed node before its daemon starts, for agents whose probe fails on a crashed database. */
+  readonly afterCrash?: (host: Host) => Promise<void>;
+  /** Moves the primary without a standby, in every other round. It returns a function that removes its constraint. */
+  readonly move?: (to: Host) => Promise<() => Promise<void>>;
+  /** Checks that the database has been promoted exactly as often as the test caused. */
+  readonly checkPromotions?: (primary: Host, expected: number) => Promise<void>;
   /**
    * Returns the states of node1 and node2 according to the agents. It is `primary standby` once the standby can take
    * over.
@@ -85,6 +91,7 @@ async function walk(context: LabTestContext, database: DatabasePair): Promise<vo
     const [primary, standby] = await inSync(scene, database);
     await writers.goOn();
     await database.behind?.check(scene, primary);
+    await database.checkPromotions?.(primary, 1 + 2 * round);
     const crashedAtUs = primary.crash();
     await takesOver(scene, measured, standby);
     stalls.crash.push(measured.stallSince(crashedAtUs));
@@ -92,15 +99,22 @@ async function walk(context: LabTestContext, database: DatabasePair): Promise<vo
     if (database.isCopied === true) await must(standby, ...program('crm', 'node', 'standby', primary.name));
     await primary.boot();
     await prepare(primary, database);
+    await database.afterCrash?.(primary);
     await pair.start(primary);
     if (database.isCopied === true) await comeBack(scene, database, primary);
     const [now, next] = await inSync(scene, database);
     await writers.goOn();
     const movedAtUs = bootTimeUs();
-    await must(now, ...program('crm', 'node', 'standby', now.name));
+    const clearMove = round % 2 === 0 ? await database.move?.(next) : undefined;
+    if (clearMove === undefined) await must(now, ...program('crm', 'node', 'standby', now.name));
     await takesOver(scene, measured, next);
     stalls.switchover.push(measured.stallSince(movedAtUs));
-    await comeBack(scene, database, now);
+    if (clearMove === undefined) await comeBack(scene, database, now);
+    else {
+      // Until the agent has updated the scores, only the constraint keeps the new primary in place.
+      await inSync(scene, database);
+      await clearMove();
+    }
     console.log(
       `${database.recipe} ${round + 1}: ${told(stalls.crash.slice(-1))}; ${told(stalls.switchover.slice(-1))}`,
     );
@@ -108,6 +122,7 @@ async function walk(context: LabTestContext, database: DatabasePair): Promise<vo
   const [primary] = await inSync(scene, database);
   await writers.goOn();
   await database.behind?.check(scene, primary);
+  await database.checkPromotions?.(primary, 1 + stalls.crash.length + stalls.switchover.length);
   const acknowledged = writers.acknowledged();
   const there = new Set(await writtenOn(primary, database));
   for (const [what, found] of Object.entries(stalls)) context.note(`${what}: ${told(found)}`);

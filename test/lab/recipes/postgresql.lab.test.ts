@@ -10,18 +10,18 @@ import { attribute, type DatabasePair, databaseTest, must, recipeFile, runScript
 const psql = '/usr/lib/postgresql/15/bin/psql';
 const password = 'replication';
 
-const query = async (host: Host, text: string): Promise<string> =>
+export const query = async (host: Host, text: string): Promise<string> =>
   (
     await host.exec(['runuser', '-u', 'postgres', '--', psql, '-h', '/run/postgresql', '-Atc', text, 'postgres'])
   ).stdout.trim();
 
 const pgpool = '/usr/sbin/pgpool';
 const addressOfReads = '192.168.1.101';
-const write = (port: number): string =>
+export const write = (port: number): string =>
   `for one in $numbers; do echo "insert into ledger values ($one); select $one;"; done |
     PGPASSWORD=client PGCONNECT_TIMEOUT=1 timeout 3 ${psql} -h ${seedAddress} -p ${port} -U client -v ON_ERROR_STOP=1 -qAt postgres`;
 
-const postgresql: DatabasePair = {
+export const postgresql: DatabasePair = {
   recipe: 'postgresql',
   needs: [psql, '/usr/lib/ocf/resource.d/heartbeat/pgsql'],
   /** Creates a private database directory that survives a power cut. */

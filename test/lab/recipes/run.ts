@@ -7,6 +7,7 @@ import { countLine, type LabCount, runLabTests, skipLabTests } from '../runner.t
 import { crmServiceTests } from './crm-services.lab.test.ts';
 import { drbdTests } from './drbd.lab.test.ts';
 import { mariadbTests } from './mariadb.lab.test.ts';
+import { fetchPafAgent, pafTest } from './paf.lab.test.ts';
 import { postgresqlTests } from './postgresql.lab.test.ts';
 import { recipeTests } from './recipes.lab.test.ts';
 import { redisTests } from './redis.lab.test.ts';
@@ -17,6 +18,7 @@ const tests = [
   ...crmServiceTests,
   ...drbdTests,
   ...postgresqlTests,
+  pafTest,
   ...mariadbTests,
   ...redisTests,
 ].filter(({ name }) => wanted.length === 0 || wanted.some((part) => name.includes(part)));
@@ -27,6 +29,7 @@ if (tests.length === 0) {
 }
 const availability = currentLabMode() === undefined ? labAvailability() : undefined;
 if (availability?.available === false) finish(skipLabTests(tests, availability.reason));
+if (currentLabMode() === undefined && tests.includes(pafTest)) fetchPafAgent();
 await enterLab(import.meta.url, async () => finish(await runLabTests(tests)));
 
 function finish(count: LabCount): never {
