@@ -8,8 +8,8 @@
  * agent reported success) but not `verified` (the power was seen to be off). An attempt that is cancelled may already
  * have cut the power, so power is restored then too.
  *
- * The agent's own `reboot` replaces these steps if it has no `off`, if its method is `cycle`, or if `pcmk_reboot_action`
- * names an action. That result is never `verified` either.
+ * The agent's own `reboot` replaces these steps if it has no `off`, if its method is `cycle` (except over IPMI), or if
+ * `pcmk_reboot_action` names an action. That result is never `verified` either.
  *
  * A `FenceRun` runs the programs of one attempt under a common timeout, and kills them if it is cancelled.
  */
@@ -46,6 +46,8 @@ interface Capabilities {
   readonly fabric: boolean;
   /** The default of the parameter `method`: `onoff`, or `cycle` if the device resets the target in one step. */
   readonly method?: string;
+  /** The agent drives a BMC over IPMI, as `fence_ipmilan` and its variants for iLO and iDRAC do. */
+  readonly isIpmi?: true;
 }
 
 /** The capabilities assumed for an agent without usable metadata. */
@@ -71,9 +73,11 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
   const staysOff = rebootAction === 'off';
 
   /** Returns whether the configuration or the agent's defaults leave a reset to the agent. */
-  function rebootsByItself({ actions, method }: Capabilities): boolean {
+  function rebootsByItself({ actions, method, isIpmi }: Capabilities): boolean {
     if (isOneOfSeveral || staysOff) return false;
     if (rebootAction !== undefined && rebootAction !== 'reboot') return !harmlessActions.test(rebootAction);
+    // A BMC can acknowledge a power cycle before the power drops, while the target still runs its resources.
+    if (isIpmi) return false;
     return actions.has('reboot') && (parameterOf(device, 'method') ?? method)?.toLowerCase() === 'cycle';
   }
 
@@ -258,6 +262,7 @@ export function readMetadata(text: string): Capabilities | undefined {
   return {
     actions,
     ...(method === undefined ? {} : { method }),
+    ...(parameters.has('lanplus') ? { isIpmi: true } : {}),
     plug: parameters.has('plug') ? 'plug' : parameters.has('port') ? 'port' : undefined,
     // These attributes of `on` ask for unfencing, which a running node needs only after it was cut off from a fabric.
     fabric: /\b(automatic|on_target)="1"/.test(on) || /\bfabric_fencing="1"/.test(text),

@@ -107,6 +107,12 @@ describe('a fence agent', () => {
     await soon(() => expect(bench.lines('actions').join(' ')).toBe(calls));
   });
 
+  test('verifies a reset over IPMI even with method=cycle', async () => {
+    bench.device('fence_a', 'method=cycle', `${agentHead(all, 'lanplus')}[ $action = status ] && exit 2; exit 0`);
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
+    await soon(() => expect(bench.lines('actions')).toEqual(['off', 'status', 'on']));
+  });
+
   test('powers off with method=cycle if that is the action', async () => {
     bench.device('fence_a', 'method=cycle', `${agentHead(all)}[ $action = status ] && exit 2; exit 0`);
     await bench.fence('off');
