@@ -103,10 +103,8 @@ export function checkAuthkeysFile(file: AuthkeysFile, path: string, reporter: Re
  * key, even in the wrong position, so it is replaced by a mask of fixed length.
  */
 function masked(line: Line): Line {
-  const words = line.text
-    .replace(/[ \t\v\f\r]+/g, ' ')
-    .trim()
-    .split(' ');
+  // Only ASCII white space separates words. A line of non-breaking spaces must keep a word for its finding to point at.
+  const words = line.text.split(/[ \t\v\f\r]+/).filter((word) => word !== '');
   return { ...line, text: words.map((word, index) => (index < 2 && isHarmless(word) ? word : '********')).join(' ') };
 }
 
