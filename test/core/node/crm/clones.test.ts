@@ -143,7 +143,8 @@ describe('a database that exits when it is demoted', () => {
 
   it('is monitored again if no further plan will come because the configurations differ', () => {
     const clone = `<clone id="all">${notified}${dummy('db', operations)}</clone>`;
-    const pair = score(new Pair(cibOf(clone)), 'node1', '10');
+    // A demotion waits for the first monitors after the promotion, so these must have run.
+    const pair = score(new Pair(cibOf(clone)), 'node1', '10').rounds(150);
     const node = pair.nodes.node1;
     node.answer = ({ action }) => (action === 'status' ? 'running' : action === 'notify' ? 'hold' : 'done');
     score(pair, 'node1', '-1').rounds(4);
