@@ -8,7 +8,12 @@ export interface Excuse {
   readonly pattern: RegExp;
 }
 
-export const excuses: readonly Excuse[] = [];
+export const excuses: readonly Excuse[] = [
+  {
+    row: 'Variables that Pacemaker leaves out',
+    pattern: /, environment: (name|interval|promotable|ordered|interleave) is "[^"]*", in Pacemaker unset: /,
+  },
+];
 
 export function describeDifference(story: string, { where, kind, text }: Difference): string {
   return `${story}, ${where}, ${kind}: ${text}`;
