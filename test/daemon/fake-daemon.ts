@@ -10,6 +10,7 @@ import { parseConfiguration } from '../../src/core/config/parse-configuration.ts
 import type { Engine, EngineEffect } from '../../src/core/engine.ts';
 import type { StepSink } from '../../src/core/journal/recording/step-writer.ts';
 import type { JournalRecord } from '../../src/core/journal/records.ts';
+import type { PersistedPeer } from '../../src/core/transport/settings.ts';
 import { createDriver, type Driver } from '../../src/daemon/driver/driver.ts';
 import type { DriverPorts, DurableRecords } from '../../src/daemon/driver/driver-ports.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
@@ -57,12 +58,16 @@ export function configurationOf(node: string, texts: Texts = {}): Configuration 
   return parsed.configuration;
 }
 
-export function engineOf(configuration: Configuration, generation = 100): Engine {
+export function engineOf(
+  configuration: Configuration,
+  generation = 100,
+  persistedPeers: readonly PersistedPeer[] = [],
+): Engine {
   const uuid = (configuration.localNode === 'node1' ? '1' : '2').repeat(32);
   const engine = createEngine(configuration, {
     uuid,
     generation,
-    persistedPeers: [],
+    persistedPeers,
     seed: 7,
     entropy: `entropy of ${configuration.localNode}`,
     wallSeconds: 1_800_000_000,

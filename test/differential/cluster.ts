@@ -31,15 +31,18 @@ export const pacemaker: Manager = {
   },
 };
 
+const timers = ['keepalive 500ms', `deadtime ${deadtimeMs}ms`, `initdead ${4 * deadtimeMs}ms`];
+export const pairbeatDirectives = ['crm respawn', 'realtime off', ...timers];
+export const pairbeatConf = 'fence_delay 1000ms\n';
+
 export const pairbeat: Manager = {
   packages: [],
   services: ['heartbeat'],
   async setUp(site) {
     await site.install();
-    const timers = ['keepalive 500ms', `deadtime ${deadtimeMs}ms`, `initdead ${4 * deadtimeMs}ms`];
-    site.configure(['crm respawn', 'realtime off', ...timers]);
+    site.configure(pairbeatDirectives);
     await site.both(async (host) => {
-      host.write('/etc/ha.d/pairbeat.conf', 'fence_delay 1000ms\n');
+      host.write('/etc/ha.d/pairbeat.conf', pairbeatConf);
       // As with Pacemaker, a fenced node stays out until a step starts its service.
       await host.must(['systemctl', 'disable', 'heartbeat']);
     });

@@ -1,0 +1,135 @@
+/**
+ * The daemon's two helper processes, inside this one. The planner is the real one. The agent host is its real executor
+ * and inventory, without a guardian. Messages to both are encoded and parsed as on a pipe, and take virtual time.
+ */
+import { createInventory } from '../../../src/agent-host/inventory/inventory.ts';
+import { createExecutor } from '../../../src/agent-host/runners/executor.ts';
+import { encodeLine, type MessageToHost } from '../../../src/io/agent-host/host-messages.ts';
+import { parseMessageToHost } from '../../../src/io/agent-host/host-schemas.ts';
+import type { BuiltInRunner } from '../../../src/io/agents/built-in/runner.ts';
+import type { HostSettings } from '../../../src/io/agents/host-settings.ts';
+import { parseFromPlanner, parseToPlanner } from '../../../src/io/planner/message-schemas.ts';
+import { encodePlannerLine, type FromPlanner, type ToPlanner } from '../../../src/io/planner/messages.ts';
+import { PlannerProcess } from '../../../src/planner/planner-process.ts';
+import type { AgentHost, AgentHostHandlers, FenceCall, GuardianSettings } from '../../../src/ports/agents.ts';
+import type { Clock } from '../../../src/ports/clock.ts';
+import type { PlainFiles } from '../../../src/ports/plain-files.ts';
+import type { Planner, PlannerHandlers } from '../../../src/ports/planner.ts';
+import { nothingHeld } from '../../daemon/fake-daemon.ts';
+
+/** Runs a task later, unless the service has ended by then. */
+export type After = (ms: number, task: () => void) => void;
+
+const plannerPipeMs = 5;
+const hostPipeMs = 1;
+const fenceMs = 500;
+
+export function valueIn<Value>(result: { ok: true; value: Value } | { ok: false; problem: unknown }): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}
+
+export function virtualPlanner(files: PlainFiles, node: string, peer: string, runDir: string, after: After): Planner {
+  let handlers: PlannerHandlers;
+  let opened: Promise<void>;
+  const receive = (message: FromPlanner): void => {
+    if (message.type === 'configured') handlers.configured(message.configured);
+    else if (message.type === 'problem') handlers.problem(message.problem);
+    else if (message.type === 'toPeer') handlers.toPeer(Buffer.from(message.body, 'base64'));
+    else if (message.type === 'settled') handlers.attributesSettled(message.ids);
+    else if (message.type === 'planned') handlers.planned(message.plan);
+    else if (message.type === 'requestSituation') {
+      const situation = handlers.situation();
+      send({ type: 'situation', id: message.id, ...(situation === undefined ? {} : { situation }) });
+    }
+  };
+  const planner = new PlannerProcess(files, { node, peer }, (message) => {
+    const line = encodePlannerLine(message);
+    after(plannerPipeMs, () => receive(valueIn(parseFromPlanner(line))));
+  });
+  const send = (message: ToPlanner): void => {
+    const line = encodePlannerLine(message);
+    after(plannerPipeMs, () => void opened.then(() => planner.handle(valueIn(parseToPlanner(line)))));
+  };
+  return {
+    open(given) {
+      handlers = given;
+      opened = planner.open();
+      send({ type: 'serve', runDir, access: { rules: [], builtIn: [], ownerUid: 0 } });
+    },
+    requestPlan: (question) => send({ type: 'ask', question }),
+    reload: () => send({ type: 'reload' }),
+    setPairState: (pair) => send({ type: 'pair', pair }),
+    setPendingAttributes: (attributes) => send({ type: 'pendingAttributes', attributes }),
+    fromPeer: (body) => send({ type: 'fromPeer', body: Buffer.from(body).toString('base64') }),
+    close: () => undefined,
+  };
+}
+
+/** The fence device, which switches the peer's power. */
+export interface Strip {
+  fence(action: FenceCall['action']): void;
+  isOn(): boolean;
+}
+
+/** No story uses a built-in agent. */
+const noBuiltInAgents = { serves: () => false, isAddress: () => false } as unknown as BuiltInRunner;
+
+export function virtualAgentHost(first: HostSettings, clock: Clock, strip: Strip, after: After): AgentHost {
+  let sent = first;
+  let settings = first;
+  let handlers: AgentHostHandlers;
+  let guardianSettings: GuardianSettings;
+  const inventory = createInventory({ append: () => undefined }, []);
+  const builtIn = noBuiltInAgents;
+  const executor = createExecutor({ clock, inventory, builtIn, tokenPrefix: 'virtual', settings: () => settings });
+  const receive = (message: MessageToHost): void => {
+    if (message.type === 'settings') settings = message.settings;
+    else if (message.type === 'keep') for (const operation of message.operations) inventory.keep(operation);
+    else if (message.type === 'rename') inventory.rename(message.renamed);
+    else if (message.type === 'order') inventory.reorder(message.group, message.resources);
+    else if (message.type === 'run')
+      executor.submit(message.operation, (result) => after(hostPipeMs, () => handlers.result(result)));
+  };
+  const send = (message: MessageToHost): void => {
+    const line = encodeLine(message);
+    after(hostPipeMs, () => receive(valueIn(parseMessageToHost(line))));
+  };
+  const ignored = (): void => undefined;
+  const unexpected = (): never => {
+    throw new Error('The virtual agent host has neither addresses nor DRBD.');
+  };
+  return {
+    async connect(given, givenHandlers) {
+      [guardianSettings, handlers] = [given, givenHandlers];
+      return nothingHeld;
+    },
+    reconfigure({ guardianSettings: _, ...changes }) {
+      sent = { ...sent, ...changes };
+      send({ type: 'settings', guardianSettings, settings: sent });
+    },
+    run: (operation) => send({ type: 'run', operation }),
+    keep: (operations) => send({ type: 'keep', operations }),
+    rename: (renamed) => send({ type: 'rename', renamed }),
+    reorder: (group, resources) => send({ type: 'order', group, resources: resources.map(({ written }) => written) }),
+    fence: ({ attempt, action }) =>
+      after(fenceMs, () => {
+        strip.fence(action);
+        handlers.fenced?.({ attempt, outcome: 'confirmed', verified: true, detail: '' });
+      }),
+    probeFenceDevice: ({ device, power }) =>
+      after(fenceMs, () => {
+        const state = power ? ({ power: strip.isOn() ? 'on' : 'off' } as const) : {};
+        handlers.fenceDeviceProbed?.({ device, ok: true, detail: '', ...state });
+      }),
+    releaseAddresses: (operations) => void (operations.length === 0 || unexpected()),
+    outdate: unexpected,
+    runHook: ignored,
+    endFence: ignored,
+    setRespawnPrograms: ignored,
+    retryRespawnPrograms: ignored,
+    setGuardianCredentials: ignored,
+    keepaliveSent: ignored,
+    dismiss: ignored,
+  };
+}

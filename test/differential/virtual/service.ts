@@ -1,0 +1,174 @@
+/**
+ * One run of the cluster service on a virtual machine. It wires the daemon's real parts together as `start-daemon.ts` and
+ * `running-node.ts` do, but without sockets, signals, hooks and a journal.
+ */
+import { join } from 'node:path';
+import { type Result, success } from '../../../src/core/base/result.ts';
+import type { DatagramLink } from '../../../src/core/config/configuration.ts';
+import { tuningFor } from '../../../src/core/config/tuning.ts';
+import type { NodeEvent } from '../../../src/core/node/events.ts';
+import { guardianSettingsOf } from '../../../src/daemon/configuration/guardian-settings.ts';
+import { createLiveConfiguration } from '../../../src/daemon/configuration/live-configuration.ts';
+import type { Administration } from '../../../src/daemon/control/cluster-administration.ts';
+import { type ControlHandlerOptions, createControlHandler } from '../../../src/daemon/control/control-handler.ts';
+import { createFenceProber } from '../../../src/daemon/control/fence-probe.ts';
+import { createScriptMessages } from '../../../src/daemon/control/script-messages.ts';
+import { CrmMode } from '../../../src/daemon/crm/crm-mode.ts';
+import { createAgentHostEvents } from '../../../src/daemon/driver/agent-host-events.ts';
+import { createDriver } from '../../../src/daemon/driver/driver.ts';
+import { openRecords } from '../../../src/daemon/state/records.ts';
+import { initialHostSettings } from '../../../src/io/agents/host-settings.ts';
+import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
+import { describeLine } from '../../../src/messages/catalogue.ts';
+import type { Disk } from '../../../src/ports/disk.ts';
+import type { Log } from '../../../src/ports/log.ts';
+import type { PlainFiles } from '../../../src/ports/plain-files.ts';
+import { configurationOf, createFollowingClock, engineOf } from '../../daemon/fake-daemon.ts';
+import type { Cable } from '../../fakes/fake-network.ts';
+import { pairbeatConf, pairbeatDirectives } from '../cluster.ts';
+import type { NodeName } from '../story.ts';
+import { type Endpoints, endpoints } from './boundaries.ts';
+import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
+import { runRecorder, type Shared } from './recorder.ts';
+
+export interface Machine {
+  readonly name: NodeName;
+  readonly runDir: string;
+  readonly ocfRoot: string;
+  readonly cable: Cable;
+  readonly shared: Shared;
+  readonly strip: Strip;
+  readonly running: Map<string, number>;
+  /** The state directory. */
+  readonly files: Map<string, Uint8Array>;
+  generation: number;
+  writeLog(line: string): void;
+  /** Reports a broken invariant. */
+  fault(error: unknown): void;
+}
+
+export class Service {
+  readonly #machine: Machine;
+  #hasEnded = false;
+  #close = (): void => undefined;
+  requestStop = (): void => undefined;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  /** Ends all three processes at once. */
+  end(): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    endpoints.delete(this.#machine.runDir);
+    this.#close();
+  }
+
+  readonly #after: After = (ms, task) => void setTimeout(() => this.#hasEnded || task(), ms);
+
+  #disk(folder: string): Disk & PlainFiles {
+    const { files } = this.#machine;
+    const later = <Value>(work: () => Value): Promise<Result<Value>> =>
+      new Promise((resolve) => this.#after(1, () => resolve(success(work()))));
+    const write = (name: string, bytes: Uint8Array) => later(() => void files.set(join(folder, name), bytes));
+    return {
+      read: (name: string) => later(() => files.get(join(folder, name))),
+      write,
+      replace: write,
+      remove: (name) => later(() => void files.delete(join(folder, name))),
+      sync: () => later(() => undefined),
+    };
+  }
+
+  async start(): Promise<void> {
+    const machine = this.#machine;
+    const { name, runDir, ocfRoot, fault } = machine;
+    const after = this.#after;
+    const own: Endpoints = {};
+    endpoints.set(runDir, own);
+    const peer = name === 'node1' ? 'node2' : 'node1';
+    const clock = createFollowingClock();
+    const { nowUs } = clock;
+    const log: Log = { write: (_level, message) => machine.writeLog(describeLine(message)) };
+    const planner = virtualPlanner(this.#disk('crm'), name, peer, runDir, after);
+    const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), fault);
+    const crm = new CrmMode({ planner, log, nowUs, pendingAttributes });
+    await crm.open();
+    const texts = { timing: pairbeatDirectives.join('\n'), haresources: '', pairbeatConf };
+    const live = createLiveConfiguration(crm.apply(configurationOf(name, texts)));
+    const { configuration } = live;
+    const firstStart = machine.generation === 0;
+    const nextGeneration = (atLeast = 0): number => {
+      machine.generation = Math.max(machine.generation + 1, atLeast);
+      return machine.generation;
+    };
+    const records = valueIn(await openRecords(this.#disk('records'), async (least) => success(nextGeneration(least))));
+    const engine = engineOf(configuration, nextGeneration(100), records.persistedPeers);
+    const links = configuration.links as readonly DatagramLink[];
+    const network = machine.cable.plugIn(name === 'node1' ? '10.0.1.1' : '10.0.1.2', links);
+    const settings = {
+      ...initialHostSettings,
+      ...tuningFor('agentHost', configuration.tuning),
+      ocfRoot,
+      environment: { PAIRBEAT_RUN_DIR: runDir },
+      calls: crm.calls,
+    };
+    const host = virtualAgentHost(settings, clock, machine.strip, after);
+    const ignored = (): void => undefined;
+    const driver = createDriver(engine, {
+      ...{ clock, log, network, host, records, fault },
+      ping: { send: ignored },
+      journal: { event: ignored, effect: ignored, milestone: ignored, settled: () => crm.afterStep() },
+      loadAverage: () => '0.1',
+      ownDeadtime: ignored,
+      guardianIdentity: ignored,
+      clusterEvent: ignored,
+      ask: (question) => crm.ask(question),
+      storeMessage: (message) => crm.fromPeer(message),
+      exit: () => after(1, () => this.end()),
+    });
+    this.requestStop = driver.requestStop;
+    this.#close = () => {
+      for (const part of [driver, network, crm]) part.close();
+    };
+
+    // The stories only send requests that go to the driver, so the other parts of these two are left out.
+    const nowMs = (): number => Math.round(nowUs() / 1000);
+    const administration = {} as Administration;
+    const handle = createControlHandler({ driver, nowMs, self: name, peer } as ControlHandlerOptions);
+    const caller = { rights: 'admin', isOperator: true, who: 'root', gone: new AbortController().signal };
+    own.control = (verb, args) =>
+      handle(...([verb, args, caller] as Parameters<typeof handle>)) as Promise<Result<unknown>>;
+    const receipts: (() => void)[] = [];
+    const fifo = createScriptMessages({
+      ...{ file: 'fifo', driver, administration, log, nowMs },
+      keepPermanent: (request) => crm.keepPermanent(request),
+      received: (receipt) => receipts[Number(receipt)]!(),
+    });
+    const setAttribute = (attribute: string, value: number): Promise<void> =>
+      new Promise((resolve) => {
+        const receipt = receipts.push(resolve) - 1;
+        fifo.data(Buffer.from(`>>>\nt=pbattribute\nname=${attribute}\nreceipt=${receipt}\nvalue=${value}\n<<<\n`));
+      });
+    own.agent = (command) => runRecorder({ ...machine, after, setAttribute }, command);
+
+    await network.open({
+      datagram: (link, bytes, source) =>
+        driver.feed({ to: 'transport', event: { type: 'datagram', nowUs: nowUs(), link, bytes, source } }),
+      linkProblem: ignored,
+      linkRecovered: ignored,
+    });
+    const feed = (event: NodeEvent): void => driver.feed({ to: 'node', event });
+    const events = createAgentHostEvents(feed, clock);
+    const fencing = createFenceProber(configuration, peer, host, clock).handlers(feed, clock);
+    const hello = await host.connect(guardianSettingsOf(configuration), { ...events.handlers, ...fencing });
+    driver.boot(hello, { ...records, firstStart });
+    events.begin();
+    crm.connect({ driver, host, live, engine });
+  }
+}
