@@ -14,6 +14,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { agentEnvironment, ocfEnvironment } from '../../io/agents/agent-environment.ts';
 import { isRole } from '../../io/agents/built-in/lookup.ts';
+import { startDelayMsOf } from '../../io/agents/built-in/start-delay.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { explainLookupFailure } from '../../io/agents/lookup-failures.ts';
 import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
@@ -121,14 +122,6 @@ export function runScript(
       current?.kill();
     },
   };
-}
-
-/** Returns the `start-delay` of a start or promotion in crm mode. The daemon applies that of a monitor. */
-function startDelayMsOf(operation: Operation, settings: HostSettings): number {
-  if (operation.action !== 'start') return 0;
-  const call = callOf(operation, settings);
-  const meta = call.ok ? call.value?.operationMeta?.[isRole(operation) ? 'promote 0' : 'start 0'] : undefined;
-  return Number(meta?.['start_delay']) || 0;
 }
 
 /** `action` is an action of the agent, or the complete argument list for systemctl. */

@@ -1,14 +1,15 @@
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NetworkLink } from '../../../resource-agents/context.ts';
 import { createInventory, type Inventory } from '../../../src/agent-host/inventory/inventory.ts';
 import { createExecutor, type Executor } from '../../../src/agent-host/runners/executor.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
 import { createBuiltInRunner } from '../../../src/io/agents/built-in/runner.ts';
-import type { HostSettings } from '../../../src/io/agents/host-settings.ts';
+import { type HostSettings, initialHostSettings } from '../../../src/io/agents/host-settings.ts';
 import type { AgentAction, Operation, OperationResult } from '../../../src/ports/agents.ts';
+import type { AgentCall } from '../../../src/ports/planner.ts';
 import { type FakeNetwork, fakeNetwork } from '../../resource-agents/fake-network.ts';
 import { soon } from '../../soon.ts';
 
@@ -21,6 +22,7 @@ let executor: Executor;
 let results: OperationResult[];
 let nowUs = 0;
 let settings: () => HostSettings;
+let calls: Record<string, AgentCall>;
 const directories: string[] = [];
 
 beforeEach(() => {
@@ -30,6 +32,7 @@ beforeEach(() => {
   network = fakeNetwork(links, []);
   inventory = createInventory({ append: () => undefined }, []);
   results = [];
+  calls = {};
   nowUs = 0;
   const tick = (): number => {
     nowUs += 1;
@@ -40,6 +43,7 @@ beforeEach(() => {
     net: network.net,
     nowUs: clock.nowUs,
     haDir: () => '/nonexistent',
+    settings: () => ({ ...initialHostSettings, initDir: '/nonexistent', ocfRoot: '/nonexistent', calls }),
     conflictCheck: () => true,
     log: () => undefined,
     conflict: () => undefined,
@@ -127,6 +131,57 @@ it('keeps a resource in the inventory after a failed stop', async () => {
   await soon(() => expect(results).toHaveLength(2));
   expect(results[1]).toMatchObject({ outcome: 'failed' });
   expect(inventory.entries()).toMatchObject([{ state: 'stop-failed' }]);
+});
+
+describe('an address of crm mode', () => {
+  const parameters = { ip: '10.0.0.9', cidr_netmask: '24', nic: 'eth0' };
+  const vip: AgentCall = { resource: 'vip', class: 'ocf', provider: 'heartbeat', type: 'IPaddr2', parameters };
+  const delayed: AgentCall = { ...vip, operationMeta: { 'start 0': { start_delay: '60000' } } };
+  const call = (id: number, action: AgentAction, name = 'vip'): Operation => ({
+    ...operation(id, action),
+    resource: { written: 'vip', kind: 'call', type: 'ocf:heartbeat:IPaddr2', args: [name] },
+  });
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));
+  afterEach(() => void vi.useRealTimers());
+
+  it('is added after its start-delay, which may be longer than the timeout', async () => {
+    calls = { vip: delayed };
+    executor.submit(call(1, 'start'), answer);
+    await vi.advanceTimersByTimeAsync(59_999);
+    expect(network.addresses).toEqual([]);
+    await vi.advanceTimersByTimeAsync(4000);
+    expect(network.addresses).toHaveLength(1);
+    expect(outcomes()).toEqual([[1, 'done']]);
+  });
+
+  it('is never added if it is released during its start-delay', async () => {
+    calls = { vip: delayed };
+    executor.submit(call(1, 'start'), answer);
+    await vi.advanceTimersByTimeAsync(1000);
+    executor.release([call(2, 'stop')], answer);
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(Object.fromEntries(outcomes())).toEqual({ 1: 'failed', 2: 'done' });
+    await vi.advanceTimersByTimeAsync(120_000);
+    expect(network.addresses).toEqual([]);
+    expect(inventory.isEmpty()).toBe(true);
+  });
+});
+
+// Release 0373321f gave another name to a call whose parameters a date rule selects.
+it('reloads without calling the agent if only the name of a call has changed', async () => {
+  const web: AgentCall = { resource: 'web', class: 'lsb', type: 'missing', parameters: { port: '80' } };
+  calls = { former: web, renamed: web, changed: { ...web, parameters: { port: '81' } } };
+  settings = () => ({ ...initialHostSettings, calls });
+  const call = (id: number, action: AgentAction, name: string): Operation => ({
+    ...operation(id, action),
+    resource: { written: 'web', kind: 'call', type: 'missing', args: [name] },
+  });
+  inventory.begin(call(0, 'start', 'former'), 'earlier');
+  inventory.end(call(0, 'start', 'former'), 'done', false);
+  executor.submit(call(1, 'reload-agent', 'renamed'), answer);
+  executor.submit(call(2, 'reload-agent', 'changed'), answer);
+  await soon(() => expect(results).toHaveLength(2));
+  expect(Object.fromEntries(outcomes())).toEqual({ 1: 'done', 2: 'failed' });
 });
 
 /** Installs one script `web` in resource.d. `body` gets the action as $1. */

@@ -37,6 +37,7 @@ import { inventoryKey } from '../inventory-key.ts';
 import { type AgentLookupSettings, builtInAgentFor, instanceOf, isRole, parametersOf } from './lookup.ts';
 import { createMachineTools } from './machine-tools.ts';
 import { createSharedAgentState, type SharedAgentState } from './shared-state.ts';
+import { startDelayMsOf } from './start-delay.ts';
 
 export interface BuiltInRunnerSystem {
   readonly net: NetworkTools;
@@ -146,8 +147,12 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
       if (changesState) cancel(operation);
       const attempt: Attempt = { cancelled: false, timers: new Set(), wake: new Set() };
       if (changesState) attempts.set(inventoryKey(operation), attempt);
-      // A resource in `released` no longer counts as held, so that a late refresh does not restore it.
-      if (operation.action === 'stop') shared.released.add(inventoryKey(operation));
+      const delayMs = startDelayMsOf(operation, lookupSettings());
+      // A resource in `released` does not count as held, so that a refresh neither restores it after a stop nor sets
+      // it up during its start delay.
+      if (operation.action === 'stop' || delayMs > 0) shared.released.add(inventoryKey(operation));
+      if (delayMs > 0 && !(await waitOut(delayMs, attempt)))
+        return { outcome: 'failed', reason: 'cancelled', gone: false };
       if (operation.action === 'start') shared.released.delete(inventoryKey(operation));
       const context = contextFor(system, operation, parameters.value, attempt, shared, urgent);
       return withDeadline(attempt, operation, context, agent);
@@ -175,6 +180,16 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
       await Promise.allSettled([...shared.exitTasks.values()].map((task) => task()));
     },
   };
+}
+
+/** A longer time would make Node's timer fire at once. */
+const longestTimerMs = 2 ** 31 - 1;
+
+/** Waits for a start delay, which does not count against the timeout. Returns false if the attempt was cancelled. */
+async function waitOut(delayMs: number, attempt: Attempt): Promise<boolean> {
+  // `sleep` fails only when it is cancelled.
+  await sleep(Math.min(delayMs, longestTimerMs), attempt).catch(() => undefined);
+  return !attempt.cancelled;
 }
 
 /**
