@@ -75,7 +75,8 @@ const plannedRestartSeconds = 30;
 /** After an uncaught error the host waits at most this long for the stops, even if the stop timeout is longer. */
 const faultReleaseTimeoutMaxMs = 60_000;
 
-export async function runAgentHost(runDir: string): Promise<void> {
+/** `runtimeUnitDir` is the directory for the drop-ins of systemd resources. Only tests name another one. */
+export async function runAgentHost(runDir: string, runtimeUnitDir = runtimeUnitDirectory): Promise<void> {
   // This process may run with real-time priority, which agents and their services must not inherit.
   resetPriorityOfChildren();
   const files = hostFiles(runDir);
@@ -89,12 +90,13 @@ export async function runAgentHost(runDir: string): Promise<void> {
   killFenceProgramsOfPredecessor(files, log);
   // A daemon finds this process through this file. The start time tells it from a later process with the same ID.
   replacePlainFile(files.identity, JSON.stringify({ pid: process.pid, startTime: startTime() }), 0o600);
-  serve(files, predecessor, log);
+  serve(files, runtimeUnitDir, predecessor, log);
 }
 
 /** Creates the host's components, and serves daemons on the socket until the process exits. */
 function serve(
   files: HostFiles,
+  runtimeUnitDir: string,
   predecessor: InheritedInventory,
   writeLog: (level: LogLevel, message: Problem) => void,
 ): void {
@@ -146,7 +148,7 @@ function serve(
     inventory,
     builtIn,
     tokenPrefix: `${process.pid}.${startTime()}`,
-    settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir: runtimeUnitDirectory }),
+    settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir }),
   });
   const hooks = createHookRunner(() => settings ?? initialHostSettings, log);
   const watchdog = createWatchdog({

@@ -21,6 +21,7 @@ import type {
   OperationResult,
 } from '../../src/ports/agents.ts';
 import { script } from '../contract/agent-host-contract.ts';
+import { installFakeSystemctl, setUnit } from '../helpers/fake-systemctl.ts';
 import { isAlive, openRealHarness, type RealHarness, showsVariable, until } from '../io/agent-host/real-harness.ts';
 
 interface Hand {
@@ -44,8 +45,7 @@ afterEach(() => harness.close());
 const longDeadtime: GuardianSettings = { deadtimeMs: 60_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
 const impatient: GuardianSettings = { ...longDeadtime, deadtimeMs: 300, marginMs: 30 };
 
-async function daemon(deadtimeMs = longDeadtime.deadtimeMs): Promise<Hand> {
-  const host = harness.createHost();
+async function daemon(deadtimeMs = longDeadtime.deadtimeMs, host = harness.createHost()): Promise<Hand> {
   const results = new Map<number, OperationResult>();
   const lost: string[] = [];
   const ready: HostHello[] = [];
@@ -97,6 +97,28 @@ it('asks an R1 script for its status before a start, gives it its arguments, and
   const resource: ResourceConfiguration = { written: 'web::a::b', kind: 'script', type: 'web', args: ['a', 'b'] };
   expect(await client.run('start', resource)).toMatchObject({ outcome: 'done', reason: 'it was running already' });
   expect(noted('calls')).toEqual(['a b status']);
+});
+
+it('gives a systemd unit a drop-in from its start to its stop', async () => {
+  const { directory } = harness;
+  const units = join(directory, 'units');
+  mkdirSync(units);
+  installFakeSystemctl(join(directory, 'bin'), directory);
+  setUnit(directory, 'web.service', {});
+  // This entry point differs from the real one only in the directory, so that the machine's units are not touched.
+  const hostEntry = join(directory, 'host.mjs');
+  const main = new URL('../../dist/src/agent-host/main.js', import.meta.url);
+  writeFileSync(
+    hostEntry,
+    `import { runAgentHost } from '${main}';\nawait runAgentHost(process.argv[2], ${JSON.stringify(units)});\n`,
+  );
+  const environment = { PATH: `${join(directory, 'bin')}:/usr/bin:/bin` };
+  const client = await daemon(longDeadtime.deadtimeMs, harness.createHost({ hostEntry, environment }));
+  const web: ResourceConfiguration = { written: 'systemd::web', kind: 'script', type: 'systemd', args: ['web'] };
+  expect(await client.run('start', web)).toMatchObject({ outcome: 'done' });
+  expect(readFileSync(join(units, 'web.service.d/zz-pairbeat.conf'), 'utf8')).toContain('Restart=no');
+  expect(await client.run('stop', web)).toMatchObject({ outcome: 'done' });
+  expect(existsSync(join(units, 'web.service.d'))).toBe(false);
 });
 
 it('calls an LSB script with the action alone', async () => {

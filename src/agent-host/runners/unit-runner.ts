@@ -6,8 +6,8 @@
  *
  * A unit has a runtime drop-in (`unit-drop-in.ts`) from the moment it is started or found running until its stop
  * begins. The drop-in orders it against heartbeat.service, and ordered jobs wait for each other. So it must be absent
- * during the unit's own jobs: the stop would wait for a `systemctl stop heartbeat` that waits for this stop, and a
- * slow start would delay the restart of a crashed daemon.
+ * during the stop, which would wait for a `systemctl stop heartbeat` that waits for this stop. It is written only after
+ * the start, because a slow start would delay the restart of a crashed daemon.
  */
 import type { UnitDropIn } from '../../io/agents/unit-drop-in.ts';
 import type { Operation } from '../../ports/agents.ts';
@@ -21,8 +21,8 @@ export async function runUnit(
   manager: ServiceManager,
   dropIn?: UnitDropIn,
 ): Promise<ScriptResult> {
-  // A start finds a drop-in if the unit has ended without a stop by the cluster, as during maintenance.
-  if ((action === 'start' || action === 'stop') && dropIn?.exists()) await removeDropIn(dropIn, unit, manager);
+  if (dropIn?.exists() && (action === 'stop' || (action === 'start' && !(await canStay(dropIn, unit, manager)))))
+    await removeDropIn(dropIn, unit, manager);
   if (action === 'stop') return stopUnit(unit, manager);
   const result = action === 'start' ? await startUnit(unit, manager) : statusOf(await manager.state(unit));
   const isUp = result.outcome === 'done' || result.outcome === 'running';
@@ -30,6 +30,15 @@ export async function runUnit(
   // The unit runs, so a missing drop-in is no failure. The next monitor tries again.
   const fault = await addDropIn(dropIn, unit, manager);
   return fault === undefined ? result : { ...result, reason: `${unit} runs without its drop-in: ${fault}` };
+}
+
+/**
+ * A start finds a drop-in if the unit has ended without a stop by the cluster, as during maintenance. If that is still
+ * right for the unit, it stays, which saves two reloads of systemd.
+ */
+async function canStay(dropIn: UnitDropIn, unit: string, manager: ServiceManager): Promise<boolean> {
+  const after = await manager.orderedAfter(unit);
+  return after !== undefined && dropIn.isCurrent(after);
 }
 
 /** Returns the reason if it fails. No file is left then, because its presence means that systemd has read it. */

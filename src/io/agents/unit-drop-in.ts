@@ -5,7 +5,7 @@
  *
  * The file lies below /run, so a reboot removes it. systemd reads it at the next `systemctl daemon-reload`.
  */
-import { existsSync, mkdirSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { replacePlainFile } from '../files/plain-file.ts';
 
@@ -20,6 +20,8 @@ const notBeforeHeartbeat = ['heartbeat.service', 'multi-user.target', 'graphical
 
 export interface UnitDropIn {
   exists(): boolean;
+  /** Returns whether the file has the text that `write` would give it. */
+  isCurrent(after: readonly string[]): boolean;
   /** `after` lists the units that this unit is ordered after. Throws the errors of the file system. */
   write(after: readonly string[]): void;
   /** Throws the errors of the file system. */
@@ -32,6 +34,13 @@ export function unitDropIn(directory: string, unit: string): UnitDropIn | undefi
   const path = join(directory, `${unit}.d`, fileName);
   return {
     exists: () => existsSync(path),
+    isCurrent(after) {
+      try {
+        return readFileSync(path, 'utf8') === dropInText(unit, after);
+      } catch {
+        return false;
+      }
+    },
     write(after) {
       mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
       replacePlainFile(path, dropInText(unit, after), 0o644);

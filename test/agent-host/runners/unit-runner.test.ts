@@ -153,10 +153,34 @@ describe('the runtime drop-in', () => {
     expect(lines()).toContain('Restart=no');
   });
 
-  it('has no Service section for another kind of unit', async () => {
-    setUnit(directory, 'data.mount', {});
-    await run('start', 'systemd::data.mount');
-    expect(lines('data.mount')).toEqual(['[Unit]', 'Before=heartbeat.service']);
+  it.each(['data.mount', 'web.socket', 'backup@daily.timer'])('of %s has no Service section', async (unit) => {
+    setUnit(directory, unit, {});
+    await run('start', `systemd::${unit}`);
+    expect(lines(unit)).toEqual(['[Unit]', 'Before=heartbeat.service']);
+    await run('stop', `systemd::${unit}`);
+    expect(readdirSync(join(directory, 'run'))).toEqual([]);
+  });
+
+  it('applies to one instance of a template, and not to the others', async () => {
+    for (const instance of ['a', 'b.c']) {
+      setUnit(directory, `web@${instance}.service`, {});
+      await run('start', `systemd::web@${instance}`);
+    }
+    await run('stop', 'systemd::web@a');
+    expect(readdirSync(join(directory, 'run'))).toEqual(['web@b.c.service.d']);
+    expect(lines('web@b.c.service')).toContain('Restart=no');
+  });
+
+  it('causes no reload at a start if it is in place, and is replaced if it is outdated', async () => {
+    setUnit(directory, 'web.service', {});
+    await run('start');
+    setUnit(directory, 'web.service', {});
+    expect(await run('start')).toEqual({ outcome: 'done' });
+    expect(changes()).toEqual(['start', 'daemon-reload', 'start']);
+    writeFileSync(join(directory, 'after'), 'multi-user.target');
+    await run('start');
+    expect(changes().slice(3)).toEqual(['daemon-reload', 'start', 'daemon-reload']);
+    expect(lines()).toEqual(['[Service]', 'Restart=no']);
   });
 
   it('forms no ordering cycle', async () => {

@@ -6,13 +6,14 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FenceDevice } from '../../../src/core/config/fencing/fence-device.ts';
-import { createAgentHost } from '../../../src/io/agent-host/host-client.ts';
+import { type AgentHostOptions, createAgentHost } from '../../../src/io/agent-host/host-client.ts';
 import { builtHostEntry } from '../../../src/io/agent-host/host-launch.ts';
 import { createClock } from '../../../src/io/system/clock.ts';
 import type { AgentHost } from '../../../src/ports/agents.ts';
 import type { AgentHostHarness } from '../../contract/agent-host-contract.ts';
 
 export interface RealHarness extends AgentHostHarness {
+  createHost(overrides?: Partial<AgentHostOptions>): AgentHost;
   readonly directory: string;
   readonly runDir: string;
   readonly haDir: string;
@@ -85,7 +86,7 @@ export async function openRealHarness(): Promise<RealHarness> {
     haDir,
     logged,
     install,
-    createHost() {
+    createHost(overrides) {
       const host = createAgentHost({
         runDir,
         haDir,
@@ -95,6 +96,7 @@ export async function openRealHarness(): Promise<RealHarness> {
         ocfRoot: join(directory, 'ocf'),
         fenceDevices,
         log: { write: (level, message) => void logged.push({ level, code: message.code }) },
+        ...overrides,
       });
       hosts.push(host);
       return host;
