@@ -7,7 +7,8 @@
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import type { PairLocation } from '../core/cib/nvpairs.ts';
 import { namesOf, type OptionScope, optionNamed, optionsByScope } from '../core/cib/options.ts';
-import { warningsAboutChange } from '../core/cib/unsupported-settings.ts';
+import { settingsAddedBy, warningAbout } from '../core/cib/unsupported-settings.ts';
+import { parseBoolean } from '../core/cib/values.ts';
 import { nearestWord } from '../core/config/syntax/nearest.ts';
 import { describe } from '../messages/catalogue.ts';
 import { type OptionAddress, readOption } from './resource-options.ts';
@@ -56,10 +57,29 @@ export function unknownOptionWarning(location: PairLocation, name: string): stri
   return suggestion === '' ? undefined : `${name} is not a known option${suggestion}. ${consequence}`;
 }
 
-/** Warns of the unsupported options that a commit adds. The arguments are `<cib>` elements. */
+/** Warns of the unsupported options and features that a commit adds. The arguments are `<cib>` elements. */
 export function unsupportedOptionWarnings(before: RawElement, after: RawElement): string[] {
-  return warningsAboutChange(before, after).map((warning) => {
-    const { what, meaning } = describe(warning);
-    return `${what} ${meaning}`;
+  const options = settingsAddedBy(before, after).map((setting) => {
+    const { what, meaning } = describe(warningAbout(setting));
+    // A file accepts an unsafe option, because it may be meant for Pacemaker or for a simulation.
+    return `${what} ${meaning}${setting.mark.isUnsafe ? ' A running cluster refuses a commit that adds it.' : ''}`;
   });
+  const known = new Set(featureWarningsIn(before));
+  return [...options, ...new Set(featureWarningsIn(after).filter((warning) => !known.has(warning)))];
 }
+
+/** Returns a warning for each granted ticket, and for each parameter that refers to a secret file of Pacemaker. */
+function featureWarningsIn(element: RawElement, parent?: RawElement, owner?: RawElement): string[] {
+  const { id = '', granted, name = '', value } = element.attributes;
+  const isParameter = element.name === 'nvpair' && parent?.name === 'instance_attributes';
+  if (element.name === 'ticket_state' && parseBoolean(granted) === true) return [ticketWarning(id)];
+  if (isParameter && value === 'lrm://') {
+    const fields = { resource: owner?.attributes['id'] ?? '', parameter: name };
+    const { what, meaning } = describe({ code: 'cib-secret-in-file', fields });
+    return [`${what} ${meaning}`];
+  }
+  return element.children.flatMap((child) => featureWarningsIn(child, element, parent));
+}
+
+export const ticketWarning = (name: string): string =>
+  `Tickets are not supported. A running cluster ignores ${name}, and leaves resources that depend on a ticket stopped.`;

@@ -95,13 +95,11 @@ export const warningAbout = (setting: UnsupportedSetting): Problem => ({
   fields: fieldsOf(setting),
 });
 
-/** Returns a warning for each unsupported setting that is new in `after`, or has a new value. */
-export function warningsAboutChange(before: RawElement, after: RawElement): Problem[] {
+/** Returns the unsupported settings that are new in `after`, or have a new value. */
+export function settingsAddedBy(before: RawElement, after: RawElement): UnsupportedSetting[] {
   const keyOf = ({ name, value, owner }: UnsupportedSetting): string => JSON.stringify([name, value, owner]);
   const known = new Set(unsupportedSettingsIn(before).map(keyOf));
-  return unsupportedSettingsIn(after)
-    .filter((setting) => !known.has(keyOf(setting)))
-    .map(warningAbout);
+  return unsupportedSettingsIn(after).filter((setting) => !known.has(keyOf(setting)));
 }
 
 /**

@@ -6,6 +6,7 @@
  * The section (`scope`) `nodes` holds permanent node attributes, `status` transient ones, and `crm_config` the cluster
  * options. The `mistakeIn...` functions return the reason to refuse a command line, or undefined.
  */
+import { ticketWarning } from '../../../admin/option-warnings.ts';
 import { compilePosixPattern } from '../../../core/base/posix-pattern.ts';
 import type { Scope } from '../../../core/cib/nvpairs.ts';
 import type { OptionTable } from '../../common/options.ts';
@@ -92,6 +93,9 @@ export const crmAttribute: CrmCommand = {
     // result and returns the exit code.
     const action = actionOf(call, options.get('default'));
     if (options.has('default') && action.kind !== 'query') call.warn(`--default has no effect with --${action.kind}`);
+    // A file keeps the value, as with Pacemaker. A cluster does not store its status section.
+    if (scope === 'tickets' && action.kind === 'update' && !call.terminal.environment['CIB_file'])
+      call.warn(ticketWarning(options.get('name') ?? 'the value'));
     return runAttributeRequest(call, {
       action,
       scope,

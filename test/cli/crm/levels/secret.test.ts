@@ -27,3 +27,10 @@ it('warns if `configure show` would not hide a parameter of that name', async ()
   expect((await crm('resource secret st set community public')).out).toContain('"show obscure:community" does');
   expect((await crm('configure show obscure:comm*')).out).toMatch(/^node 1: alpha[\s\S]*community="\*{6}"/);
 });
+
+// A refusal would break the migration, because `secret unstash` needs the committed resource.
+it('commits a fence device whose password is in a secret file of Pacemaker, with a warning', async () => {
+  const { code, out, error } = await crm('configure primitive bmc stonith:fence_ipmilan params password=lrm://');
+  expect(code).toBe(0);
+  expect(`${out}${error}`.replace(/\s+/g, ' ')).toContain('password of bmc refers to a secret file of Pacemaker');
+});

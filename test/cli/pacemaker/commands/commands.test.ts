@@ -194,6 +194,27 @@ describe('an unsupported option', () => {
     expect(await call(line, cib)).toMatchObject({ code: 0, error: expect.stringMatching(warning) });
   });
 
+  it('is stored in a file even if it is unsafe, with a warning that a cluster refuses it', async () => {
+    const error = expect.stringMatching(/enable-acl=true is not supported.*A running cluster refuses/);
+    expect(await call('crm_attribute -n enable-acl -v true', sample)).toMatchObject({ code: 0, error });
+  });
+
+  it.each([
+    ['cibadmin -C -o status -X <tickets><ticket_state\tid="site"\tgranted="true"/></tickets>', 'ignores site'],
+    [
+      'cibadmin -C -o resources -X <primitive\tid="bmc"\tclass="stonith"\ttype="fence_ipmilan"><instance_attributes\tid="bmc-p"><nvpair\tid="bmc-s"\tname="password"\tvalue="lrm://"/></instance_attributes></primitive>',
+      'password of bmc refers to a secret file',
+    ],
+  ])('%s warns, and the next commit does not', async (line, text) => {
+    expect(await call(line, sample)).toMatchObject({ code: 0, error: expect.stringContaining(text) });
+    const changed = readFileSync(join(scratch, 'cib.xml'), 'utf8');
+    expect(await call('crm_attribute -n batch-limit -v 5', changed)).toMatchObject({ code: 0, error: '' });
+  });
+
+  it('warns of a ticket that crm_attribute sets in the cluster', async () => {
+    expect((await call('crm_attribute -t tickets -n site -v true')).error).toContain('Tickets are not supported');
+  });
+
   it('is not mentioned by a commit of something else', async () => {
     expect(await call('crm_attribute -n batch-limit -v 5', delayed)).toMatchObject({ code: 0, error: '' });
   });
