@@ -5,9 +5,12 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Result } from '../../src/core/base/result.ts';
 import { createPlainFiles } from '../../src/io/files/plain-files.ts';
+import type { FromPlanner } from '../../src/io/planner/messages.ts';
 import { CibService, type CibUser } from '../../src/planner/cib-service.ts';
+import { committedText, readDocument } from '../../src/planner/configuration-file.ts';
 import { ConfigurationManager } from '../../src/planner/configuration-manager.ts';
 import { PlanService } from '../../src/planner/plan-service.ts';
+import { PlannerProcess } from '../../src/planner/planner-process.ts';
 import type { CibCommit, CibRead } from '../../src/protocol/cib-messages.ts';
 import { ask, cibOf, environment, node, nowS } from './cluster.ts';
 
@@ -22,6 +25,10 @@ let service: CibService;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-desk-'));
+  await open();
+});
+
+async function open(): Promise<void> {
   manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
   await manager.open({ node: 'node1', peer: 'node2' });
   const planService = new PlanService(cibOf(database), environment);
@@ -45,7 +52,7 @@ beforeEach(async () => {
     nodes: ['node1', 'node2'],
     now: () => '2026-01-01T00:00:00Z',
   });
-});
+}
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function read(reader = root): Promise<CibRead> {
@@ -97,6 +104,38 @@ describe('an option that is unsafe to ignore', () => {
     const problem = { code: 'crm-option-unsafe', fields: { option: 'remote-node', owner: 'db' } };
     expect(await commit(withGuest(text), base)).toMatchObject({ ok: false, problem });
     expect((await read()).base).toBe(base);
+  });
+
+  const withProperty = (name: string, value: string) => (text: string) =>
+    text.replace(
+      '<crm_config/>',
+      `<crm_config><cluster_property_set id="o"><nvpair id="p" name="${name}" value="${value}"/></cluster_property_set></crm_config>`,
+    );
+
+  it.each([
+    ['remote-node', withGuest],
+    ['enable-acl', withProperty('enable-acl', 'true')],
+    ['stonith-watchdog-timeout', withProperty('stonith-watchdog-timeout', '10s')],
+  ])('opens, runs and stays editable if release 0373321f has stored %s', async (name, withOption) => {
+    const before = await withDatabase();
+    expect(await commit(withOption(before.text), before.base)).toMatchObject({
+      problem: { code: 'crm-option-unsafe' },
+    });
+    // That release passed such a document to the store unchecked.
+    const document = committedText(valueIn(readDocument(withOption(before.text))));
+    valueIn(
+      await manager.commit({ document, parent: before.base, who: 'root', when: '2026-01-01T00:00:00Z', tool: 'crm' }),
+    );
+
+    const sent: FromPlanner[] = [];
+    const names = { node: 'node1', peer: 'node2' };
+    await new PlannerProcess(createPlainFiles(folder), names, (message) => void sent.push(message)).open();
+    expect(sent[0]).toMatchObject({ type: 'configured', configured: { configuration: { resources: [{ id: 'db' }] } } });
+
+    await open();
+    const { text, base } = await read();
+    valueIn(await commit(text.replace('value="s3cret"', 'value="other"'), base));
+    expect((await read()).text).toContain(`name="${name}"`);
   });
 
   it('loads from a cib.xml, and leaves the configuration editable', async () => {
