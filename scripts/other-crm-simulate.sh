@@ -28,12 +28,14 @@ apt-get "${apt_options[@]}" -qq -y --download-only --no-install-recommends insta
 for package in "$folder"/archives/*.deb; do dpkg-deb -x "$package" "$folder/unpacked"; done
 rm -rf "$folder"/{lists,archives}
 
-libraries=$(dirname "$(find "$folder/unpacked/usr/lib" -name 'libc.so.6' | head -n 1)")
+# Up to Debian 12, the C library is in /lib and most others are in /usr/lib.
+libc=$(dirname "$(find "$folder/unpacked" -name 'libc.so.6' | head -n 1)")
+libraries=$libc:$folder/unpacked/usr/lib/$(basename "$libc")
 program=$folder/crm_simulate
 cat > "$program" <<END
 #!/bin/sh
 export PCMK_schema_directory='$folder/unpacked/usr/share/pacemaker'
-exec '$libraries'/ld-linux-*.so.* --library-path '$libraries' '$folder/unpacked/usr/sbin/crm_simulate' "\$@"
+exec '$libc'/ld-linux-*.so.* --library-path '$libraries' '$folder/unpacked/usr/sbin/crm_simulate' "\$@"
 END
 chmod +x "$program"
 "$program" --version >&2
