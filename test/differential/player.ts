@@ -9,8 +9,8 @@ import { notableLines, type Observation, type StepObservation, statusLines } fro
 import { type Configuration, configurationXml, describeStep, type Step, type Story } from './story.ts';
 
 /** A step is over when nothing is pending and the agent has had no notable call for this time. */
-const quietMs = 1200;
-const boundMs = 40_000;
+export const quietMs = 1200;
+export const boundMs = 40_000;
 const replace = ['cibadmin', '--replace', '-o', 'configuration', '--xml-pipe'];
 
 export class Player {

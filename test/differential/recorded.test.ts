@@ -1,6 +1,7 @@
 /**
  * Plays every story that has a recording of Pacemaker on a virtual pair, and compares the results. It needs neither
  * Pacemaker nor whole hosts. `RECORDINGS` names another folder of recordings, and `KEEP` a folder for our results and logs.
+ * `PACE` is a seed for other timings.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -46,7 +47,7 @@ const differing: readonly string[] = [
   'unmanaged-resource',
 ];
 
-const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep } = process.env;
+const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
 const page = readFileSync(join(import.meta.dirname, '../../docs/reference/pacemaker-differences.md'), 'utf8');
 
 function storyNamed(name: string): Story {
@@ -60,7 +61,7 @@ for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json
   const name = basename(file, '.json');
   (differing.includes(name) ? it.fails : it)(`${name} goes as on Pacemaker`, async () => {
     const story = storyNamed(name);
-    const { observation, log } = await playVirtually(story);
+    const { observation, log } = await playVirtually(story, Number(pace));
     const recorded = JSON.parse(readFileSync(join(recordings, file), 'utf8')) as Observation;
     const lines = compare(story, recorded, observation).map((found) => describeDifference(name, found));
     const open = lines.filter((line) => !isExcused(line, page));

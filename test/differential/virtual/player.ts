@@ -16,15 +16,14 @@ import { type Run, run } from '../../cli/run-command.ts';
 import { pass, restoreTime, stopTime } from '../../daemon/fake-daemon.ts';
 import { createCable } from '../../fakes/fake-network.ts';
 import { notableLines, type Observation, type StepObservation, statusLines } from '../observation.ts';
+import { boundMs, quietMs } from '../player.ts';
 import { type Configuration, configurationXml, describeStep, type NodeName, type Step, type Story } from '../story.ts';
 import { endpoints } from './boundaries.ts';
+import { paceOf, type Vary } from './pace.ts';
 import { Shared } from './recorder.ts';
 import { type Machine, Service } from './service.ts';
 
 const names = ['node1', 'node2'] as const;
-/** Longer than the longest monitor interval of a story. */
-const quietMs = 2500;
-const boundMs = 40_000;
 
 export interface Played {
   readonly observation: Observation;
@@ -32,14 +31,14 @@ export interface Played {
   readonly log: string;
 }
 
-/** Throws if the pair does not come up, or if a daemon finds an invariant broken. */
-export async function playVirtually(story: Story): Promise<Played> {
+/** With an odd `pace`, node2 is the first coordinator. Throws if the pair does not come up, or if a daemon finds an invariant broken. */
+export async function playVirtually(story: Story, pace = 0): Promise<Played> {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-virtual-'));
   stopTime();
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => Date.now());
-  const player = new VirtualPlayer(folder);
+  const player = new VirtualPlayer(folder, paceOf(pace));
   try {
-    return await player.play(story);
+    return await player.play(story, pace % 2 === 1 ? 'node2' : 'node1');
   } finally {
     player.end();
     clock.mockRestore();
@@ -59,7 +58,7 @@ class VirtualPlayer {
   #fenced = new Set<string>();
   #trouble: string[] = [];
 
-  constructor(folder: string) {
+  constructor(folder: string, vary: Vary) {
     // The product looks for the agent's file before it calls `runAgentProcess`.
     const provider = join(folder, 'resource.d/test');
     mkdirSync(provider, { recursive: true });
@@ -67,7 +66,7 @@ class VirtualPlayer {
     const cable = createCable();
     const machine = (name: NodeName, peer: NodeName): Machine => ({
       ...{ name, runDir: join(folder, name), ocfRoot: folder, cable, shared: this.#shared },
-      ...{ running: new Map(), files: new Map(), generation: 0 },
+      ...{ running: new Map(), files: new Map(), generation: 0, vary },
       strip: {
         isOn: () => !this.#withoutPower.has(peer),
         fence: (action) => {
@@ -82,8 +81,11 @@ class VirtualPlayer {
     this.#machines = { node1: machine('node1', 'node2'), node2: machine('node2', 'node1') };
   }
 
-  async play(story: Story): Promise<Played> {
+  async play(story: Story, coordinator: NodeName): Promise<Played> {
     await this.#join(...names);
+    // node1 coordinates a new pair, and a returning node does not take that role back.
+    if (coordinator === 'node2')
+      for (const kind of ['stop-service', 'start-service'] as const) await this.#perform({ kind, node: 'node1' });
     this.#nodes = (await this.#run(['cibadmin', '-Q', '-o', 'nodes'])).out;
     await this.#commit({ resources: [] });
     await this.#settle();

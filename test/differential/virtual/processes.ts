@@ -16,6 +16,7 @@ import type { Clock } from '../../../src/ports/clock.ts';
 import type { PlainFiles } from '../../../src/ports/plain-files.ts';
 import type { Planner, PlannerHandlers } from '../../../src/ports/planner.ts';
 import { nothingHeld } from '../../daemon/fake-daemon.ts';
+import type { Vary } from './pace.ts';
 
 /** Runs a task later, unless the service has ended by then. */
 export type After = (ms: number, task: () => void) => void;
@@ -29,7 +30,16 @@ export function valueIn<Value>(result: { ok: true; value: Value } | { ok: false;
   return result.value;
 }
 
-export function virtualPlanner(files: PlainFiles, node: string, peer: string, runDir: string, after: After): Planner {
+export function virtualPlanner(
+  files: PlainFiles,
+  node: string,
+  peer: string,
+  runDir: string,
+  after: After,
+  vary: Vary,
+): Planner {
+  // One delay for all messages keeps them in order.
+  const delayMs = vary(plannerPipeMs);
   let handlers: PlannerHandlers;
   let opened: Promise<void>;
   const receive = (message: FromPlanner): void => {
@@ -45,11 +55,11 @@ export function virtualPlanner(files: PlainFiles, node: string, peer: string, ru
   };
   const planner = new PlannerProcess(files, { node, peer }, (message) => {
     const line = encodePlannerLine(message);
-    after(plannerPipeMs, () => receive(valueIn(parseFromPlanner(line))));
+    after(delayMs, () => receive(valueIn(parseFromPlanner(line))));
   });
   const send = (message: ToPlanner): void => {
     const line = encodePlannerLine(message);
-    after(plannerPipeMs, () => void opened.then(() => planner.handle(valueIn(parseToPlanner(line)))));
+    after(delayMs, () => void opened.then(() => planner.handle(valueIn(parseToPlanner(line)))));
   };
   return {
     open(given) {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { AgentCommand, AgentProcess, ProcessResult } from '../../../src/io/process/agent-process.ts';
 import type { Fault } from '../story.ts';
+import type { Vary } from './pace.ts';
 
 const scriptFile = join(import.meta.dirname, '../Recorder');
 const metadata = /<\?xml.*<\/resource-agent>/s.exec(readFileSync(scriptFile, 'utf8'))![0];
@@ -24,12 +25,14 @@ export interface RecorderMachine {
   readonly shared: Shared;
   /** The monitor's exit code for each running resource. It is lost with the power. */
   readonly running: Map<string, number>;
+  readonly vary: Vary;
   after(ms: number, task: () => void): void;
   /** Resolves when the daemon has acknowledged the transient attribute. */
   setAttribute(name: string, value: number): Promise<void>;
 }
 
 export function runRecorder(machine: RecorderMachine, command: AgentCommand): AgentProcess {
+  const timeoutAtMs = Date.now() + command.timeoutMs;
   let hasEnded = false;
   let end = (_result: ProcessResult): void => undefined;
   const ended = new Promise<ProcessResult>((resolve) => {
@@ -41,12 +44,12 @@ export function runRecorder(machine: RecorderMachine, command: AgentCommand): Ag
   const exit = (exitCode: number, output = ''): void => end({ kind: 'exited', exitCode, output, errorOutput: '' });
   const kill = (): void => end({ kind: 'timeout', output: '', errorOutput: '' });
   const sleep = (ms: number): Promise<void> =>
-    new Promise((resolve) => machine.after(ms, () => void (hasEnded || resolve())));
+    new Promise((resolve) => machine.after(machine.vary(ms), () => void (hasEnded || resolve())));
   const run = async (): Promise<void> => {
     await sleep(spawnMs);
     if (command.args[0] === 'meta-data') return exit(0, metadata);
     const code = await record(machine, command, () => sleep(callMs));
-    if (code === 'hang') machine.after(command.timeoutMs - spawnMs - callMs, kill);
+    if (code === 'hang') machine.after(timeoutAtMs - Date.now(), kill);
     else exit(code);
   };
   void run();

@@ -28,6 +28,7 @@ import type { Cable } from '../../fakes/fake-network.ts';
 import { pairbeatConf, pairbeatDirectives } from '../cluster.ts';
 import type { NodeName } from '../story.ts';
 import { type Endpoints, endpoints } from './boundaries.ts';
+import type { Vary } from './pace.ts';
 import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
 import { runRecorder, type Shared } from './recorder.ts';
 
@@ -37,6 +38,7 @@ export interface Machine {
   readonly ocfRoot: string;
   readonly cable: Cable;
   readonly shared: Shared;
+  readonly vary: Vary;
   readonly strip: Strip;
   readonly running: Map<string, number>;
   /** The state directory. */
@@ -95,7 +97,7 @@ export class Service {
     const clock = createFollowingClock();
     const { nowUs } = clock;
     const log: Log = { write: (_level, message) => machine.writeLog(describeLine(message)) };
-    const planner = virtualPlanner(this.#disk('crm'), name, peer, runDir, after);
+    const planner = virtualPlanner(this.#disk('crm'), name, peer, runDir, after, machine.vary);
     const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), fault);
     const crm = new CrmMode({ planner, log, nowUs, pendingAttributes });
     await crm.open();
