@@ -18,7 +18,7 @@
 import type { GroupKey } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { isNotRunningResult } from '../../core/node/agents.ts';
-import { usesFallbackAgent } from '../../io/agents/built-in/lookup.ts';
+import { isRole, usesFallbackAgent } from '../../io/agents/built-in/lookup.ts';
 import type { BuiltInResult, BuiltInRunner } from '../../io/agents/built-in/runner.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
@@ -29,6 +29,7 @@ import type { Inventory } from '../inventory/inventory.ts';
 import { checkFallbackOperation, removeFallbackMarker } from './fallback-markers.ts';
 import { createProcessSlots } from './process-slots.ts';
 import { changedParameters } from './reload-runner.ts';
+import { roleStatusFrom } from './role-runner.ts';
 import { runScript, type ScriptResult, type ScriptRun } from './script-runner.ts';
 
 export interface ExecutorSystem {
@@ -63,6 +64,8 @@ export interface Executor {
 interface WaitingOperation {
   readonly operation: Operation;
   readonly answer: ResultCallback;
+  /** The result of a role's probe, if the probe of its instance has given it while this one waited. */
+  known?: ScriptResult | undefined;
 }
 
 interface ResourceQueue {
@@ -113,7 +116,8 @@ export function createExecutor(system: ExecutorSystem): Executor {
     queues.delete(key);
   };
 
-  const perform = async (queue: ResourceQueue, { operation, answer: onResult }: WaitingOperation): Promise<void> => {
+  const perform = async (queue: ResourceQueue, waiting: WaitingOperation): Promise<void> => {
+    const { operation, answer: onResult, known } = waiting;
     const heldBefore = system.inventory.holds(operation);
     const wasFound = system.inventory.entryOf(operation)?.found === true;
     const current: RunningOperation = { operation, heldBefore, wasFound, superseded: false, cancelled: undefined };
@@ -127,7 +131,13 @@ export function createExecutor(system: ExecutorSystem): Executor {
       !['announce', 'notify'].includes(operation.action) &&
       !(operation.action === 'status' && system.builtIn.serves(operation));
     if (isRecorded) system.inventory.begin(operation, token);
-    const { gone, ...result } = await catchingFaults(operation, () => runCheckingFallback(current, operation, token));
+    const { gone, ...result } =
+      known === undefined
+        ? await catchingFaults(operation, () => runCheckingFallback(current, operation, token))
+        : { ...known, gone: false };
+    const [next] = queue.waiting;
+    if (next !== undefined && !system.builtIn.serves(operation) && areProbesOfOneInstance(operation, next.operation))
+      next.known = roleStatusFrom(result);
     if (isRecorded && !current.superseded)
       // `endsHold` marks the status query after a failed stop: "not running" then counts as stopped.
       system.inventory.end(
@@ -304,6 +314,15 @@ export function createExecutor(system: ExecutorSystem): Executor {
  */
 const queueKey = ({ group, resource }: Operation): string =>
   `${instanceOf(group)} ${resource.kind === 'call' ? instanceOf(resource.written) : resource.written}`;
+
+/**
+ * Returns whether two neighbours in a queue probe an instance and then its Promoted role, with the same parameters. A
+ * probe is a status query without an interval, and the first argument names the agent and its parameters.
+ */
+function areProbesOfOneInstance(first: Operation, next: Operation): boolean {
+  const areProbes = [first, next].every(({ action, intervalMs = 0 }) => action === 'status' && intervalMs === 0);
+  return areProbes && !isRole(first) && isRole(next) && first.resource.args[0] === next.resource.args[0];
+}
 
 function refusedResult(clock: Clock, operation: Operation, reason: string): OperationResult {
   const nowUs = clock.nowUs();

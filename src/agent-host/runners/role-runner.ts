@@ -30,6 +30,16 @@ export async function runRole(
   return status.outcome === 'not-running' ? { ...demoted, outcome: 'done' } : demoted;
 }
 
+/**
+ * Returns the status of the role that follows from a probe of its instance, since both would make the same call. After
+ * an error or a timeout there is none, and the role's own probe gives the agent a second chance.
+ */
+export function roleStatusFrom({ exitCode, reason }: ScriptResult): ScriptResult | undefined {
+  if (exitCode === undefined || ![...promotedCodes, ...unpromotedCodes].includes(exitCode)) return undefined;
+  const outcome = promotedCodes.includes(exitCode) ? 'running' : 'not-running';
+  return { outcome, exitCode, ...(reason === undefined ? {} : { reason }) };
+}
+
 function statusOf(end: ProcessResult): ScriptResult {
   if (end.kind === 'not-started') return { outcome: 'unknown', reason: end.reason };
   const reason = summarizeOutput(end.output, end.errorOutput);

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -6,6 +6,7 @@ import type { NetworkLink } from '../../../resource-agents/context.ts';
 import { createInventory, type Inventory } from '../../../src/agent-host/inventory/inventory.ts';
 import { createExecutor, type Executor } from '../../../src/agent-host/runners/executor.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
+import { promotedRole } from '../../../src/core/config/crm-configuration.ts';
 import { createBuiltInRunner } from '../../../src/io/agents/built-in/runner.ts';
 import { type HostSettings, initialHostSettings } from '../../../src/io/agents/host-settings.ts';
 import type { AgentAction, Operation, OperationResult } from '../../../src/ports/agents.ts';
@@ -205,6 +206,44 @@ function oneScript(body: string): (id: number, action: AgentAction) => Operation
     timeoutMs: 60_000,
   });
 }
+
+it.each([
+  [7, 'not-running', 1],
+  [0, 'not-running', 1],
+  [8, 'running', 1],
+  [1, 'failed', 2],
+])(
+  'answers the probe of a role from the code %i of its instance as %s, with %i calls',
+  async (code, outcome, count) => {
+    oneScript('');
+    const usual = settings();
+    const { haDir } = usual;
+    mkdirSync(join(haDir, 'resource.d/test'));
+    writeFileSync(join(haDir, 'resource.d/test/db'), `#!/bin/sh\necho >> ${haDir}/calls\nexit ${code}\n`, {
+      mode: 0o755,
+    });
+    const call = {
+      resource: 'db',
+      class: 'ocf',
+      provider: 'test',
+      type: 'db',
+      parameters: {},
+      metaAttributes: {},
+      operations: {},
+    };
+    settings = () => ({ ...usual, ocfRoot: haDir, calls: { c: call } });
+    const probe = (id: number, key: string, ...args: string[]): Operation => ({
+      ...operation(id, 'status'),
+      group: groupKey(key),
+      resource: { written: key, kind: 'call', type: 'ocf:test:db', args },
+    });
+    executor.submit(probe(1, 'db', 'c'), answer);
+    executor.submit(probe(2, 'db#promoted', 'c', promotedRole), answer);
+    await soon(() => expect(results).toHaveLength(2));
+    expect(results[1]).toMatchObject({ id: 2, outcome, exitCode: code });
+    expect(readFileSync(join(haDir, 'calls'), 'utf8')).toHaveLength(count);
+  },
+);
 
 it.each(['stop', 'notify'] as const)('lets a %s preempt a running status query and a waiting one', async (action) => {
   const web = oneScript('case $1 in status) : > asked; exec sleep 1000 ;; stop) : > stopped ;; esac');
