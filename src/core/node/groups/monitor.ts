@@ -45,7 +45,7 @@ import type { GroupState } from './group-state.ts';
 import { isGivingAway } from './handover-phase.ts';
 import { runDueChecks } from './monitor-schedule.ts';
 import { intervalOf, type Recheck, syncWatches, type Watch, type WatchState } from './monitor-state.ts';
-import { checkRoleFromExitCode } from './roles.ts';
+import { checkRoleFromExitCode, isMonitoredAsPromoted } from './roles.ts';
 
 /** The longest delay before a "stopped" that came right after a start is checked again. */
 const recheckDelayUs = usPerSecond;
@@ -150,14 +150,16 @@ function startRecheck(state: NodeState, { monitor }: GroupState, recheck: Rechec
 function updateMonitoring(state: NodeState, group: GroupState): void {
   const { monitor } = group;
   const ownership = group.ownership;
-  if (ownership !== 'running' || group.unmanaged !== undefined) {
+  // After a demotion, the monitors of the instance begin again as they do after a start.
+  const hasOwnMonitors = ownership === 'running' && !isMonitoredAsPromoted(state, group);
+  if (!hasOwnMonitors || group.unmanaged !== undefined) {
     for (const watch of monitor.watches) {
       watch.check = undefined;
       watch.dueUs = undefined;
-      if (ownership !== 'running') watch.degraded = undefined;
+      if (!hasOwnMonitors) watch.degraded = undefined;
     }
     monitor.recheck = undefined;
-    if (ownership !== 'running') monitor.watching = false;
+    if (!hasOwnMonitors) monitor.watching = false;
     if (!isHeld(ownership)) {
       if (monitor.failures.length > 0) monitor.failures = [];
       monitor.waitUntilUs = undefined;

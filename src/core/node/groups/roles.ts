@@ -8,6 +8,7 @@
  * a group that runs or may run there. The event `suspect` marks a group as possibly running, so that it gets stopped.
  */
 
+import { promotedSuffix } from '../../config/crm-configuration.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { isBackingOff } from './back-off.ts';
@@ -48,6 +49,18 @@ export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf 
     roleOf === undefined ||
     groups.some(({ key, ownership, unmanaged }) => key === roleOf && ownership === 'running' && unmanaged === undefined)
   );
+}
+
+/**
+ * Returns whether the monitor of the Promoted role stands in for those of this instance, from the beginning of the
+ * promotion to the end of the demotion. If both ran, chance would decide whose `on-fail` applies to a failure. An
+ * instance whose role has no monitor keeps its own, so that a primary is never left unwatched.
+ */
+export function isMonitoredAsPromoted(state: NodeState, { key }: GroupState): boolean {
+  const role = state.options.crm === undefined ? undefined : findGroup(state, `${key}${promotedSuffix}`);
+  if (role === undefined || role.unmanaged !== undefined) return false;
+  const hasMonitor = intervalOf(state.options.monitoring, role.configuration, 0) > 0;
+  return hasMonitor && ['starting', 'running', 'stopping'].includes(role.ownership);
 }
 
 /** The OCF exit codes for a running and for a promoted instance, each healthy or degraded. */
