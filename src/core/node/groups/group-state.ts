@@ -51,7 +51,7 @@ export interface Probe {
    * meanwhile.
    */
   readonly wasUnmanaged?: true;
-  /** Set if a managed resource counts as running only because its probe timed out. It is stopped, and never kept. */
+  /** Set if a managed resource or any role counts as running only because its probe timed out. It is never kept. */
   hasTimedOut?: true;
   /** When the running resources are probed again, while the decision waits. */
   nextProbeUs: Microseconds;

@@ -157,8 +157,10 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   else if (mayRunAfterTimeout(state, group, result)) {
     // In crm mode a group has one resource.
     group.probe.running = [index];
-    if (!isProbedAsUnmanaged(state, group)) group.probe.hasTimedOut = true;
+    if (group.configuration.roleOf !== undefined || !isProbedAsUnmanaged(state, group)) group.probe.hasTimedOut = true;
   } else group.probe.running = group.probe.running.filter((other) => other !== index);
+  // The agent of an unmanaged role has answered at last.
+  if (result.outcome === 'running' && isUnmanaged(state, group)) delete group.probe.hasTimedOut;
   if (result.conflictWith !== undefined) group.probe.conflict = true;
   return true;
 }
@@ -228,6 +230,8 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   if (probe.conflict) return 'release';
   // Keeping it would start or promote a resource that may never have run here, even against a ban or its target role.
   if (probe.hasTimedOut === true && !isUnmanaged(state, group)) return 'release';
+  // An unmanaged role may neither be demoted nor be adopted as promoted. It stays held, and is probed until it answers.
+  if (probe.hasTimedOut === true && group.configuration.roleOf !== undefined) return 'wait';
   // In crm mode (`stopsProbedOrphans`), a resource that is no longer configured stops whatever the peer reports.
   if (group.wanted === undefined && traitsOf(state).stopsProbedOrphans && !survivesRemoval(state, group))
     return 'release';
@@ -485,12 +489,13 @@ function countsAsRunning({ configuration, probe }: GroupState, index: number, re
 
 /**
  * In crm mode a probe has a short timeout, so a slow agent must not let the peer start or promote a second copy. An
- * unmanaged Promoted role is left out, because an instance that was never promoted would be adopted as promoted.
+ * unmanaged Promoted role is left out if the peer is promoted already, since holding it would then prevent nothing.
  */
 function mayRunAfterTimeout(state: NodeState, group: GroupState, { outcome }: OperationResult): boolean {
   const { resources, roleOf } = group.configuration;
   if (outcome !== 'timeout' || resources[0].kind !== 'call') return false;
-  return roleOf === undefined || !isProbedAsUnmanaged(state, group);
+  const isPromotedAtPeer = state.peer.presence === 'up' && peerStatementOf(state, group)?.ownership === 'running';
+  return roleOf === undefined || !isProbedAsUnmanaged(state, group) || !isPromotedAtPeer;
 }
 
 const hasAddress = ({ running }: Probe, resources: readonly ResourceConfiguration[]): boolean =>

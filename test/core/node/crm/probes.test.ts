@@ -64,6 +64,30 @@ it('holds a Promoted role until it is demoted if it times out', () => {
   expect(node.state.groups[1]!.ownership).toBe('stopping');
 });
 
+it.each([
+  ['running', 'running'],
+  ['not-running', 'stopped'],
+] as const)('holds an unmanaged Promoted role that times out, untouched, until it answers %s', (outcome, ownership) => {
+  const key = groupKey('db#promoted');
+  const resources = nonEmpty([{ written: key, kind: 'call' as const, type: '', args: ['db', promotedRole] }]);
+  const node = member({ isUnmanaged: true }, [{ ...db, key, index: 1, resources, roleOf: db.key }]);
+  const { options } = node.state;
+  const [instance] = options.crm!.resources;
+  const crm = { ...options.crm!, resources: [instance!, { ...instance!, id: key, roleOf: db.key }] };
+  node.state.options = { ...options, crm };
+  node.peerReports().command({ verb: 'cleanup', reprobe: true });
+  const answer = (ofRole: 'timeout' | typeof outcome): void => {
+    for (const probe of [...node.held]) node.result(probe, probe.group === key ? ofRole : 'running');
+  };
+  for (const ofRole of ['timeout', 'timeout', outcome] as const) {
+    expect(node.state.groups[1]!.ownership).toBe('unknown');
+    answer(ofRole);
+    node.pass(5000).peerReports();
+  }
+  expect(node.state.groups[1]!.ownership).toBe(ownership);
+  expect(node.changes).toEqual([]);
+});
+
 it('calls no agent where resource-discovery forbids it, unless the resource is unmanaged', () => {
   const node = probing({ skipsProbe: true });
   expect(node.effects.filter(({ type }) => type === 'operation')).toEqual([]);
