@@ -58,7 +58,13 @@ export function countFailure(
   const isFailedUndo =
     task === 'stop' &&
     crm.failures.some((other) => other.resource === group && other.task === 'start' && other.isPresent);
-  const isFatal = ((task === 'start' && !mayRetry) || isFailedUndo) && state.options.crm?.isStartFailureFatal === true;
+  // A demotion that fails although the instance has stopped would fail after every restart too. It blocks the role on
+  // both nodes, and is repeated only while the instance stays stopped.
+  const instance = findGroup(state, failed?.configuration.roleOf);
+  const isHopeless = task === 'stop' && instance !== undefined && !isHeld(instance.ownership);
+  const isFatal =
+    isHopeless ||
+    (((task === 'start' && !mayRetry) || isFailedUndo) && state.options.crm?.isStartFailureFatal === true);
   const failure = {
     resource: group,
     task,

@@ -64,6 +64,20 @@ describe.each(['node1', 'node2'] as const)('in crm mode on %s', (at) => {
     expect(gapsInSeconds(calledUs)).toEqual([0, 1, 2, 4]);
   });
 
+  it('an instance whose demotion keeps failing is not restarted again and again', () => {
+    const pair = new Pair(cibOf(database), 'node1', false, { stopRetryMax: 1 });
+    setAttribute(pair, at, 'master-db', '10');
+    const node = passSeconds(pair, 1).nodes[at];
+    const before = node.changes.length;
+    failing(node, 'failed', 'stop db#promoted#0');
+    setAttribute(pair, other(at), 'master-db', '20');
+    passSeconds(pair, 20);
+    expect(node.changes.slice(before).filter((change) => !change.includes('promoted'))).toEqual(['stop db#0']);
+    expect(pair.held[other(at)]).toEqual(['db']);
+    failing(node, 'failed');
+    expect(passSeconds(pair, 20).held[other(at)]).toEqual(['db', 'db#promoted']);
+  });
+
   it('a demotion that fails even after its instance has stopped is retried with a growing delay', () => {
     const pair = new Pair(cibOf(database), 'node1', false, { stopRetryMax: 1 });
     const calledUs = failing(pair.nodes[at], 'failed', 'stop db#promoted#0', 'start db#promoted#0');
