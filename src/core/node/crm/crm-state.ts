@@ -43,6 +43,8 @@ export interface RunningPlan extends CrmPlan {
    * has finished, and then the time at which the plan may begin.
    */
   heldUntil?: 'scored' | Microseconds;
+  /** Set while the plan is out of date but waits for the peer to take up an order: the latest time of its abort. */
+  abortAtUs?: Microseconds;
 }
 
 /** A resource that ran on `node` when that was shut down, and waits for its return (shutdown-lock.ts). */

@@ -69,7 +69,7 @@ import {
   withdrawOffer,
   withdrawOffers,
 } from './plan-runner.ts';
-import { scoringInstances, waitsForScores } from './promotion-scores.ts';
+import { scoringInstances, waitsForOrderedInstances, waitsForScores } from './promotion-scores.ts';
 import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
 import { handleFailCountRequest } from './set-failures.ts';
 import { clearShutdownLocks, settleShutdownLocks } from './shutdown-lock.ts';
@@ -285,6 +285,7 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
  */
 function coordinate(state: NodeState, crm: CrmState): void {
   if (crm.plan !== undefined && mustAbort(state, crm, crm.plan)) {
+    if (hasSameConfiguration(state) && waitsForOrderedInstances(state, crm.plan)) return;
     crm.abortedPlan = crm.plan;
     crm.plan = undefined;
     crm.settledBasis = '';

@@ -15,16 +15,21 @@
  */
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
+import { promotedSuffix } from '../../config/crm-configuration.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { peerCrmReport } from './coordinator.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
 import { hasPendingNotifications } from './notifications.ts';
+import { startsAtPeer } from './plan-runner.ts';
 
 const scoresTimer = 'crm scores';
 /** An agent's last score travels apart from its result, and may arrive later. A held demotion waits this long for it. */
 const lastScoreDelayUs = 500 * usPerMs;
+/** The longest wait for the peer to report that it has begun a start. */
+const orderDelayUs = 500 * usPerMs;
 
 /**
  * Returns the promotable instances on this node whose agent is in its first monitor after a start or promotion, or in a
@@ -77,6 +82,27 @@ export function waitsForScores(state: NodeState, crm: CrmState, plan: RunningPla
   if (plan.heldUntil === 'scored') plan.heldUntil = state.nowUs + lastScoreDelayUs;
   if (plan.heldUntil === undefined || plan.heldUntil <= state.nowUs) return false;
   arm(state.timers, scoresTimer, plan.heldUntil);
+  return true;
+}
+
+/**
+ * Returns whether the abort of a plan must wait, because the peer has not yet reported the start of a promotable
+ * instance that the plan has ordered. A quick agent on this node sets its score while that order is still on its way.
+ * A plan made then would promote the only instance that it knows, and nobody would be notified of the peer's start.
+ */
+export function waitsForOrderedInstances(state: NodeState, plan: RunningPlan): boolean {
+  if (peerCrmReport(state) === undefined || state.peer.report?.stage !== 'member' || stageOf(state) !== 'member')
+    return false;
+  const isOnItsWay = startsAtPeer(state, plan).some(
+    (key) =>
+      findGroup(state, `${key}${promotedSuffix}`) !== undefined &&
+      peerStatementOf(state, findGroup(state, key)!)?.ownership === 'stopped',
+  );
+  if (!isOnItsWay) return false;
+  // The peer may be unable to start it, so the wait is bounded.
+  plan.abortAtUs ??= state.nowUs + orderDelayUs;
+  if (plan.abortAtUs <= state.nowUs) return false;
+  arm(state.timers, scoresTimer, plan.abortAtUs);
   return true;
 }
 

@@ -282,6 +282,48 @@ describe('a clone with notify=true', () => {
     },
   );
 
+  it.each(['node1', 'node2'] as const)('notifies both of their start, during which %s sets its score', (home) => {
+    const pair = new Pair(cibOf(dummy('more')));
+    for (const node of Object.values(pair.nodes))
+      node.forget().answer = ({ action }) =>
+        action === 'start' ? 'hold' : action === 'status' ? 'not-running' : 'done';
+    pair.reload('node1', notified).reload('node2', notified).rounds(20);
+    score(pair, home, '10');
+    for (const node of [pair.nodes[home], pair.nodes[other(home)]]) {
+      node.answer = () => 'done';
+      node.result(node.held[0]!, 'done');
+      pair.rounds(5);
+    }
+    pair.rounds(30);
+    for (const at of [home, other(home)])
+      expect(calls(pair, at).filter((call) => /^p/.test(call))).toEqual([
+        'post-start',
+        `pre-promote ${home}`,
+        `post-promote ${home}`,
+      ]);
+  });
+
+  it('does not plan again while the peer has yet to report the start that it was ordered', () => {
+    const pair = new Pair(cibOf(dummy('more')));
+    const { node1, node2 } = pair.nodes;
+    node1.answer = ({ action }) => (action === 'start' ? 'hold' : action === 'status' ? 'not-running' : 'done');
+    pair.reload('node1', notified).answers.clear();
+    pair.reload('node2', notified).rounds(10).answers.add('node1');
+    pair.rounds(1).off.add('node2');
+    setDampenedAttribute(node1.state, 'master-db', '10', 0);
+    node1.answer = () => 'done';
+    node1.result(node1.held[0]!, 'done');
+    pair.rounds(10).off.clear();
+    pair.rounds(40);
+    for (const at of ['node1', 'node2'] as const)
+      expect(calls(pair, at).filter((call) => /^p/.test(call))).toEqual([
+        'post-start',
+        'pre-promote node1',
+        'post-promote node1',
+      ]);
+    expect(node2.changes).toContain('start db#0');
+  });
+
   it('does not wait for a monitor before a notification, and does not count the cancelled monitor as a failure', () => {
     const operations = '<operations><op id="op" name="monitor" interval="400ms" timeout="5s"/></operations>';
     const text = `<clone id="all"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/>
