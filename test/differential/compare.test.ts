@@ -40,6 +40,11 @@ describe('the comparison', () => {
     expect(kinds(seen(calls), seen(calls.toReversed()))).toEqual([]);
   });
 
+  it('accepts either order of the two stops after a failed migration', () => {
+    const calls = [call('node1 mail stop'), call('node2 mail stop')];
+    expect(kinds(seen(calls), seen(calls.toReversed()))).toEqual([]);
+  });
+
   it('finds another timeout and another environment, but accepts other node IDs and instance numbers', () => {
     const start = (meta: string): Observation => seen([call('node1 ip start', meta)]);
     expect(kinds(start('timeout=1|name=start|'), start('timeout=2|'))).toEqual(['timeout', 'environment']);

@@ -89,6 +89,8 @@ function areDependent(first: Call, next: Call, pairs: [string, string][]): boole
   if (both.some(isHealthyMonitor)) return false;
   const isSameNode = first.node === next.node;
   const areInstances = both.every(({ meta }) => meta.has('clone'));
+  // After a failed migration both nodes stop the resource at once. Pacemaker's recordings have either one first.
+  if (first.resource === next.resource && !isSameNode && both.every(({ action }) => action === 'stop')) return false;
   if (first.resource === next.resource)
     return isSameNode || (areInstances ? areOrderedInClone(first, next) : changes.includes(next.action));
   const isPair = (a: Call, b: Call): boolean => pairs.some(([x, y]) => x === a.resource && y === b.resource);

@@ -83,6 +83,7 @@ export function hasFailed(state: NodeState, plan: RunningPlan): boolean {
     // A migration has failed if the resource has left its source without appearing on the target.
     const isGone =
       task === 'migrate' && ownership !== 'running' && !isMigrating(ownership) && !hasArrived(state, resource, node);
+    if (task === 'arrive' && hasEndedWithoutArrival(state, resource, node)) return true;
     return (
       ownership === 'stopFailed' || isGone || ((task === 'start' || task === 'arrive') && ownership === 'startFailed')
     );
@@ -105,6 +106,16 @@ function hasArrived(state: NodeState, resource: string, source: string): boolean
   const { options } = state;
   const target = source === options.self ? options.peer : options.self;
   return ['starting', 'running'].includes(ownershipAt(state, resource, target) ?? 'stopped');
+}
+
+/**
+ * Returns whether the source has ended a migration, and the target does not have the resource. The target's
+ * `startFailed` is no reliable sign of that, because it is never reported if the source has finished first.
+ */
+function hasEndedWithoutArrival(state: NodeState, resource: string, target: string): boolean {
+  const { options } = state;
+  const source = target === options.self ? options.peer : options.self;
+  return !isMigrating(ownershipAt(state, resource, source)) && !hasArrived(state, resource, source);
 }
 
 /** Returns whether the source still holds a migrating resource. It stops it last, after the arrival. */

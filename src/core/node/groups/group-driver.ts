@@ -206,7 +206,9 @@ export function operationFor(state: NodeState, group: GroupState, index: number,
   const { startTimeoutMs, stopTimeoutMs } = configured ?? state.options;
   let timeoutMs = configured?.timeoutsMs?.[action] ?? crm?.defaultTimeoutMs ?? statusTimeoutMs;
   if (action === 'start') timeoutMs = startTimeoutMs;
-  if (action === 'stop') timeoutMs = stopTimeoutMs;
+  // The stop order remembers the timeout of a resource that has been removed from the CIB.
+  const removed = configured === undefined ? crm?.stopOrder?.[group.key] : undefined;
+  if (action === 'stop') timeoutMs = removed?.timeoutMs ?? stopTimeoutMs;
   const variables =
     group.notifyVariables === undefined || action === 'status' ? {} : { metaAttributes: group.notifyVariables };
   return {
@@ -310,9 +312,11 @@ function migrate(
   target: string,
 ): void {
   const usual = operationFor(state, group, 0, action);
+  // Pacemaker sets this variable for `migrate_to` alone.
+  const pending = action === 'migrate_to' ? { record_pending: 'true' } : {};
   const operation = {
     ...usual,
-    metaAttributes: { ...usual.metaAttributes, migrate_source: source, migrate_target: target },
+    metaAttributes: { ...usual.metaAttributes, ...pending, migrate_source: source, migrate_target: target },
   };
   group.inFlight = operation;
   group.inFlightSinceUs = state.nowUs;

@@ -37,6 +37,8 @@ describe('a resource with allow-migrate', () => {
     const [arrival] = pair.nodes[there].ofType('operation').filter(({ operation }) => operation.action !== 'status');
     expect(arrival?.evidence?.kind).toBe('migration');
     expect(arrival?.operation.metaAttributes).toMatchObject({ migrate_source: home, migrate_target: there });
+    const departure = pair.nodes[home].ofType('operation').find(({ operation }) => operation.action === 'migrate_to');
+    expect(departure?.operation.metaAttributes).toMatchObject({ record_pending: 'true' });
     // It migrates back, with source and target exchanged.
     standby(pair, home, 'off');
     standby(pair, there);
@@ -68,6 +70,19 @@ describe('a resource with allow-migrate', () => {
     expect(pair.held[there]).toEqual(['vm']);
     expect(actions(pair, home, 1)).toEqual(['migrate_to', 'stop']);
     expect(actions(pair, there)).toEqual(['migrate_from', 'stop', 'start']);
+  });
+
+  it.each(['node1', 'node2'] as const)('that does not arrive from %s starts, if the target stops it last', (home) => {
+    const there = other(home);
+    const prefers = `<rsc_location id="l" rsc="vm" node="${home}" score="100"/>`;
+    const pair = new Pair(cibOf(dummy('vm', migrates), {}, prefers), home).rounds(30);
+    const target = pair.nodes[there];
+    target.answer = ({ action }) => (action === 'migrate_from' ? 'failed' : action === 'stop' ? 'hold' : 'done');
+    standby(pair, home);
+    // The source has seen the arrival begin, and has stopped its own part by the time the target's stop ends.
+    pair.rounds(30);
+    target.result(target.held[0]!, 'done');
+    expect(pair.rounds(30).held[there]).toEqual(['vm']);
   });
 
   it.each(['failed', 'timeout'] as const)(
