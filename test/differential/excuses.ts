@@ -10,6 +10,11 @@ export interface Excuse {
 
 export const excuses: readonly Excuse[] = [
   {
+    row: 'Maintenance ends, or a resource is managed again',
+    pattern:
+      /(-n maintenance(-mode)? -v false|-p is-managed -v true)\), calls: only Pairbeat: probe \w+ on \w+ = [078]$/,
+  },
+  {
     row: 'Variables that Pacemaker leaves out',
     pattern: /, environment: (name|interval|promotable|ordered|interleave) is "[^"]*", in Pacemaker unset: /,
   },

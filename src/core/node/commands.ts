@@ -16,7 +16,7 @@ import { queryPeerClient } from './clients/client-queries.ts';
 import { outdatePeer } from './clients/dopd.ts';
 import { checkScriptMessage } from './clients/script-messages.ts';
 import { forwardCleanup, matchesResourceName } from './crm/cleanup.ts';
-import { isNotInstalled } from './crm/failures.ts';
+import { hasFailedHere } from './crm/failures.ts';
 import { setFailures } from './crm/set-failures.ts';
 import { clearShutdownLocks } from './crm/shutdown-lock.ts';
 import type { NodeCommand, NodeEvent } from './events.ts';
@@ -27,13 +27,12 @@ import { endBackOff } from './groups/back-off.ts';
 import { clearLeftOut } from './groups/change.ts';
 import { persistFailedStops, sendToGroup } from './groups/group-driver.ts';
 import type { GroupState } from './groups/group-state.ts';
-import { checkAllNow, clearMonitorFailures } from './groups/monitor.ts';
+import { clearMonitorFailures } from './groups/monitor.ts';
 import { noSuchGroup } from './groups/no-such-group.ts';
-import { probeAfterFailedStop, startProbe } from './groups/probe.ts';
+import { probeAfterFailedStop } from './groups/probe.ts';
+import { probeAfterCleanup } from './groups/reprobe.ts';
 import { manage, unmanage } from './groups/unmanage.ts';
 import { type Manager, replyToCommand } from './manager.ts';
-import { peerStatementOf } from './ownership/facts.ts';
-import { isHeld } from './ownership/ownership-state.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
 
@@ -105,14 +104,13 @@ export function cleanup(
     clearMonitorFailures(state, group);
     // Repeated failures delay the next start or stop. After a cleanup, both may be tried at once.
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
-    // A probe has found the resource's software missing. It is probed again below, since it may be installed by now.
-    const isMissing = isNotInstalled(state, group.key);
     // The event `cleanup` forgets a failed start, and repeats a failed stop.
     if (ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
     // Resources that a reload added, but whose start failed, get another attempt.
     clearLeftOut(state, group);
-    if (reprobe === true || isMissing) probeAfterCleanup(state, group);
+    // The administrator may have repaired, started or stopped a failed resource by hand, or installed its software.
+    if (reprobe === true || hasFailedHere(state, group)) probeAfterCleanup(state, group);
     if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
       stopFailedAtPeerKey = group.configuration.key;
     // The peer's failed stop blocks a start here. The administrator's confirmation lifts that block.
@@ -151,17 +149,6 @@ function hasReliableMonitor(state: NodeState, { configuration: { resources, role
   return (
     traitsOf(state).probesOnCleanup(state) && roleOf === undefined && resources.every(({ kind }) => kind === 'call')
   );
-}
-
-/**
- * Probes a group again, running or not, because an administrator may have started or stopped it manually. A stopped
- * group is skipped while the peer reports that it runs or may run there. A running group is checked by its monitors.
- * The empty list says that no earlier start of the group is on record.
- */
-function probeAfterCleanup(state: NodeState, group: GroupState): void {
-  if (group.ownership === 'running') checkAllNow(state, group);
-  else if (group.ownership === 'stopped' && !isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped'))
-    startProbe(state, group, []);
 }
 
 /** Changes an attribute of this node, or forwards the change to the peer. Only a node itself writes its attributes. */

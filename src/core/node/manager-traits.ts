@@ -85,6 +85,8 @@ export interface ManagerTraits {
    * Returns whether the manager has to see a successful monitor of the group, although the previous one succeeded too.
    */
   readonly needsEveryMonitorResult: (state: NodeState, group: GroupState) => boolean;
+  /** Returns whether a monitor of the group has failed, and the manager has not recovered it yet. */
+  readonly awaitsRecovery: (state: NodeState, group: GroupState) => boolean;
   /** Returns the manager's explanation of why the group runs nowhere, if it has one. */
   readonly idleReason: (state: NodeState, key: string) => string | undefined;
   /**

@@ -36,6 +36,7 @@ import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import { findGroup } from './groups/find-group.ts';
 import { sendToGroup } from './groups/group-driver.ts';
 import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
+import { cancelRemovedMonitors } from './groups/monitor-schedule.ts';
 import { persistGroupFlags, writeRecordsAgain } from './groups/persisted-flags.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
 import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/identity.ts';
@@ -235,6 +236,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       keepRule(state);
       reconfigure(state, event.settings);
       manager.reconfigured(state);
+      cancelRemovedMonitors(state, before);
       // A resource that is no longer unmanaged may have been started or stopped by hand, so it is probed.
       reprobeManagedAgain(state, before);
       return fenceDevicesChanged(state);

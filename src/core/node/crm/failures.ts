@@ -17,6 +17,7 @@ import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import { notInstalled, type Operation, type OperationResult } from '../agents.ts';
 import type { CrmFailure } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
+import type { GroupState } from '../groups/group-state.ts';
 import { isSameList } from '../groups/resource-lists.ts';
 import { failuresMax, failureText } from '../ownership/crm-report.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -119,8 +120,9 @@ export function noteProbe(state: NodeState, crm: CrmState, resource: string, res
 const isNotInstalledResult = ({ task, intervalMs, exitCode, count }: OwnFailure): boolean =>
   task === 'monitor' && intervalMs === 0 && exitCode === notInstalled && count === 0;
 
-export const isNotInstalled = ({ crm }: NodeState, key: string): boolean =>
-  crm?.failures.some((failure) => failure.resource === key && isNotInstalledResult(failure)) === true;
+/** Returns whether a resource has a failure on this node. A Promoted role has no probe of its own, and never counts. */
+export const hasFailedHere = ({ crm }: NodeState, { key, configuration }: GroupState): boolean =>
+  configuration.roleOf === undefined && crm?.failures.some(({ resource }) => resource === key) === true;
 
 /**
  * Marks the failed monitors of a resource as past, because it was started again or the monitor with this interval has

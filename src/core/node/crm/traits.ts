@@ -53,6 +53,7 @@ export const crmTraits: ManagerTraits = {
   // The peer's unmanaged resources are remembered in `state.crm`.
   unmanagedAtPeerStore: ({ crm }) => crm,
   needsEveryMonitorResult,
+  awaitsRecovery,
   idleReason,
   completeSettings,
   stopOrderAdopted,
@@ -73,9 +74,12 @@ function isUnmanaged({ options, formerOrder }: NodeState, key: string): boolean 
  * Returns whether even a repeated successful monitor matters. It does if the resource has not recovered from a failure
  * yet (`isPresent`), and for a promotable instance, whose exit code also shows its role.
  */
-function needsEveryMonitorResult({ crm, groups }: NodeState, { key }: GroupState): boolean {
-  const hasFailed = crm?.failures.some(({ resource, isPresent }) => resource === key && isPresent === true) === true;
-  return hasFailed || groups.some(({ configuration }) => configuration.roleOf === key);
+function needsEveryMonitorResult(state: NodeState, group: GroupState): boolean {
+  return awaitsRecovery(state, group) || state.groups.some(({ configuration }) => configuration.roleOf === group.key);
+}
+
+function awaitsRecovery({ crm }: NodeState, { key }: GroupState): boolean {
+  return crm?.failures.some(({ resource, isPresent }) => resource === key && isPresent === true) === true;
 }
 
 /**

@@ -14,7 +14,7 @@
 
 import { arm, disarm } from '../../base/timers.ts';
 import type { Microseconds } from '../../base/types.ts';
-import { crmResource } from '../../config/crm-configuration.ts';
+import { type CrmConfiguration, crmResource } from '../../config/crm-configuration.ts';
 import { isDegraded, type OperationResult } from '../agents.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
@@ -45,6 +45,19 @@ export function isRepeatedSuccess(state: NodeState, result: OperationResult): bo
   if (lastResult !== 'running' || !proven || unreliable || degraded !== undefined) return false;
   // `traitsOf` returns the behaviour of the current mode. In haresources mode no repeated result is needed.
   return !traitsOf(state).needsEveryMonitorResult(state, group);
+}
+
+/**
+ * Cancels the next check of each resource that has lost its monitors since the configuration `before`, as it does in
+ * maintenance. Otherwise that check would still run, and count a resource that the administrator stops as failed.
+ */
+export function cancelRemovedMonitors(state: NodeState, before: CrmConfiguration | undefined): void {
+  for (const { key, configuration, monitor } of state.groups) {
+    if (crmResource(before, key)?.monitors === undefined) continue;
+    for (const [index, watch] of monitor.watches.entries())
+      if (index < configuration.resources.length && intervalOf(state.options.monitoring, configuration, index) === 0)
+        watch.dueUs = undefined;
+  }
 }
 
 /** Checks run only on a full cluster member whose agent host is connected, and only after all probes have answered. */

@@ -422,12 +422,17 @@ function release(state: NodeState, group: GroupState, dependencies: DependencySt
  * anyway, because only a stop removes the entry. That stop keeps the stop order, since a status may be wrong.
  */
 function settleNothingFound(state: NodeState, group: GroupState, mayStop: boolean): void {
-  const isRecorded = group.probe?.recorded === true && !isProbedAsUnmanaged(state, group);
+  // A resource that crashed while it was unmanaged gets its stop now, which removes what the crash has left behind.
+  const hasCrashed =
+    group.probe?.wasUnmanaged === true && !isUnmanaged(state, group) && traitsOf(state).awaitsRecovery(state, group);
+  const isRecorded = group.probe?.recorded === true && (hasCrashed || !isProbedAsUnmanaged(state, group));
   if (isRecorded && (stopDependentsFirst(state, group) || !mayStop)) return;
   // The administrator may have restarted it manually with the new parameters, so it is probed with those too
   // (`probeIfNew`).
   if (isProbedAsUnmanaged(state, group) && isOutdated(group)) group.isNew = true;
   endProbe(state, group);
+  // If it was moved to the peer by hand, the peer waits for this stop instead of giving up its own copy.
+  if (isRecorded && hasCrashed) group.releasedProbeResult = 'nothing';
   // `stopRoleFirst` demotes a promoted instance before it stops. The event `absent` makes the group `stopped` without
   // calling an agent.
   if (isRecorded) stopRoleFirst(state, group, stageOf(state) === 'leaving' ? 'offered' : 'stopped');

@@ -1,7 +1,7 @@
 /**
  * Probes unmanaged resources again in crm mode, because the administrator may have stopped, started or moved them
  * manually. While a probe is open the resource is `unknown`, which counts as held. probe.ts decides what follows, and
- * calls no agent action except the probe.
+ * calls no agent action except the probe. A cleanup probes in the same way.
  *
  * In crm mode, a group is one resource or Promoted role. A node holds a group that runs or may run there. The gate is
  * the check that every start passes; it demands evidence that the peer does not run the group.
@@ -17,12 +17,16 @@
  * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
-import { peerStatementOf } from '../ownership/facts.ts';
-import type { NodeState } from '../state.ts';
+import { factsFor, peerStatementOf } from '../ownership/facts.ts';
+import { evidenceForFound } from '../ownership/gate.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
+import { type NodeState, stageOf } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { checkAllNow } from './monitor.ts';
 import { startProbe } from './probe.ts';
+import { isReloading } from './reload-parameters.ts';
 
 /**
  * Probes a running or stopped group. The `entries` tell the probe what is believed to run. A resource is `proven` if
@@ -72,4 +76,35 @@ export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   const isFound =
     theirs?.ownership === 'unknown' && (theirs.probeResult === 'address' || theirs.probeResult === 'service');
   if (isFound && state.hostReady && isUnmanaged(state, group)) reprobe(state, group);
+}
+
+/** Probes a group after a cleanup or a refresh. Where a probe could disturb a running group, its monitors run instead. */
+export function probeAfterCleanup(state: NodeState, group: GroupState): void {
+  if (group.ownership === 'running') {
+    if (staysIfFound(state, group)) reprobe(state, group);
+    else checkAllNow(state, group);
+  } else if (group.ownership === 'stopped' && isSteadyAtPeer(state, group)) startProbe(state, group, []);
+}
+
+/** Returns whether a running group would be adopted at once if a probe found it running. */
+function staysIfFound(state: NodeState, group: GroupState): boolean {
+  if (!traitsOf(state).probesOnCleanup(state) || stageOf(state) !== 'member' || !state.hostReady) return false;
+  if (group.wanted === undefined || group.unmanaged !== undefined || isReloading(group)) return false;
+  // A promotable instance and its role depend on each other's state, and their monitors tell the role too.
+  const isPromotable = state.groups.some(({ configuration }) => configuration.roleOf === group.key);
+  if (isPromotable || group.configuration.roleOf !== undefined) return false;
+  // The peer has received the same cleanup. The gate refuses only until its probe has ended.
+  if (state.peer.presence === 'up' && peerStatementOf(state, group)?.probeResult === 'probing') return true;
+  const peerReadsReports = true;
+  return evidenceForFound({ ...factsFor(state, group), ownState: 'unknown' }, peerReadsReports).ok;
+}
+
+/**
+ * Returns whether the peer leaves a stopped group alone for the time of a probe. A migration, for example, needs it
+ * `stopped` here. In haresources mode a script's status is too unreliable to be set against a peer that runs the group.
+ */
+function isSteadyAtPeer(state: NodeState, group: GroupState): boolean {
+  const theirs = peerStatementOf(state, group);
+  if (theirs === undefined || !isHeld(theirs.ownership)) return true;
+  return traitsOf(state).probesOnCleanup(state) && (theirs.ownership === 'running' || theirs.probeResult !== undefined);
 }

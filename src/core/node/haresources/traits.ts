@@ -37,6 +37,8 @@ export const haresourcesTraits: ManagerTraits = {
   unmanagedAtPeerStore: () => undefined,
   /** A monitor that succeeds again needs no action. */
   needsEveryMonitorResult: () => false,
+  /** A failed monitor is acted on at once. */
+  awaitsRecovery: () => false,
   idleReason: () => undefined,
   /** Reloaded settings are used as they are. The callbacks below maintain records that only crm mode has. */
   completeSettings: (_state, settings) => settings,
