@@ -27,24 +27,13 @@ vi.mock('node:timers/promises', () => ({
 
 /** The stories that still differ without an excuse. */
 const differing: readonly string[] = [
-  'add-and-remove-a-member',
   'address-follows-the-primary',
-  'ban-and-refresh',
-  'failed-arrival',
-  'failed-departure',
   'failed-promotion',
-  'failed-start-and-cleanup',
   'failure-of-the-primary',
-  'live-migration',
   'maintenance-mode',
-  'node-maintenance',
-  'on-fail-block',
   'on-fail-demote',
-  'on-fail-standby',
   'power-cut-of-the-primary',
-  'seed-1',
   'switchover-with-notifications',
-  'unmanaged-resource',
 ];
 
 const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
