@@ -44,6 +44,11 @@ export interface AgentDefinition<Name extends string> {
   readonly parseArguments?: (args: readonly string[]) => Partial<ParameterValues<NoInfer<Name>>>;
   /** A further check of the parameters. It returns an error message, or `undefined` if they are valid. */
   readonly check?: (values: ParameterValues<Name>) => string | undefined;
+  /**
+   * `stop` and `demote` run even with invalid parameters, and must cope with them. A failed stop gets the node fenced,
+   * which a mistyped value should not cause.
+   */
+  readonly stopsWithInvalidParameters?: true;
   /** The advised timeouts by action, if they differ from 20 seconds. */
   readonly timeoutSeconds?: Readonly<Record<string, number>>;
   readonly start: Action<Name>;
@@ -65,12 +70,13 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
     const reason = errors.find((error) => error !== undefined) ?? definition.check?.(values);
     return reason === undefined ? success(undefined) : failure('parameter-wrong', { reason });
   };
-  // Wraps an action so that it runs only with valid parameters. Otherwise even a stop fails as "not configured".
+  // Wraps an action so that it runs only with valid parameters. Otherwise it fails as "not configured".
+  const unchecked = definition.stopsWithInvalidParameters ? ['stop', 'demote'] : [];
   const checked =
-    (action: Action<Name>) =>
+    (name: string, action: Action<Name>) =>
     async (context: AgentContext): Promise<AgentResult> => {
       const valid = validate(context.parameters);
-      if (!valid.ok) return { exitCode: ocf.configured, reason: explain(valid.problem) };
+      if (!valid.ok && !unchecked.includes(name)) return { exitCode: ocf.configured, reason: explain(valid.problem) };
       return action(valuesOf(context.parameters), context);
     };
   const advised = (name: string) => ({ name, timeoutSeconds: definition.timeoutSeconds?.[name] ?? 20 });
@@ -104,13 +110,13 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
     },
     validate,
     explain,
-    start: checked(definition.start),
-    stop: checked(definition.stop),
-    monitor: checked(definition.monitor),
+    start: checked('start', definition.start),
+    stop: checked('stop', definition.stop),
+    monitor: checked('monitor', definition.monitor),
     // `announce` tells the network again where an address is. These agents have no address, so it just succeeds.
     announce: async () => done,
     extraActions: Object.fromEntries(
-      Object.entries(definition.extraActions ?? {}).map(([name, action]) => [name, checked(action)]),
+      Object.entries(definition.extraActions ?? {}).map(([name, action]) => [name, checked(name, action)]),
     ),
   };
 }

@@ -31,6 +31,7 @@ export const Dummy = defineAgent<keyof typeof parameters>({
   description: 'Only records whether it is started, for testing a cluster. Delete its state file to make it fail.',
   parameters,
   argumentNames: [],
+  stopsWithInvalidParameters: true,
   check: ({ op_sleep }) => secondsError('op_sleep', op_sleep),
   start,
   stop,

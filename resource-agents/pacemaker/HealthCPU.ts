@@ -12,6 +12,11 @@ const parameters = {
   state: stateFileParameter('/var/run/health-cpu-RESOURCE_ID.state'),
   yellow_limit: { description: 'Below this idle percentage the node is yellow.', defaultValue: '50', reloadable: true },
   red_limit: { description: 'Below this idle percentage the node is red.', defaultValue: '10', reloadable: true },
+  dampening: {
+    description: 'How long a colour that a monitor finds must last before it takes effect.',
+    defaultValue: '30s',
+    reloadable: true,
+  },
 } as const;
 
 type Values = ParameterValues<keyof typeof parameters>;
@@ -25,6 +30,7 @@ export const HealthCPU = defineAgent<keyof typeof parameters>({
     'Measures the idle time of the processors for one second, and sets the node attribute `#health-cpu` to green, yellow or red. Run it as a clone with a monitor and `allow-unhealthy-nodes=true`, and set `node-health-strategy`. A stop leaves the attribute as it is.',
   parameters,
   argumentNames: [],
+  stopsWithInvalidParameters: true,
   timeoutSeconds: { start: 10, stop: 10, monitor: 10 },
   check(values) {
     const wrong = (['yellow_limit', 'red_limit'] as const).find((name) => !/^\d{1,3}(\.\d+)?%?$/.test(values[name]));
@@ -40,17 +46,24 @@ export const HealthCPU = defineAgent<keyof typeof parameters>({
     return done;
   },
   monitor: async (values, context) =>
-    stateFile(values.state, context.machine).read() === undefined ? notRunning : updateHealth(values, context),
+    stateFile(values.state, context.machine).read() === undefined
+      ? notRunning
+      : updateHealth(values, context, values.dampening),
   extraActions: { 'reload-agent': updateHealth },
 });
 
-async function updateHealth(values: Values, { machine, sleep }: AgentContext): Promise<AgentResult> {
+/** A start or reload gives no `dampening`, so that the node has a colour at once and new limits apply at once. */
+async function updateHealth(
+  values: Values,
+  { machine, sleep }: AgentContext,
+  dampening?: string,
+): Promise<AgentResult> {
   const before = processorTicks(machine);
   await sleep(sampleMs);
   const after = processorTicks(machine);
   const idlePercent = (100 * (after.idle - before.idle)) / (after.total - before.total);
   if (!Number.isFinite(idlePercent)) return failed('The processor times cannot be read from /proc/stat.');
-  return setAttribute(machine, '#health-cpu', colourOf(idlePercent, values));
+  return setAttribute(machine, '#health-cpu', colourOf(idlePercent, values), dampening);
 }
 
 function colourOf(idlePercent: number, { yellow_limit, red_limit }: Values): string {

@@ -22,6 +22,7 @@ export const Stateful = defineAgent({
     notify_delay: { description: 'Duration of each notification, in seconds.', reloadable: true },
   },
   argumentNames: [],
+  stopsWithInvalidParameters: true,
   timeoutSeconds: { promote: 10, demote: 10, notify: 5, 'reload-agent': 10 },
   check: ({ notify_delay }) => secondsError('notify_delay', notify_delay),
   // Starting a promoted instance must not demote it.

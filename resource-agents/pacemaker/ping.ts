@@ -35,6 +35,7 @@ export const ping = defineAgent<keyof typeof parameters>({
     'Sets a node attribute to the number of hosts that answer a ping, times the multiplier. Run it as a clone with a monitor, and use the attribute in a location rule. It needs the ping command.',
   parameters,
   argumentNames: [],
+  stopsWithInvalidParameters: true,
   timeoutSeconds: { start: 60, monitor: 60 },
   check({ host_list, timeout }) {
     const hosts = splitHosts(host_list);

@@ -159,3 +159,34 @@ it.each([
   await HealthCPU.start({ parameters: {}, machine: tools, sleep } as unknown as AgentContext);
   expect(commands).toEqual([`attrd_updater -n #health-cpu -v ${colour}`]);
 });
+
+it.each([
+  [{}, '30s'],
+  [{ dampening: '5' }, '5'],
+])('HealthCPU with %j dampens the results of its monitors by %s', async (parameters, delay) => {
+  const { tools, commands } = fakeMachine();
+  const stat = tools.file('/proc/stat');
+  let idle = 0;
+  const sleep = async (): Promise<void> => stat.write(`cpu  0 0 0 ${++idle} 0 0 0 0\n`);
+  await sleep();
+  const context = { parameters, machine: tools, sleep } as unknown as AgentContext;
+  await HealthCPU.start(context);
+  await HealthCPU.monitor(context);
+  expect(commands).toEqual(['', ` -d ${delay}`].map((rest) => `attrd_updater -n #health-cpu -v green${rest}`));
+});
+
+it.each([
+  ['ping', {}],
+  ['ping', { host_list: 'up', timeout: 'soon' }],
+  ['Dummy', { op_sleep: 'long' }],
+  ['Stateful', { notify_delay: 'long' }],
+  ['HealthCPU', { red_limit: 'low' }],
+])('%s with the invalid parameters %j does not start, but stops', async (type, parameters) => {
+  const { run } = resourceOf(type, parameters);
+  expect(await run('start')).toBe('failed');
+  // A reload may have given the invalid parameters to a resource that runs.
+  writeFileSync(path('r.state'), 'Promoted\n');
+  if (type === 'Stateful') expect(await run('stop', promotedRole)).toBe('done');
+  expect(await run('stop')).toBe('done');
+  expect(existsSync(path('r.state'))).toBe(false);
+});
