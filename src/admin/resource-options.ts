@@ -10,14 +10,7 @@ import type { Cib, NvPair, NvSet } from '../core/cib/model.ts';
 import { namesOf, optionNamed } from '../core/cib/options.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import { scheduledOptionsOf } from './resource-locations.ts';
-import {
-  descendantsOf,
-  expandTags,
-  findDefinition,
-  noSuchObject,
-  outermostParentOf,
-  resourcesNamed,
-} from './resources.ts';
+import { descendantsOf, expandTags, findDefinition, noSuchObject, parentsOf, resourcesNamed } from './resources.ts';
 import { checkValue } from './value-checks.ts';
 
 export type OptionKind = 'params' | 'meta' | 'utilization';
@@ -86,7 +79,7 @@ export function inheritsParameter(cib: Cib, address: OptionAddress): boolean {
   const resource = findDefinition(cib, address.owner);
   // The members of a group or clone are not searched. Any of them may define the parameter.
   if (resource?.kind !== 'primitive') return true;
-  const owners = [resource.id, resource.template, outermostParentOf(cib, resource.id)?.id];
+  const owners = [resource.id, resource.template, ...parentsOf(cib, resource.id).map(({ id }) => id)];
   return owners.some((owner) => owner !== undefined && readOption(cib, { ...address, owner }) !== undefined);
 }
 

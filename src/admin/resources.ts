@@ -51,6 +51,14 @@ export function expandTags(cib: Cib, ids: readonly string[]): Result<readonly st
 export const outermostParentOf = ({ configuration }: Cib, id: string): ResourceDefinition | undefined =>
   configuration.resources.find((resource) => descendantsOf(resource).some((part) => part.id === id));
 
+/** Returns the group and the clone that contain the resource, the innermost first. */
+export function parentsOf(cib: Cib, id: string): ResourceDefinition[] {
+  const outermost = outermostParentOf(cib, id);
+  if (outermost === undefined) return [];
+  const inner = descendantsOf(outermost).filter((part) => descendantsOf(part).some((member) => member.id === id));
+  return [...inner, outermost];
+}
+
 /** Returns the configured ID for the ID of a clone instance: `db:1` becomes `db`. */
 export const withoutInstanceNumber = (id: string): string => id.replace(/:\d+$/, '');
 

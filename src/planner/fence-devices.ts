@@ -21,6 +21,7 @@ import {
 } from '../core/config/fencing/fence-device.ts';
 import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
+import { operationsOf, readOperations } from '../core/scheduler/cluster-state/operations.ts';
 import { resolveRule } from '../core/scheduler/cluster-state/rules.ts';
 import { type ClusterState, type Node, stopped } from '../core/scheduler/model.ts';
 import { withParents } from '../core/scheduler/resource-queries.ts';
@@ -178,7 +179,8 @@ function usableDeviceFor(
   pair: Pair,
 ): UsableDevice | undefined {
   const template = templateOf(cibReader.cib, primitive);
-  const { type } = agentOf(primitive, template);
+  const agent = agentOf(primitive, template);
+  const { type } = agent;
   const kind = fenceKindOf(type);
   const node = cluster.nodes.find(({ name }) => name === pair.self);
   if (kind === undefined || isSwitchedOff(cibReader, cluster, primitive.id, node)) return undefined;
@@ -193,7 +195,10 @@ function usableDeviceFor(
   if (hostCheckOf(parameters) === 'static-list' && !listsTarget(values, peer)) return undefined;
   const action = cibReader.options.fencingAction === 'reboot' ? 'reboot' : 'off';
   const timeoutMs = parseDurationMs(values[`pcmk_${action}_timeout`]) || undefined;
-  const monitor = [...primitive.operations, ...(template?.operations ?? [])].find(({ name }) => name === 'monitor');
+  const operations = [primitive, template].flatMap((owner) => (owner ? operationsOf(owner, cibReader) : []));
+  const monitor = readOperations(operations, cibReader, agent).find(
+    ({ name, enabled, intervalMs }) => name === 'monitor' && enabled && intervalMs > 0,
+  );
   return {
     device: {
       name: primitive.id,
@@ -205,7 +210,7 @@ function usableDeviceFor(
     },
     delayMs: delayFor(values['pcmk_delay_base'], peer),
     delayMaxMs: parseDurationMs(values['pcmk_delay_max']) ?? 0,
-    monitorMs: parseDurationMs(monitor?.interval) ?? 0,
+    monitorMs: monitor?.intervalMs ?? 0,
   };
 }
 

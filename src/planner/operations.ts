@@ -68,8 +68,6 @@ export function prepareOperations(
       const operation = resolveOperation(operations[index]!, cibReader);
       return { ...setting, operation, values: operationValues(operation, cibReader, agent) };
     });
-  // The primitive inherits the operations of its template, except those that it defines with the same name and
-  // interval.
   const inherited = template === undefined ? [] : operationsOf(template, cibReader);
   const written = read(mergedOperations(operationsOf(primitive, cibReader), inherited));
   // The implicit operations come last, so they are found only if none of that name is written.

@@ -12,6 +12,7 @@ import type { Cib } from '../core/cib/model.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
+import { withInheritedParameters } from '../core/scheduler/cluster-state/inherited-parameters.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import { upgradeOldOptions } from '../core/scheduler/cluster-state/upgrade.ts';
 import type { ClusterState } from '../core/scheduler/model.ts';
@@ -41,7 +42,7 @@ export function prepareConfiguration(
   environment: PreparationEnvironment,
 ): PreparedConfiguration {
   // Options of old CIB schemas, such as `default-resource-stickiness`, are converted to their current form.
-  const upgraded = upgradeOldOptions(cib);
+  const upgraded = withInheritedParameters(upgradeOldOptions(cib));
   const cibReader = new CibReader(upgraded, environment);
   const { options } = cibReader;
   // This is the scheduler's model of the nodes and resources. The status is left out, so that the result does not

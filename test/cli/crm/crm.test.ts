@@ -167,3 +167,10 @@ it('warns about values that the agent would reject, once all required parameters
   expect(await stderrOf('b', 'IPaddr2', 'params', 'ip=10.0.0.1')).toBe('');
   expect(await stderrOf('c', 'IPaddr2')).not.toContain('could not start');
 });
+
+it('accepts a required parameter that the group or clone of a resource gives', async () => {
+  const script = 'primitive fs Filesystem\ngroup g fs params device=/dev/a\nclone c g params directory=/a\ncommit\n';
+  const { code, error } = await shell.crm(['configure'], script);
+  expect(error).not.toContain('required parameter');
+  expect(code).toBe(0);
+});

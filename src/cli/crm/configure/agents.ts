@@ -106,7 +106,7 @@ function operationErrors(resource: RawElement): string[] {
   return errors;
 }
 
-/** Compares the parameters of a primitive, including those of its template, with the ones that its agent declares. */
+/** Compares the parameters of a primitive, including those that it inherits, with the ones that its agent declares. */
 function checkParameters(draft: Draft, resource: RawElement, facts: AgentFacts): AgentCheckResult {
   const id = idOf(resource);
   const template = draft.find(resource.attributes['template'] ?? '');
@@ -116,11 +116,17 @@ function checkParameters(draft: Draft, resource: RawElement, facts: AgentFacts):
   // A reference to another set or pair may supply parameters that are not visible here.
   const hasReferences = sets.some((set) => [set, ...set.children].some(({ attributes }) => 'id-ref' in attributes));
   const given = pairs.flatMap(({ attributes }) => attributes['name'] ?? []);
+  // The parameters of a group or clone reach all its members, so one that this agent does not know is no error.
+  const parent = draft.parentOf(id);
+  const parents = parent === undefined ? [] : [draft.parentOf(idOf(parent)), parent];
+  const inherited = parents.flatMap((owner) => (owner === undefined ? [] : childrenOf(owner, 'instance_attributes')));
+  const values = Object.fromEntries(
+    [...inherited, ...pairs].map(({ attributes: { name = '', value = '' } }) => [name, value]),
+  );
   const missing = hasReferences
     ? []
-    : facts.parameters.filter(({ name, required }) => required && !given.includes(name));
+    : facts.parameters.filter(({ name, required }) => required && !Object.hasOwn(values, name));
   const unknown = given.filter((name) => !facts.parameters.some((parameter) => parameter.name === name));
-  const values = Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]));
   const fault = hasReferences || missing.length > 0 ? undefined : facts.faultIn?.(values);
   return {
     errors: [

@@ -83,7 +83,7 @@ export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
       agent: [agentClass, provider, type].filter((part) => part !== '').join(':'),
       class: agentClass,
       type,
-      params: { ...valuesOf(template?.params ?? []), ...valuesOf(primitive.params) },
+      params: Object.assign({}, ...[...parents, template, primitive].map((owner) => valuesOf(owner?.params ?? []))),
       meta: Object.assign(
         {},
         defaults,

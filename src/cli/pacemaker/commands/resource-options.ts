@@ -23,7 +23,7 @@ import {
   readOption,
   setOption,
 } from '../../../admin/resource-options.ts';
-import { outermostParentOf, withoutInstanceNumber } from '../../../admin/resources.ts';
+import { outermostParentOf, parentsOf, withoutInstanceNumber } from '../../../admin/resources.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
@@ -56,15 +56,19 @@ export function runGetParameter(call: Call, cluster: ClusterView, id: string, na
 }
 
 /**
- * A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template.
+ * A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template,
+ * and a parameter also from a parent.
  */
 function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name: string): string | undefined {
   // The scheduler's model has the inherited values already. Of a cloned resource, the first instance is used.
   if (kind === 'meta') return instancesOf(cluster.clusterState, id)[0]?.options.meta.get(name);
   const { cib } = cluster.tree;
-  const ownValue = readOption(cib, { owner: withoutInstanceNumber(id), kind, name });
+  const resource = withoutInstanceNumber(id);
   const template = resourceElement(cluster, id)?.attributes['template'];
-  return ownValue ?? (template === undefined ? undefined : readOption(cib, { owner: template, kind, name }));
+  const parents = kind === 'params' ? parentsOf(cib, resource).map((parent) => parent.id) : [];
+  return [resource, ...(template === undefined ? [] : [template]), ...parents]
+    .map((owner) => readOption(cib, { owner, kind, name }))
+    .find((value) => value !== undefined);
 }
 
 export async function runSetParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {

@@ -37,18 +37,20 @@ function indexed(root: object): Map<string, object> {
   return index;
 }
 
-/**
- * Adds the pairs of `sets` to `values`, without replacing existing entries. The set with the highest score comes first,
- * and sets with equal scores keep their order.
- */
+/** Resolves `id-ref`. The set with the highest score comes first, and sets with equal scores keep their order. */
+export function setsByScore(sets: readonly NvSet[], references: References): readonly NvSet[] {
+  const found = sets.flatMap((set) => (set.idRef === undefined ? set : (references.get<NvSet>(set.idRef) ?? [])));
+  return sortedBy(found, ({ score }) => [-(parseScore(score) ?? 0)]);
+}
+
+/** Adds the pairs of `sets` to `values` in the order of `setsByScore`, without replacing existing entries. */
 export function addPairs(
   values: Map<string, string>,
   sets: readonly NvSet[],
   references: References,
   context: RuleContext,
 ): void {
-  const found = sets.flatMap((set) => (set.idRef === undefined ? set : (references.get<NvSet>(set.idRef) ?? [])));
-  for (const set of sortedBy(found, ({ score }) => [-(parseScore(score) ?? 0)])) {
+  for (const set of setsByScore(sets, references)) {
     if (set.rule !== undefined && !ruleHolds(set.rule, context)) continue;
     for (const written of set.pairs) {
       const pair = written.idRef === undefined ? written : references.get<NvPair>(written.idRef);

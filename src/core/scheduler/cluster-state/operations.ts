@@ -88,12 +88,16 @@ function effectiveOnFail(value: string | undefined, name: string, role: Role | u
 }
 
 /**
- * Returns a primitive's operations plus those of its template. An operation with the same name and interval replaces
- * the template's.
+ * Returns a primitive's operations plus those of its template. An operation replaces the template's of the same name
+ * and interval, and a recurring one also the recurring ones of the same name and role.
  */
 export function mergedOperations(own: readonly Operation[], inherited: readonly Operation[]): readonly Operation[] {
   if (inherited.length === 0) return own;
-  const key = ({ name, interval }: Operation): string => `${name} ${parseDurationMs(interval) ?? 0}`;
-  const known = new Set(own.map(key));
-  return [...own, ...inherited.filter((operation) => !known.has(key(operation)))];
+  const keysOf = ({ name, interval, attributes }: Operation): string[] => {
+    const intervalMs = parseDurationMs(interval) ?? 0;
+    const role = rolesByName[parseRole(attributes['role']) ?? 'Started'];
+    return [`${name} every ${intervalMs}`, ...(intervalMs === 0 ? [] : [`${name} as ${role}`])];
+  };
+  const known = new Set(own.flatMap(keysOf));
+  return [...own, ...inherited.filter((operation) => !keysOf(operation).some((key) => known.has(key)))];
 }

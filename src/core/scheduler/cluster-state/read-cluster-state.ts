@@ -16,6 +16,7 @@ import {
 import { primitivesOf } from '../resource-queries.ts';
 import { CibReader, type Mutable } from './cib-reader.ts';
 import { readConstraints } from './constraints.ts';
+import { withInheritedParameters } from './inherited-parameters.ts';
 import { markForFencing, type NodeDraft, readNodes, unavailableReason } from './nodes.ts';
 import { ResourceTreeReader } from './resources.ts';
 import { moveSurplusToEnd } from './surplus-instances.ts';
@@ -23,7 +24,7 @@ import { upgradeOldOptions } from './upgrade.ts';
 
 export function readClusterState(written: Cib, environment: Environment): ClusterState {
   // Old schemas spell some cluster options differently, or have cluster options that are now resource defaults.
-  const cib = upgradeOldOptions(written);
+  const cib = withInheritedParameters(upgradeOldOptions(written));
   const cibReader = new CibReader(cib, environment);
   const { options } = cibReader;
   const nodes = readNodes(cibReader);

@@ -273,11 +273,8 @@ export class ResourceTreeReader {
     enclosing: Enclosing,
   ): ResourceOptions {
     const defaults = this.#cibReader.cib.configuration.resourceDefaults;
-    // `rsc_defaults` can select by agent. A group or clone has none, and its defaults apply to a member after those for
-    // the member's agent.
-    const agents = agent === undefined ? [{}] : enclosing.parent === undefined ? [agent] : [agent, {}];
-    const all = new Map(meta);
-    for (const selected of agents) this.#cibReader.pairs(defaults, { agent: selected }, all);
+    // `rsc_defaults` can select by agent. A group or clone has none.
+    const all = this.#cibReader.pairs(defaults, { agent: agent ?? {} }, new Map(meta));
     const reader = new OptionReader('resource', all);
     const clusterOptions = this.#cibReader.options;
     const roleName = parseRole(reader.raw('target-role'));

@@ -49,8 +49,7 @@ function expressionHolds(expression: RuleExpression, context: RuleContext): bool
       return (
         agent !== undefined &&
         matches(expression.class, agent.class) &&
-        // An expression without a provider matches only agents that have none.
-        expression.provider === agent.provider &&
+        matches(expression.provider, agent.provider) &&
         matches(expression.type, agent.type)
       );
     }

@@ -124,10 +124,10 @@ test('an unmanaged resource that was found stopped on a migration target does no
   expect(primitiveOf(cluster, 'a').active.map(({ node }) => node.name)).toEqual(['one']);
 });
 
-test('defaults for agents without a provider apply to a group or clone, and so to its members', () => {
-  const defaults = `<rsc_defaults><meta_attributes id="d"><rule id="r" score="0"><rsc_expression id="e"/></rule>
+test('an rsc_expression that names no provider selects the agents of every provider', () => {
+  const defaults = `<rsc_defaults><meta_attributes id="d"><rule id="r" score="0"><rsc_expression id="e" type="Dummy"/></rule>
     <nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults>`;
-  const resources = dummy('a') + clone('c', dummy('b'));
+  const resources = `<primitive id="a" class="systemd" type="web"/>${dummy('d')}${clone('c', dummy('b'))}`;
   expect(actionsOf({ resources, defaults, nodes: ['one'] })).toBe('start a one');
 });
 
