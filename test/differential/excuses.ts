@@ -10,6 +10,11 @@ export interface Excuse {
 
 export const excuses: readonly Excuse[] = [
   {
+    // A monitor that is killed for its timeout still shows as a difference, by its fail count and its recovery.
+    row: 'A monitor is in progress when its resource is to stop or move',
+    pattern: /, calls: only Pairbeat: monitor \w+ on \w+ = killed$/,
+  },
+  {
     row: 'Maintenance ends, or a resource is managed again',
     pattern:
       /(-n maintenance(-mode)? -v false|-p is-managed -v true)\), calls: only Pairbeat: probe \w+ on \w+ = [078]$/,

@@ -30,7 +30,6 @@ const differing: readonly string[] = [
   'address-follows-the-primary',
   'failed-promotion',
   'failure-of-the-primary',
-  'maintenance-mode',
   'on-fail-demote',
   'power-cut-of-the-primary',
   'switchover-with-notifications',
