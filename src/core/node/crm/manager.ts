@@ -26,8 +26,8 @@ import { usPerMs } from '../../base/types.ts';
 import { cleanup } from '../commands.ts';
 import type { CrmPlan, CrmQuestion } from '../crm-plan.ts';
 import { ownFencePriority } from '../fencing/precedence.ts';
-import { sendToGroup } from '../groups/group-driver.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
+import { beginMigration } from '../groups/migration.ts';
 import { needsRestart } from '../groups/reload-parameters.ts';
 import { formerAgentNames } from '../groups/renaming/identity.ts';
 import { stopRoleFirst } from '../groups/roles.ts';
@@ -358,7 +358,7 @@ function followCoordinator(state: NodeState, crm: CrmState): void {
     // A promoted instance is demoted first, and is stopped when the order is read again. `stopped` is the state
     // afterwards.
     if (mayStop && stops.has(key)) stopRoleFirst(state, group, 'stopped');
-    if (mayStop && moves.has(key)) sendToGroup(state, group, { type: 'migrate' });
+    if (mayStop && moves.has(key)) beginMigration(state, group);
     const offered = group.isShared ? starts.has(key) : peerStatementOf(state, group)?.ownership === 'offered';
     // The coordinator has seen that the start failed, and no longer offers the group.
     if (!offered && (ownership === 'startFailed' || ownership === 'offered')) withdrawOffer(state, group);

@@ -25,6 +25,7 @@ import type { CrmTask } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
 import { sendToGroup, startGroup } from '../groups/group-driver.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { beginMigration } from '../groups/migration.ts';
 import { isReadyToStart } from '../groups/reconfigure.ts';
 import { hasItsInstance, stopRoleFirst } from '../groups/roles.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
@@ -143,7 +144,7 @@ function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean
   if (task === 'migrate') {
     // If the peer is the source, this node is the target, and can receive the resource only in the state `stopped`.
     if (!isHere) withdrawOffer(state, group);
-    else if (group.ownership === 'running') sendToGroup(state, group, { type: 'migrate' });
+    else if (group.ownership === 'running') beginMigration(state, group);
     return true;
   }
   if (isHere) return startHere(state, group);

@@ -30,8 +30,10 @@ import { evidenceForArrival } from '../ownership/gate.ts';
 import { isHeld, isMigrating, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { Report } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
+import { isOutdated } from './change.ts';
 import { operationFor, sendToGroup, startGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
+import { needsRestart } from './reload-parameters.ts';
 
 /** Returns whether the group is held here, or is migrating here and may arrive at any moment. */
 export const mayRunHere = ({ ownership, isArriving }: GroupState): boolean => isHeld(ownership) || isArriving === true;
@@ -47,6 +49,16 @@ export const isPeerMigrating = ({ peer: { report } }: NodeState): boolean =>
 
 /** `derived` caches the result for each list, so that a report is searched only once. */
 const anyMigrates = derived((groups: Report['groups']) => groups.some(({ ownership }) => isMigrating(ownership)));
+
+/**
+ * Follows an order to migrate a running group. A migration does not apply changed parameters, although the target would
+ * take them for applied. The coordinator may have planned before it knew of them, so the source checks for itself: it
+ * waits for a reload, and otherwise stops the group after its dependents, which makes the coordinator plan again.
+ */
+export function beginMigration(state: NodeState, group: GroupState): void {
+  if (!isOutdated(group)) sendToGroup(state, group, { type: 'migrate' });
+  else if (needsRestart(state, group)) sendToGroup(state, group, { type: 'suspect' });
+}
 
 /** Advances this node's part in the group's migration, as the source or as the target. */
 export function settleMigration(state: NodeState, group: GroupState): void {

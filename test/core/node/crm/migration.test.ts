@@ -85,6 +85,32 @@ describe('a resource with allow-migrate', () => {
     expect(pair.rounds(30).held[there]).toEqual(['vm']);
   });
 
+  it.each([
+    ['failed', ['reload-agent', 'stop'], ['start']],
+    ['done', ['reload-agent', 'migrate_to', 'stop'], ['migrate_from']],
+  ] as const)('that moves with new parameters migrates only if their reload is done: %s', (end, left, arrived) => {
+    const at = (node: Name, size: number) =>
+      cibOf(
+        dummy(
+          'vm',
+          `${migrates}<instance_attributes id="p"><nvpair id="p1" name="size" value="${size}"/></instance_attributes>`,
+        ),
+        {},
+        `<rsc_location id="l" rsc="vm" node="${node}" score="INFINITY"/>`,
+      );
+    // The coordinator, node1, cannot see that node2 is still trying to reload.
+    const pair = new Pair(at('node2', 1)).rounds(30);
+    const [source, target] = [pair.nodes.node2.forget(), pair.nodes.node1];
+    const before = actions(pair, 'node1').length;
+    source.answer = ({ action }) => (action === 'reload-agent' ? 'hold' : 'done');
+    const changed = at('node1', 2);
+    pair.reload('node1', changed).reload('node2', changed).rounds(20);
+    source.result(source.held[0]!, end);
+    expect(pair.rounds(30).held).toEqual({ node1: ['vm'], node2: [] });
+    expect(target.state.crm?.coordinator).toBe('node1');
+    expect([actions(pair, 'node2'), actions(pair, 'node1', before)]).toEqual([left, arrived]);
+  });
+
   it.each(['failed', 'timeout'] as const)(
     'whose migrate_to ends as %s is stopped on both nodes, then started',
     (end) => {
