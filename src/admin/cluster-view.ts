@@ -10,6 +10,7 @@ import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-s
 import type { ClusterState } from '../core/scheduler/model.ts';
 import { type OpenTree, readTree } from './cib-session.ts';
 import { md5 } from './preview/prepare-simulation.ts';
+import { utcOffsetS } from './preview/time-zone.ts';
 import { withoutInstanceNumber } from './resources.ts';
 import { type ResourceView, type StatusView, statusView } from './status-view.ts';
 
@@ -22,7 +23,7 @@ export interface ClusterView {
 export async function readCluster(source: CibSource): Promise<Result<ClusterView>> {
   const tree = await readTree(source);
   if (!tree.ok) return tree;
-  const clusterState = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  const clusterState = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), utcOffsetS, md5 });
   // The scheduler needs `md5` to compare the digests of resource parameters.
   return success({ tree: tree.value, clusterState, view: statusView(clusterState) });
 }

@@ -45,6 +45,7 @@ import { type PreparedConfiguration, prepareConfiguration } from './prepare-conf
 import { withStatus } from './status-section.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
+const utcOffsetS = (atS: number): number => -60 * new Date(atS * 1000).getTimezoneOffset();
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 const nowS = (): number => Math.floor(Date.now() / 1000);
 /** How long to wait for the daemon's view of the cluster. The daemon replies between two of its steps. */
@@ -122,7 +123,12 @@ export class PlannerProcess {
 
   /** Evaluates the configuration for the time `atS`, and sends the daemon the result if that is new. */
   #prepare(cib: Cib, digest: string, atS: number): PreparedConfiguration['leftOut'] {
-    const environment = { nowS: atS, md5, nameCall: (definition: string) => this.#callNames.name(definition) };
+    const environment = {
+      nowS: atS,
+      utcOffsetS,
+      md5,
+      nameCall: (definition: string) => this.#callNames.name(definition),
+    };
     // The node list is made to match ha.cf, because a former node would shift the numbers of clone instances.
     const memberCib = withoutFormerNodes(withNodes(cib, this.#members()), this.#members());
     const { configuration, calls, fencing, leftOut, recheckInMs } = prepareConfiguration(

@@ -66,15 +66,17 @@ it('sends the configuration before any problem, because the daemon starts with t
   ]);
 });
 
-/** Opens a planner at 11:59 with `web`, whose attribute set of the kind `set` applies when `date` holds. */
+/** Opens a planner at 11:59 UTC, which is 13:59 in its zone, with `web`, whose attribute set of the kind `set` applies when `date` holds. */
 async function plannerWithRule(set: string, date: string, pair: string) {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   const body = `<${set} id="s"><rule id="r">${date}</rule><nvpair id="p" ${pair}/></${set}>
     <operations><op id="m" name="monitor" interval="10s"/></operations>`;
   writeFileSync(join(folder, 'cib.xml'), cib(dummy('web').replace('/>', `>${body}</primitive>`)));
+  const zone = vi.spyOn(Date.prototype, 'getTimezoneOffset').mockReturnValue(-120);
   vi.useFakeTimers({ now: new Date('2030-01-01T11:59:00Z'), toFake: ['Date', 'setTimeout', 'clearTimeout'] });
   onTestFinished(() => {
     vi.useRealTimers();
+    zone.mockRestore();
     rmSync(folder, { recursive: true });
   });
   const messages: FromPlanner[] = [];
@@ -103,7 +105,7 @@ it('changes the parameters and the name of a call at the date of a rule, and pla
 });
 
 it('begins and ends a maintenance window of a date_spec', async () => {
-  const date = '<date_expression id="d" operation="date_spec"><date_spec id="e" hours="12"/></date_expression>';
+  const date = '<date_expression id="d" operation="date_spec"><date_spec id="e" hours="14"/></date_expression>';
   const { configured } = await plannerWithRule('meta_attributes', date, 'name="maintenance" value="true"');
   const isMonitored = (): boolean => configured().at(-1)!.configuration.resources[0]!.monitors !== undefined;
   const seen = [59_000, 1000, 3_599_000, 1000].map((ms) => vi.advanceTimersByTime(ms) && isMonitored());

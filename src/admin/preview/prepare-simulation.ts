@@ -18,6 +18,7 @@ import { type Injection, inject } from '../../core/scheduler/simulation/inject.t
 import { type OperationSpec, parseOperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
 import { findNode } from '../nodes.ts';
 import { openCib } from '../open-cib.ts';
+import { utcOffsetS } from './time-zone.ts';
 
 export interface SimulationRequest {
   /** A path, or `-` for standard input. With `cluster`, it is only the name to use in messages. */
@@ -67,7 +68,7 @@ export async function prepareSimulation(request: SimulationRequest): Promise<Res
   if (!parsed.ok) return parsed;
   const nowS = timeOf(request.now, parsed.value.cib);
   if (!nowS.ok) return nowS;
-  const environment = { nowS: nowS.value, md5 };
+  const environment = { nowS: nowS.value, utcOffsetS, md5 };
   const injections = injectionsOf(request);
   if (!injections.ok) return injections;
   const failures = parseAll(request.failures, parseOperationSpec);
@@ -162,7 +163,7 @@ async function readStandardInput(): Promise<Buffer> {
 
 function timeOf(text: string | undefined, cib: Cib): Result<number> {
   if (text !== undefined) {
-    const atS = parseDateS(text);
+    const atS = parseDateS(text, utcOffsetS);
     return atS === undefined ? failure('simulate-time-malformed', { text }) : success(atS);
   }
   const recorded = Number(cib.attributes['execution-date'] ?? '');

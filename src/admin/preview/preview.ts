@@ -10,6 +10,7 @@ import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
 import type { OperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
 import { md5, withCibNodeNames } from './prepare-simulation.ts';
+import { utcOffsetS } from './time-zone.ts';
 
 export interface Preview {
   readonly simulation: Simulation;
@@ -41,7 +42,7 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
   try {
     return success({
       // The scheduler compares digests of resource parameters, and gets the hash function for them from its caller.
-      simulation: simulate(injected.value, { nowS: atS, md5 }, failures),
+      simulation: simulate(injected.value, { nowS: atS, utcOffsetS, md5 }, failures),
       assumesNodesUp,
     });
   } catch (error) {

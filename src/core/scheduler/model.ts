@@ -19,6 +19,8 @@ export type { Colocation, Location, Order, OrderedAction, TicketDependency } fro
 export interface Environment {
   /** The current time, in seconds since 1970. */
   readonly nowS: number;
+  /** Returns by how many seconds local time is ahead of UTC at a time. Without it, date rules are in UTC. */
+  readonly utcOffsetS?: (atS: number) => number;
   /** Returns an MD5 digest in hexadecimal. Recorded operations carry such a digest of their parameters. */
   readonly md5: (text: string) => string;
 }

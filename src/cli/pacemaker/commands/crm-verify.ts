@@ -2,8 +2,10 @@
  * `crm_verify`: validates a CIB from a file, an argument, standard input or the cluster. As in Pacemaker, the result is
  * the exit code, and only `-V` lists the errors. Unsupported options leave a CIB valid, and are always warned of.
  */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
+import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
@@ -69,7 +71,11 @@ export const crmVerify: CrmCommand = {
 async function lacksDevice(call: Call, cib: Cib): Promise<boolean> {
   // This reads the CIB as the scheduler does. It needs the time for rules with dates, and `md5` for the parameter
   // digests of recorded operations.
-  const { options: clusterOptions, primitives } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  const { options: clusterOptions, primitives } = readClusterState(cib, {
+    nowS: Math.floor(Date.now() / 1000),
+    utcOffsetS,
+    md5,
+  });
   if (!clusterOptions.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;
   const status = call.options.has('live-check') ? await ask(call.runDir, 'status', {}) : undefined;
   return status?.ok !== true || ((status.value as StatusReport).fencing?.devices.length ?? 0) === 0;

@@ -32,6 +32,7 @@ export class CibReader {
     this.references = new References(cib);
     this.context = {
       nowS: environment.nowS,
+      ...optional('utcOffsetS', environment.utcOffsetS),
       ruleById: { get: (id: string) => this.references.get<Rule>(id) },
       /**
        * A date rule calls this with each future time at which its result may change. The earliest is kept in

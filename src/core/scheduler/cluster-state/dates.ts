@@ -1,7 +1,16 @@
 /**
  * Parses ISO 8601 dates and does the calendar arithmetic for date expressions in CIB rules (`rules.ts`). Times are
- * seconds since 1970, and all calendar fields are in UTC.
+ * seconds since 1970. The calendar functions work in UTC, so a caller adds the offset of its time zone first.
  */
+
+/** Returns by how many seconds local time is ahead of UTC at the time `atS`. */
+export type UtcOffset = (atS: number) => number;
+
+export const inUtc: UtcOffset = () => 0;
+
+/** Returns the time at which the local clock shows `localS`. The offset is looked up twice, as it depends on the result. */
+export const fromLocalS = (localS: number, utcOffsetS: UtcOffset): number =>
+  localS - utcOffsetS(localS - utcOffsetS(localS));
 
 const dayS = 86_400;
 
@@ -18,9 +27,9 @@ const dateForms: readonly { readonly pattern: RegExp; readonly dayOf: (parts: re
 
 /**
  * Returns seconds since 1970 for a date such as `2026-12-21`, `2005-020`, `2026-W01-1 10:30:00Z`,
- * `20261221T103000+01:00` or `@1700000000`.
+ * `20261221T103000+01:00` or `@1700000000`. A date without a zone is in local time.
  */
-export function parseDateS(text: string | undefined): number | undefined {
+export function parseDateS(text: string | undefined, utcOffsetS = inUtc): number | undefined {
   const trimmed = text?.trim() ?? '';
   if (/^@?\d{9,11}$/.test(trimmed)) return Number(trimmed.replace('@', ''));
   const match =
@@ -34,13 +43,14 @@ export function parseDateS(text: string | undefined): number | undefined {
       .map((part) => Number(part ?? 0));
     if (parts === undefined) continue;
     const time = Number(match[2] ?? 0) * 3600 + Number(match[3] ?? 0) * 60 + Number(match[4] ?? 0);
-    return dayOf(parts) * dayS + time - zoneS(match[5]);
+    const localS = dayOf(parts) * dayS + time;
+    return match[5] === undefined ? fromLocalS(localS, utcOffsetS) : localS - zoneS(match[5]);
   }
   return undefined;
 }
 
-function zoneS(zone: string | undefined): number {
-  const match = /^([+-])(\d{2}):?(\d{2})?$/.exec(zone ?? '');
+function zoneS(zone: string): number {
+  const match = /^([+-])(\d{2}):?(\d{2})?$/.exec(zone);
   if (match === null) return 0;
   const size = Number(match[2]) * 3600 + Number(match[3] ?? 0) * 60;
   return match[1] === '-' ? -size : size;

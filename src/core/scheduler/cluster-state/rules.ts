@@ -5,11 +5,13 @@
  */
 import type { AttributeExpression, Attributes, DateExpression, Rule, RuleExpression } from '../../cib/model.ts';
 import { compareVersions, parseDurationMs } from '../../cib/values.ts';
-import { addDurationS, parseDateS, partsOfDate } from './dates.ts';
+import { addDurationS, fromLocalS, inUtc, parseDateS, partsOfDate, type UtcOffset } from './dates.ts';
 
 /** The values that expressions can test. An expression about an absent node, agent or operation is false. */
 export interface RuleContext {
   readonly nowS: number;
+  /** The time zone of dates that name none. Default: UTC. */
+  readonly utcOffsetS?: UtcOffset;
   readonly ruleById: { get(id: string): Rule | undefined };
   /** Attributes of the node. */
   readonly attributes?: ReadonlyMap<string, string>;
@@ -111,19 +113,26 @@ function compareAs(type: string, left: string, right: string): number {
   return first < second ? -1 : Number(first > second);
 }
 
-function dateHolds(expression: DateExpression, { nowS, recheck }: RuleContext): boolean {
+function dateHolds(expression: DateExpression, { nowS, recheck, utcOffsetS = inUtc }: RuleContext): boolean {
   if (
     expression.operation === 'date_spec' ||
     (expression.operation === undefined && expression.dateSpec !== undefined)
   ) {
     const spec = expression.dateSpec ?? {};
-    recheck?.(nextChangeS(spec, nowS));
-    return matchesSpec(spec, nowS);
+    const localS = nowS + utcOffsetS(nowS);
+    const changeS = nextChangeS(spec, localS);
+    // An hour repeats when summer time ends, and `fromLocalS` may then return a time in its first round.
+    const atS = fromLocalS(changeS, utcOffsetS);
+    recheck?.(atS > nowS ? atS : nowS + changeS - localS);
+    return matchesSpec(spec, localS);
   }
-  const startS = parseDateS(expression.start);
+  const startS = parseDateS(expression.start, utcOffsetS);
+  const offsetS = utcOffsetS(startS ?? nowS);
   const endS =
-    parseDateS(expression.end) ??
-    (startS === undefined || expression.duration === undefined ? undefined : addDurationS(startS, expression.duration));
+    parseDateS(expression.end, utcOffsetS) ??
+    (startS === undefined || expression.duration === undefined
+      ? undefined
+      : addDurationS(startS + offsetS, expression.duration) - offsetS);
   // Ranges include their end and `gt` excludes its start, so the rule is checked again one second after each edge.
   for (const edgeS of [startS, endS]) if (edgeS !== undefined && edgeS >= nowS) recheck?.(edgeS + 1);
   switch (expression.operation ?? 'in_range') {
