@@ -26,7 +26,8 @@ export function notificationsOf({ cluster, transition }: Decision): Record<strin
         // In a unique clone each instance has its own key but must hear of all the others, so nothing is filtered out.
         primitives.filter((primitive) => resourceKeyOf(primitive) === key || clone.unique),
         transition,
-        cluster.nodes.filter(({ online }) => online).map(({ name }) => name),
+        // As in Pacemaker, a node counts as available even while it is lost.
+        cluster.nodes.map(({ name }) => name),
         clone.promotable,
       );
   }

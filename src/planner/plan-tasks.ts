@@ -75,7 +75,7 @@ export function tasksOf(decision: Decision): CrmTask[] {
       // resources on that node the task waits for.
       ...(fencing ? { afterFencing: true, afterLostStops: [...lostStops] } : {}),
     });
-    // A notify task does not wait for the stops on the lost node, so its successors inherit them and wait instead.
+    // Not every notify task waits for the stops on the lost node, so its successors inherit them and wait too.
     const stillAwaited = task === 'notify' ? [...lostStops] : [];
     prerequisitesAfter.set(action, { tasks: new Set([tasks.length - 1]), fencing, lostStops: stillAwaited });
   }

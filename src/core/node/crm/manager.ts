@@ -56,6 +56,7 @@ import {
   trackPeerFailures,
 } from './failures.ts';
 import { requestsOwnFencing, settleLivePeerFencing } from './fence-live-peer.ts';
+import { continueAfterFencing } from './fenced-plan.ts';
 import { stopInOrderOnLeave, stopsForLeavingPeer } from './leave.ts';
 import { finishedCalls, followCalls, forgetCalls, setNotifyVariables } from './notifications.ts';
 import { isPlanOutdated, runningNow } from './outdated-plan.ts';
@@ -284,6 +285,7 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
  * Aborts a plan that no longer fits, advances the current one, and asks for the next one when nothing is in progress.
  */
 function coordinate(state: NodeState, crm: CrmState): void {
+  continueAfterFencing(state, crm);
   if (crm.plan !== undefined && mustAbort(state, crm, crm.plan)) {
     if (hasSameConfiguration(state) && waitsForOrderedInstances(state, crm.plan)) return;
     crm.abortedPlan = crm.plan;

@@ -108,12 +108,19 @@ function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, ope
   }
   // Index 0 is the group's only resource. The number `notify.id` is what `crm.calls` stores as `operation`.
   const notify = operationFor(state, group, 0, 'notify');
+  // Pacemaker names the fencing as the cause of a stop on a node that is fenced.
+  const { peer } = state.options;
+  const isFencedStop =
+    operation === 'stop' &&
+    (state.peer.presence === 'silent' || crm.fence.includes(peer)) &&
+    notify.metaAttributes?.['notify_stop_uname']?.split(' ').includes(peer) === true;
+  const postName = isFencedStop ? 'stonith' : postOperationNames[operation];
   const variables = {
     ...notify.metaAttributes,
     notify_type: type,
     notify_operation: operation,
     notify_key_type: type,
-    notify_key_operation: type === 'pre' ? operation : postOperationNames[operation],
+    notify_key_operation: type === 'pre' ? operation : postName,
   };
   const signature = JSON.stringify([resource, variables]);
   // Agents often set attributes, and each change causes a new plan. So a notification that is already in flight is not

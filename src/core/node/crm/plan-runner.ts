@@ -58,6 +58,11 @@ export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan):
 }
 
 function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan, at: number, hasRoom: boolean): void {
+  // An agent prepares for a promotion or start when it is announced, for example by comparing replication positions.
+  // That must not happen while the instance on a lost peer may still run.
+  const task = plan.tasks[at]!;
+  const isTakeover = task.notify?.operation === 'promote' || task.notify?.operation === 'start';
+  if (isTakeover && !plan.begun.has(at) && waitsForLostPeer(state, task)) return;
   if (isCallOver(state, crm, plan, at)) plan.done.add(at);
   else if (hasRoom && !plan.begun.has(at)) {
     plan.begun.add(at);
@@ -68,7 +73,7 @@ function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan,
 function advanceTask(state: NodeState, plan: RunningPlan, task: CrmTask, at: number, hasRoom: boolean): void {
   const wasBegun = plan.begun.has(at);
   // A task that comes after the fencing of a lost peer waits here. Once the fencing is confirmed, a new plan replaces
-  // this one.
+  // this one, unless it has notifications (fenced-plan.ts).
   if (!wasBegun && waitsForLostPeer(state, task)) return;
   // `isStepFull` limits the work for one event. It schedules another step, in which the task begins.
   if (isDone(state, task, wasBegun)) plan.done.add(at);

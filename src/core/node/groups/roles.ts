@@ -60,7 +60,7 @@ export function isMonitoredAsPromoted(state: NodeState, { key }: GroupState): bo
   const role = state.options.crm === undefined ? undefined : findGroup(state, `${key}${promotedSuffix}`);
   if (role === undefined || role.unmanaged !== undefined) return false;
   const hasMonitor = intervalOf(state.options.monitoring, role.configuration, 0) > 0;
-  return hasMonitor && ['starting', 'running', 'stopping'].includes(role.ownership);
+  return hasMonitor && isHeld(role.ownership) && role.ownership !== 'stopFailed';
 }
 
 /** The OCF exit codes for a running and for a promoted instance, each healthy or degraded. */

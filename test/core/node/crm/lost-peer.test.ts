@@ -81,3 +81,29 @@ describe.each([
     expect(daemonDies(primary, notify)(['slow'], 'stopFailed')).toEqual([]);
   });
 });
+
+it.each(['node1', 'node2'] as const)('announces the promotion once %s is fenced, with its former role', (primary) => {
+  const options = '<nvpair id="m1" name="promotable" value="true"/><nvpair id="m2" name="notify" value="true"/>';
+  const clone = `<clone id="all"><meta_attributes id="m">${options}</meta_attributes>${dummy('db')}</clone>`;
+  const pair = new Pair(cibOf(clone, { 'stonith-enabled': 'true' }), primary, false, { fencing });
+  for (const [at, score] of [[primary, '10'] as const, [other(primary), '5'] as const]) {
+    setDampenedAttribute(pair.nodes[at].state, 'master-db', score, 0);
+    pair.nodes[at].heard();
+    pair.rounds(30);
+  }
+  const survivor = pair.nodes[other(primary)].forget();
+  survivor.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+  const calls = () =>
+    survivor.ofType('operation').flatMap(({ operation: { action, metaAttributes: told } }) => {
+      const call = action === 'notify' ? `${told?.['notify_type']}-${told?.['notify_operation']}` : action;
+      return action === 'status' ? [] : [`${call} ${told?.['notify_demote_uname']}`];
+    });
+  const told = (...names: string[]): string[] => names.map((name) => `${name} ${primary}`);
+  pair.cutPower(primary).rounds(200);
+  const departure = told('pre-demote', 'post-demote', 'pre-stop', 'post-stop');
+  expect(calls()).toEqual(departure);
+  const { attempt } = survivor.ofType('fence').at(-1)!;
+  survivor.dispatch({ type: 'fenceResult', attempt, outcome: 'confirmed', verified: true, detail: '' });
+  pair.rounds(60);
+  expect(calls()).toEqual([...departure, ...told('pre-promote', 'start', 'post-promote')]);
+});
