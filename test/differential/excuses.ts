@@ -20,6 +20,14 @@ export const excuses: readonly Excuse[] = [
       /(-n maintenance(-mode)? -v false|-p is-managed -v true)\), calls: only Pairbeat: probe \w+ on \w+ = [078]$/,
   },
   {
+    row: 'A monitor is running when another action on its resource is due',
+    pattern: /, calls: only Pairbeat: monitor \w+ on \w+ = killed( \(\d+\))?$/,
+  },
+  {
+    row: '`on-fail=demote` has demoted an instance and promoted it again',
+    pattern: /^on-fail-demote, step 3 .*, calls: only Pairbeat: monitor db on node1 = 8$/,
+  },
+  {
     row: 'Variables that Pacemaker leaves out',
     pattern: /, environment: (name|interval|promotable|ordered|interleave) is "[^"]*", in Pacemaker unset: /,
   },

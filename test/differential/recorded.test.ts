@@ -27,12 +27,11 @@ vi.mock('node:timers/promises', () => ({
 
 /** The stories that still differ without an excuse. */
 const differing: readonly string[] = [
-  'address-follows-the-primary',
-  'failed-promotion',
-  'failure-of-the-primary',
-  'on-fail-demote',
-  'power-cut-of-the-primary',
-  'switchover-with-notifications',
+  // Pacemaker has two outcomes for the first start of a promotable clone. In these runs, the score of node1 aborted its
+  // transition before node2 had begun to start. In seed-11, as always in Pairbeat, both start in one transition.
+  'seed-27',
+  'seed-87',
+  'seed-108',
 ];
 
 const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
