@@ -294,8 +294,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an unmanaged group is still monitored',
     file: 'src/core/node/groups/monitor.ts',
-    find: "if (ownership !== 'running' || group.unmanaged !== undefined)",
-    replace: "if (ownership !== 'running')",
+    find: 'if (!hasOwnMonitors || group.unmanaged !== undefined)',
+    replace: 'if (!hasOwnMonitors)',
     by: 'S21',
   },
   {

@@ -57,7 +57,7 @@ export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf 
  * instance whose role has no monitor keeps its own, so that a primary is never left unwatched.
  */
 export function isMonitoredAsPromoted(state: NodeState, { key }: GroupState): boolean {
-  const role = state.options.crm === undefined ? undefined : findGroup(state, `${key}${promotedSuffix}`);
+  const role = findGroup(state, `${key}${promotedSuffix}`);
   if (role === undefined || role.unmanaged !== undefined) return false;
   const hasMonitor = intervalOf(state.options.monitoring, role.configuration, 0) > 0;
   return hasMonitor && isHeld(role.ownership) && role.ownership !== 'stopFailed';
