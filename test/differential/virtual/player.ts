@@ -204,7 +204,9 @@ class VirtualPlayer {
       await this.#pass(quietMs);
       if (this.#lines().length > before) continue;
       const { code } = await this.#run(['crm_resource', '--wait', '--timeout', '15s']);
-      if (code === 0 && this.#lines().length === before) return;
+      // Waiting longer would hide a stuck plan that only a timeout ends.
+      if (code !== 0) break;
+      if (this.#lines().length === before) return;
     }
     this.#trouble.push('waited in vain for the end of the step');
   }
