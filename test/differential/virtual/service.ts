@@ -22,6 +22,7 @@ import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
 import { describeLine } from '../../../src/messages/catalogue.ts';
 import type { Disk } from '../../../src/ports/disk.ts';
 import type { Log } from '../../../src/ports/log.ts';
+import type { Network } from '../../../src/ports/network.ts';
 import type { PlainFiles } from '../../../src/ports/plain-files.ts';
 import { configurationOf, createFollowingClock, engineOf } from '../../daemon/fake-daemon.ts';
 import type { Cable } from '../../fakes/fake-network.ts';
@@ -31,6 +32,9 @@ import { type Endpoints, endpoints } from './boundaries.ts';
 import type { Vary } from './pace.ts';
 import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
 import { runRecorder, type Shared } from './recorder.ts';
+
+/** Packets take time, so that the reports of the two nodes can cross. */
+const networkMs = 3;
 
 export interface Machine {
   readonly name: NodeName;
@@ -101,7 +105,7 @@ export class Service {
     const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), fault);
     const crm = new CrmMode({ planner, log, nowUs, pendingAttributes });
     await crm.open();
-    const texts = { timing: pairbeatDirectives.join('\n'), haresources: '', pairbeatConf };
+    const texts = { timing: pairbeatDirectives.join('\n'), haresources: '', pairbeatConf, autoFailback: 'legacy' };
     const live = createLiveConfiguration(crm.apply(configurationOf(name, texts)));
     const { configuration } = live;
     const firstStart = machine.generation === 0;
@@ -112,7 +116,12 @@ export class Service {
     const records = valueIn(await openRecords(this.#disk('records'), async (least) => success(nextGeneration(least))));
     const engine = engineOf(configuration, nextGeneration(100), records.persistedPeers);
     const links = configuration.links as readonly DatagramLink[];
-    const network = machine.cable.plugIn(name === 'node1' ? '10.0.1.1' : '10.0.1.2', links);
+    const station = machine.cable.plugIn(name === 'node1' ? '10.0.1.1' : '10.0.1.2', links);
+    const delayMs = machine.vary(networkMs);
+    const network: Network = {
+      ...station,
+      transmit: (link, bytes) => void setTimeout(station.transmit, delayMs, link, Uint8Array.from(bytes)),
+    };
     const settings = {
       ...initialHostSettings,
       ...tuningFor('agentHost', configuration.tuning),
