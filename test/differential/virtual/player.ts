@@ -31,7 +31,7 @@ export interface Played {
   readonly log: string;
 }
 
-/** With an odd `pace`, node2 is the first coordinator. Throws if the pair does not come up, or if a daemon finds an invariant broken. */
+/** The first coordinator is node1 with an even `pace`, and otherwise node2. Throws if the pair does not come up, or if a daemon finds an invariant broken. */
 export async function playVirtually(story: Story, pace = 0): Promise<Played> {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-virtual-'));
   stopTime();
@@ -83,9 +83,9 @@ class VirtualPlayer {
 
   async play(story: Story, coordinator: NodeName): Promise<Played> {
     await this.#join(...names);
-    // node1 coordinates a new pair, and a returning node does not take that role back.
-    if (coordinator === 'node2')
-      for (const kind of ['stop-service', 'start-service'] as const) await this.#perform({ kind, node: 'node1' });
+    // A returning node leaves the role of the coordinator to its peer.
+    const node = coordinator === 'node1' ? 'node2' : 'node1';
+    for (const kind of ['stop-service', 'start-service'] as const) await this.#perform({ kind, node });
     this.#nodes = (await this.#run(['cibadmin', '-Q', '-o', 'nodes'])).out;
     await this.#commit({ resources: [] });
     await this.#settle();
