@@ -8,9 +8,9 @@ import type { Vary } from './pace.ts';
 const scriptFile = join(import.meta.dirname, '../Recorder');
 const metadata = /<\?xml.*<\/resource-agent>/s.exec(readFileSync(scriptFile, 'utf8'))![0];
 const metaPrefix = 'OCF_RESKEY_CRM_meta_';
-/** The time that a call takes, and the time until its process has written its first line. */
-const callMs = 20;
-const spawnMs = 5;
+/** A call takes `spawnMs` until its first line, which is most of its time on whole hosts too, and then `callMs`. */
+const callMs = 5;
+const spawnMs = 20;
 
 /** What the agents of both nodes share, as /mnt/shared does on whole hosts. */
 export class Shared {
