@@ -58,6 +58,7 @@ export class Service {
   #hasEnded = false;
   #close = (): void => undefined;
   requestStop = (): void => undefined;
+  coordinator = (): string | undefined => undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -144,6 +145,7 @@ export class Service {
       exit: () => after(1, () => this.end()),
     });
     this.requestStop = driver.requestStop;
+    this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {
       for (const part of [driver, network, crm]) part.close();
     };
