@@ -27,7 +27,14 @@ export const pacemaker: Manager = {
       'system {\nsched_rr: no\nmove_to_root_cgroup: no\n}',
       'logging {\nto_syslog: yes\n}',
     ];
-    await site.both((host) => host.write('/etc/corosync/corosync.conf', `${sections.join('\n')}\n`));
+    await site.both(async (host) => {
+      host.write('/etc/corosync/corosync.conf', `${sections.join('\n')}\n`);
+      // Under load, Pacemaker runs one action at a time, which changes its notifications. So it is shown an idle machine.
+      host.write('/etc/idle-loadavg', '0.00 0.00 0.00 1/100 100\n');
+      const dropIn = '[Service]\nBindReadOnlyPaths=/etc/idle-loadavg:/proc/loadavg\n';
+      host.write('/etc/systemd/system/pacemaker.service.d/idle.conf', dropIn);
+      await host.must(['systemctl', 'daemon-reload']);
+    });
   },
 };
 

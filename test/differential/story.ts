@@ -161,8 +161,7 @@ export function configurationXml(configuration: Configuration, nodes: string): s
   const hostList = valueSet('instance_attributes', 'strip-parameters', { pcmk_host_list: 'node1 node2' });
   const strip = element('primitive', { id: 'strip', class: 'stonith', type: 'fence_strip' }, hostList);
   const stripPlace = element('rsc_location', { id: 'strip-place', rsc: 'strip', node: 'node2', score: 'INFINITY' });
-  // On a busy machine, Pacemaker would otherwise run one action at a time, which changes its notifications.
-  const options = { 'stonith-enabled': true, 'load-threshold': '10000%', ...properties };
+  const options = { 'stonith-enabled': true, ...properties };
   const sections = [
     element('crm_config', {}, valueSet('cluster_property_set', 'cib-bootstrap-options', options)),
     nodes,
