@@ -25,14 +25,14 @@ vi.mock('node:timers/promises', () => ({
   setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),
 }));
 
-/** The stories that still differ without an excuse. */
-const differing: readonly string[] = [
+/** The stories that differ without an excuse, each with the only step that may, and must, differ. */
+const differing: Readonly<Record<string, string>> = {
   // Pacemaker has two outcomes for the first start of a promotable clone. In these runs, the score of node1 aborted its
   // transition before node2 had begun to start. In seed-11, as always in Pairbeat, both start in one transition.
-  'seed-27',
-  'seed-87',
-  'seed-108',
-];
+  'seed-27': 'step 2 (commit)',
+  'seed-87': 'step 2 (commit)',
+  'seed-108': 'step 2 (commit)',
+};
 
 const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
 const page = readFileSync(join(import.meta.dirname, '../../docs/reference/pacemaker-differences.md'), 'utf8');
@@ -46,7 +46,8 @@ function storyNamed(name: string): Story {
 
 for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json'))) {
   const name = basename(file, '.json');
-  (differing.includes(name) ? it.fails : it)(`${name} goes as on Pacemaker`, async () => {
+  const known = differing[name];
+  it(`${name} goes as on Pacemaker${known === undefined ? '' : `, except in ${known}`}`, async () => {
     const story = storyNamed(name);
     const { observation, log } = await playVirtually(story, Number(pace));
     const recorded = JSON.parse(readFileSync(join(recordings, file), 'utf8')) as Observation;
@@ -58,6 +59,8 @@ for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json
       writeFileSync(join(keep, `${name}.log`), log);
       writeFileSync(join(keep, `${name}.differences`), open.map((line) => `${line}\n`).join(''));
     }
-    expect(open).toEqual([]);
+    const unknown = open.filter((line) => !line.startsWith(`${name}, ${known},`));
+    expect(unknown).toEqual([]);
+    expect(open.length > 0).toBe(known !== undefined);
   });
 }

@@ -85,11 +85,11 @@ class VirtualPlayer {
     await this.#join(...names);
     this.#nodes = (await this.#run(['cibadmin', '-Q', '-o', 'nodes'])).out;
     await this.#commit({ resources: [] });
-    // A returning node leaves the role of the coordinator to its peer.
-    const node = coordinator === 'node1' ? 'node2' : 'node1';
-    for (const kind of ['stop-service', 'start-service'] as const) await this.#perform({ kind, node });
+    // node2 has made the first commit, and so coordinates until it leaves.
+    if (coordinator === 'node1')
+      for (const kind of ['stop-service', 'start-service'] as const) await this.#perform({ kind, node: 'node2' });
     await this.#settle();
-    if (this.#services.get(node)!.coordinator() !== coordinator)
+    if (this.#services.get(coordinator)!.coordinator() !== coordinator)
       this.#trouble.push(`${coordinator} does not coordinate`);
     if (this.#trouble.length > 0)
       throw new Error(`The pair did not come up: ${this.#trouble.join('; ')}\n${this.#log}`);
