@@ -25,15 +25,6 @@ vi.mock('node:timers/promises', () => ({
   setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),
 }));
 
-/** The stories that differ without an excuse, each with the only step that may, and must, differ. */
-const differing: Readonly<Record<string, string>> = {
-  // Pacemaker has two outcomes for the first start of a promotable clone. In these runs, the score of node1 aborted its
-  // transition before node2 had begun to start. In seed-11, as always in Pairbeat, both start in one transition.
-  'seed-27': 'step 2 (commit)',
-  'seed-87': 'step 2 (commit)',
-  'seed-108': 'step 2 (commit)',
-};
-
 const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
 const page = readFileSync(join(import.meta.dirname, '../../docs/reference/pacemaker-differences.md'), 'utf8');
 
@@ -46,8 +37,7 @@ function storyNamed(name: string): Story {
 
 for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json'))) {
   const name = basename(file, '.json');
-  const known = differing[name];
-  it(`${name} goes as on Pacemaker${known === undefined ? '' : `, except in ${known}`}`, async () => {
+  it(`${name} goes as on Pacemaker`, async () => {
     const story = storyNamed(name);
     const { observation, log } = await playVirtually(story, Number(pace));
     const recorded = JSON.parse(readFileSync(join(recordings, file), 'utf8')) as Observation;
@@ -59,8 +49,6 @@ for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json
       writeFileSync(join(keep, `${name}.log`), log);
       writeFileSync(join(keep, `${name}.differences`), open.map((line) => `${line}\n`).join(''));
     }
-    const unknown = open.filter((line) => !line.startsWith(`${name}, ${known},`));
-    expect(unknown).toEqual([]);
-    expect(open.length > 0).toBe(known !== undefined);
+    expect(open).toEqual([]);
   });
 }
