@@ -75,7 +75,7 @@ export function tasksOf(decision: Decision): CrmTask[] {
       // resources on that node the task waits for.
       ...(fencing ? { afterFencing: true, afterLostStops: [...lostStops] } : {}),
     });
-    // Not every notify task waits for the stops on the lost node, so its successors inherit them and wait too.
+    // A notification passes the stops on the lost node on, so that each later one can tell that it follows them.
     const stillAwaited = task === 'notify' ? [...lostStops] : [];
     prerequisitesAfter.set(action, { tasks: new Set([tasks.length - 1]), fencing, lostStops: stillAwaited });
   }

@@ -25,6 +25,7 @@ export function continueAfterFencing(state: NodeState, crm: CrmState): void {
     ...plan,
     situation: situationOf(question),
     ran: new Set([...[...plan.ran].filter((place) => !isAtPeer(place)), ...[...runningNow(state)].filter(isAtPeer)]),
-    tasks: plan.tasks.map(({ afterFencing: _fencing, afterLostStops: _stops, ...task }) => task),
+    // `afterLostStops` stays, for the case that the plan is aborted later (pending-notifications.ts).
+    tasks: plan.tasks.map(({ afterFencing: _fencing, ...task }) => task),
   };
 }

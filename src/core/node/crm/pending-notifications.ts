@@ -11,12 +11,14 @@
  * - `plansToNotify` holds copies of aborted plans in which `begun` is only the notifications that the peer has to
  *   deliver.
  */
-import type { CrmNotification } from '../crm-plan.ts';
+import type { CrmNotification, CrmTask } from '../crm-plan.ts';
 import type { NotifyCall } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
+import { waitsForLostPeer } from './lost-peer.ts';
 import { beginCall, callsAtPeer, isCallOver, notificationsForPeer } from './notifications.ts';
 import { isDone } from './plan-runner.ts';
+import { presenceOfPeer } from './question.ts';
 
 /** The most aborted plans that wait for the peer's confirmation. Beyond that, the oldest are dropped. */
 const plansToNotifyMax = 8;
@@ -34,8 +36,20 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   const isFinished = (at: number): boolean =>
     plan.done.has(at) ||
     (plan.begun.has(at) && (plan.tasks[at]!.task === 'notify' || isDone(state, plan.tasks[at]!, true)));
-  const pending = plan.tasks.flatMap(({ notify, after }, at) =>
-    notify?.type === 'post' && !plan.done.has(at) && after.every(isFinished) ? [at] : [],
+  // A fencing demotes and stops at once, and the next plan knows nothing of the fenced instances. So their end is
+  // announced even if the notifications before it were not sent. Tasks come after their predecessors in the list.
+  const isPassed: boolean[] = [];
+  for (const [at, { task, after }] of plan.tasks.entries())
+    isPassed.push(isFinished(at) || (task === 'notify' && after.every((before) => isPassed[before])));
+  const isPeerGone = presenceOfPeer(state) === 'gone';
+  const isDue = (task: CrmTask, at: number): boolean => {
+    if (plan.begun.has(at)) return true;
+    // The peer may still run its instance. The next plan has this notification again.
+    if (!isPeerGone && waitsForLostPeer(state, task)) return false;
+    return isPeerGone && announcesLostStop(task) ? isPassed[at]! : task.after.every(isFinished);
+  };
+  const pending = plan.tasks.flatMap((task, at) =>
+    task.notify?.type === 'post' && !plan.done.has(at) && isDue(task, at) ? [at] : [],
   );
   // A call is one `notify` action on one instance. `beginCall` runs those for this node. Those for the peer travel in
   // keepalives, so a copy of the plan is kept until the peer has answered them.
@@ -47,6 +61,9 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
     { ...plan, begun: new Set(atPeer), done: new Set<number>() },
   ].slice(-plansToNotifyMax);
 }
+
+const announcesLostStop = ({ notify, afterLostStops = [] }: CrmTask): boolean =>
+  afterLostStops.length > 0 && (notify?.operation === 'demote' || notify?.operation === 'stop');
 
 /**
  * Marks the notifications that the peer has delivered, and drops a plan once all are delivered or the peer is gone. A

@@ -58,11 +58,9 @@ export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan):
 }
 
 function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan, at: number, hasRoom: boolean): void {
-  // An agent prepares for a promotion or start when it is announced, for example by comparing replication positions.
-  // That must not happen while the instance on a lost peer may still run.
-  const task = plan.tasks[at]!;
-  const isTakeover = task.notify?.operation === 'promote' || task.notify?.operation === 'start';
-  if (isTakeover && !plan.begun.has(at) && waitsForLostPeer(state, task)) return;
+  // An agent takes `post-demote` and `post-stop` as proof that the other instance is down, and prepares for a takeover
+  // when it is announced. Neither must happen while the instance on a lost peer may still run.
+  if (!plan.begun.has(at) && waitsForLostPeer(state, plan.tasks[at]!)) return;
   if (isCallOver(state, crm, plan, at)) plan.done.add(at);
   else if (hasRoom && !plan.begun.has(at)) {
     plan.begun.add(at);

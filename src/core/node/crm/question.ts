@@ -260,7 +260,7 @@ const resourcesAtPeer = (state: NodeState): CrmNode['resources'] =>
  * Returns the peer's state for the scheduler: `gone` if its resources may be taken over, and `lost` if it has to be
  * fenced first. `fencing.proof` is a confirmation that it is off, and `needsProof` means that fencing is configured.
  */
-function presenceOfPeer(state: NodeState): CrmNode['state'] {
+export function presenceOfPeer(state: NodeState): CrmNode['state'] {
   const { peer, fencing } = state;
   if (fencing.proof !== undefined) return 'gone';
   if (peer.presence === 'up') {
