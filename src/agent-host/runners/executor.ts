@@ -15,6 +15,7 @@
  * is also an IP address.
  */
 
+import { ocf } from '../../../resource-agents/context.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { isNotRunningResult } from '../../core/node/agents.ts';
@@ -87,12 +88,19 @@ interface RunningOperation {
    * status query and a state change has precedence.
    */
   cancelled: string | undefined;
+  /** Kills this status query once another operation has waited long enough for it. */
+  graceTimer?: NodeJS.Timeout;
 }
 
 const maximumProcesses = 8;
 const defaultLongAfterMs = 1000;
 /** The limit on waiting operations per resource. A correct daemon has at most one outstanding. */
 const maximumWaiting = 64;
+/**
+ * How long a notification or a reload waits for a running monitor, which may be setting a promotion score. It is short
+ * because a takeover waits for its notifications. The operation's own timeout only begins with its process.
+ */
+const monitorGraceMs = 2000;
 const cancelledByGuardian = 'stopped by the guardian';
 const cancelledByChange = 'cancelled in favour of another operation';
 
@@ -135,6 +143,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
       known === undefined
         ? await catchingFaults(operation, () => runCheckingFallback(current, operation, token))
         : { ...known, gone: false };
+    clearTimeout(current.graceTimer);
     const [next] = queue.waiting;
     if (next !== undefined && !system.builtIn.serves(operation) && areProbesOfOneInstance(operation, next.operation))
       next.known = roleStatusFrom(result);
@@ -196,7 +205,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
     if (system.builtIn.serves(operation)) {
       if (operation.action === 'reload-agent' && !system.builtIn.canReload(operation, changed))
         return { outcome: 'failed', reason: `its agent cannot reload ${changed.join(', ')}`, gone: false };
-      return system.builtIn.run(operation);
+      return adjustForInvalidParameters(current, await system.builtIn.run(operation));
     }
     // `announce` repeats the gratuitous ARP of a built-in address agent. Scripts have no such action.
     if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
@@ -234,14 +243,19 @@ export function createExecutor(system: ExecutorSystem): Executor {
 
   /**
    * Cancels the waiting and running status queries of a script, so that an operation that changes its state does not
-   * wait for a periodic monitor.
+   * wait for a periodic monitor. A notification or a reload first gives a running one `monitorGraceMs` to finish.
    */
-  const cancelMonitors = (queue: ResourceQueue): void => {
+  const cancelMonitors = (queue: ResourceQueue, { action }: Operation): void => {
     const statuses = queue.waiting.filter(({ operation }) => operation.action === 'status');
     queue.waiting.splice(0, queue.waiting.length, ...queue.waiting.filter((waiting) => !statuses.includes(waiting)));
     for (const { operation, answer: onResult } of statuses)
       onResult(refusedResult(system.clock, operation, cancelledByChange));
-    if (queue.current?.operation.action === 'status') cancel(queue.current, cancelledByChange);
+    const { current } = queue;
+    if (current?.operation.action !== 'status') return;
+    // Without `script`, the query is still waiting for a slot.
+    if (current.script !== undefined && (action === 'notify' || action === 'reload-agent'))
+      current.graceTimer ??= setTimeout(() => cancel(current, current.cancelled ?? cancelledByChange), monitorGraceMs);
+    else cancel(current, cancelledByChange);
   };
 
   const cancel = (current: RunningOperation, reason: string): void => {
@@ -253,7 +267,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
     submit(operation, onResult) {
       const queue = queueOf(operation);
       const isReadOnly = operation.action === 'status' || operation.action === 'announce';
-      if (!isReadOnly && !system.builtIn.serves(operation)) cancelMonitors(queue);
+      if (!isReadOnly && !system.builtIn.serves(operation)) cancelMonitors(queue, operation);
       if (queue.waiting.length >= maximumWaiting)
         return onResult(refusedResult(system.clock, operation, 'too many operations are waiting'));
       queue.waiting.push({ operation, answer: onResult });
@@ -357,4 +371,15 @@ function adjustForMissingAgent(
 ): Omit<ScriptResult, 'notCalled'> & { readonly gone: boolean } {
   if (notCalled === undefined || heldBefore) return { ...result, gone: false };
   return { ...result, outcome: operation.action === 'stop' ? 'done' : result.outcome, gone: true };
+}
+
+/**
+ * Adjusts the result of a built-in agent that has refused its parameters, which it does before it changes anything. If
+ * the resource was not held before, it has never been started here, so the stop after the failed start succeeds.
+ * Otherwise a typo would get both nodes fenced. If it was held, the stop stays failed.
+ */
+function adjustForInvalidParameters({ operation, heldBefore }: RunningOperation, result: BuiltInResult): BuiltInResult {
+  if (heldBefore || result.exitCode !== ocf.configured) return result;
+  if (operation.action === 'stop') return { outcome: 'done', exitCode: ocf.success, gone: true };
+  return operation.action === 'start' ? { ...result, gone: true } : result;
 }

@@ -185,6 +185,71 @@ it('reloads without calling the agent if only the name of a call has changed', a
   expect(Object.fromEntries(outcomes())).toEqual({ 1: 'done', 2: 'failed' });
 });
 
+describe.each(['notify', 'reload-agent'] as const)('a %s', (action) => {
+  async function behindMonitor(): Promise<(id: number, action: AgentAction) => Operation> {
+    const web = oneScript('case $1 in status) : > asked; until [ -e go ]; do sleep 0.02; done; echo running ;; esac');
+    inventory.begin(web(1, 'start'), 'earlier');
+    inventory.end(web(1, 'start'), 'done', false);
+    executor.submit(web(2, 'status'), answer);
+    await soon(() => expect(existsSync(join(settings().haDir, 'asked'))).toBe(true));
+    // The waiting time never ends, however busy the machine is.
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    executor.submit(web(3, action), answer);
+    vi.useRealTimers();
+    return web;
+  }
+
+  it('lets a running monitor finish', async () => {
+    await behindMonitor();
+    writeFileSync(join(settings().haDir, 'go'), '');
+    await soon(() => expect(results).toHaveLength(2));
+    expect(outcomes()[0]).toEqual([2, 'running']);
+  });
+
+  it('does not make a later stop wait for the monitor', async () => {
+    const web = await behindMonitor();
+    executor.submit(web(4, 'stop'), answer);
+    await soon(() => expect(results).toHaveLength(3));
+    expect(outcomes()[0]).toEqual([2, 'timeout']);
+  });
+});
+
+describe('a built-in agent with a typo in its parameters', () => {
+  function resourceOf(type: string, parameters: Record<string, string>) {
+    oneScript('');
+    calls = { typo: { resource: 'r', class: 'ocf', provider: 'heartbeat', type, parameters } };
+    const resource = { written: 'r', kind: 'call', type: `ocf:heartbeat:${type}`, args: ['typo'] } as const;
+    return (id: number, action: AgentAction): Operation => ({ ...operation(id, action), resource });
+  }
+
+  it.each([
+    ['IPaddr2', { ip: '10.0.0.300' }],
+    ['IPaddr2', { ipp: '10.0.0.9' }],
+    ['IPaddr2', { ip: '10.0.0.9', cidr_netmask: '244' }],
+    ['IPaddr2', { ip: '10.0.0.9', cidr_netmask: '24', nic: 'eht0' }],
+    ['IPsrcaddr', { ipaddress: '10.0.0' }],
+    ['Delay', { startdelay: 'soon' }],
+    ['portblock', { protocol: 'tpc', portno: '80', action: 'block' }],
+    ['Route', {}],
+  ])('counts %s with %j as stopped after its failed start', async (type, parameters) => {
+    const call = resourceOf(type, parameters);
+    executor.submit(call(1, 'start'), answer);
+    executor.submit(call(2, 'stop'), answer);
+    await soon(() => expect(results).toHaveLength(2));
+    expect(Object.fromEntries(outcomes())).toEqual({ 1: 'failed', 2: 'done' });
+    expect(inventory.isEmpty()).toBe(true);
+  });
+
+  it('fails the stop of a resource that was running before', async () => {
+    const call = resourceOf('IPaddr2', { ip: '10.0.0.300' });
+    inventory.keep(call(0, 'start'));
+    executor.submit(call(1, 'start'), answer);
+    executor.submit(call(2, 'stop'), answer);
+    await soon(() => expect(results).toHaveLength(2));
+    expect(inventory.entries()).toMatchObject([{ state: 'stop-failed' }]);
+  });
+});
+
 /** Installs one script `web` in resource.d. `body` gets the action as $1. */
 function oneScript(body: string): (id: number, action: AgentAction) => Operation {
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-executor-'));
