@@ -79,11 +79,30 @@ describe('an observation', () => {
 });
 
 describe('an excuse', () => {
+  const played = { story, pacemaker: seen([]), pairbeat: seen([]) };
+  const page = readFileSync('docs/reference/pacemaker-differences.md', 'utf8');
+
+  it.each([
+    ['stop', true],
+    ['notify', false],
+    ['reload-agent', false],
+  ])('for a monitor that was killed before a %s holds: %s', (action, holds) => {
+    const line = 'example, step 1 (commit), calls: only Pairbeat: monitor web on node1 = killed';
+    expect(isExcused(line, page, { ...played, pairbeat: seen([call(`node1 web ${action}`)]) })).toBe(holds);
+  });
+
+  it.each([
+    'step 1 (commit), calls: only Pacemaker: start web on node1 = 0',
+    'the end, status: only Pairbeat: resource web Started node2',
+  ])('does not cover "%s" outside its situation', (text) => {
+    expect(isExcused(`example, ${text}`, page, played)).toBe(false);
+  });
+
   it('holds only while the table has its row', () => {
     const known = [{ row: 'A case', pattern: /fencing/ }];
-    expect(isExcused('fencing', '\n| A case | x |', known)).toBe(true);
-    expect(isExcused('fencing', '\n| Another case | x |', known)).toBe(false);
-    expect(isExcused('order', '\n| A case | x |', known)).toBe(false);
+    expect(isExcused('fencing', '\n| A case | x |', played, known)).toBe(true);
+    expect(isExcused('fencing', '\n| Another case | x |', played, known)).toBe(false);
+    expect(isExcused('order', '\n| A case | x |', played, known)).toBe(false);
   });
 });
 

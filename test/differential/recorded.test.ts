@@ -42,7 +42,7 @@ for (const file of readdirSync(recordings).filter((name) => name.endsWith('.json
     const { observation, log } = await playVirtually(story, Number(pace));
     const recorded = JSON.parse(readFileSync(join(recordings, file), 'utf8')) as Observation;
     const lines = compare(story, recorded, observation).map((found) => describeDifference(name, found));
-    const open = lines.filter((line) => !isExcused(line, page));
+    const open = lines.filter((line) => !isExcused(line, page, { story, pacemaker: recorded, pairbeat: observation }));
     if (keep !== undefined) {
       mkdirSync(keep, { recursive: true });
       writeFileSync(join(keep, file), `${JSON.stringify(observation, null, 2)}\n`);

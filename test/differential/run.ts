@@ -57,7 +57,8 @@ function judge(story: Story, seen: Observation | undefined): boolean {
     seen === undefined
       ? [`${story.name} was not played`]
       : compare(story, read(recorded, story)!, seen).map((found) => describeDifference(story.name, found));
-  const open = lines.filter((line) => !isExcused(line, page));
+  const played = seen && { story, pacemaker: read(recorded, story)!, pairbeat: seen };
+  const open = lines.filter((line) => played === undefined || !isExcused(line, page, played));
   console.log(`${open.length === 0 ? 'ok    ' : 'FAILED'} ${story.name}`);
   // One wrong variable usually shows in every call, so only its first is printed.
   const topics = open.map((line) => /(?:environment|timeout): \w+/.exec(line)?.[0] ?? line);
