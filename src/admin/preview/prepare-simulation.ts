@@ -7,11 +7,11 @@
 import type { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { parseDateS } from '../../core/cib/dates.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { type CibFinding, validateCib } from '../../core/cib/validate.ts';
 import { parseCib } from '../../core/cib/xml.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
-import { parseDateS } from '../../core/scheduler/cluster-state/dates.ts';
 import type { Environment } from '../../core/scheduler/model.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';

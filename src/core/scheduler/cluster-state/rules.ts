@@ -3,9 +3,10 @@
  * agent or an operation, such as `pingd gt 0`. Location constraints and sets of name-value pairs apply only where their
  * rule holds.
  */
+
+import { addDurationS, fromLocalS, inUtc, parseDateS, partsOfDate, type UtcOffset } from '../../cib/dates.ts';
 import type { AttributeExpression, Attributes, DateExpression, Rule, RuleExpression } from '../../cib/model.ts';
 import { compareVersions, parseDurationMs } from '../../cib/values.ts';
-import { addDurationS, fromLocalS, inUtc, parseDateS, partsOfDate, type UtcOffset } from './dates.ts';
 
 /** The values that expressions can test. An expression about an absent node, agent or operation is false. */
 export interface RuleContext {

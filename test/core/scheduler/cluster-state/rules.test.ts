@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { parseDateS } from '../../../../src/core/cib/dates.ts';
 import type { Rule, RuleExpression } from '../../../../src/core/cib/model.ts';
-import { parseDateS } from '../../../../src/core/scheduler/cluster-state/dates.ts';
 import { ruleHolds } from '../../../../src/core/scheduler/cluster-state/rules.ts';
 
 const nowS = Date.UTC(2026, 11, 21, 17, 30) / 1000;
