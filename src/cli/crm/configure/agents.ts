@@ -144,13 +144,15 @@ const nameOf = (parts: readonly string[]): string => parts.filter((part) => part
  * name. This helps with old guides, because distributions have replaced init scripts with units, and Pacemaker has
  * replaced `pingd` with `ping`.
  */
-function similarAgent(agentClass: string, type: string, list: ListAgents): string | undefined {
+export function similarAgent(agentClass: string, type: string, list: ListAgents): string | undefined {
   if (agentClass === 'stonith') {
     const fenceAgent = nearestWord(type, list('stonith'));
     return fenceAgent === undefined || fenceAgent === type ? undefined : `stonith:${fenceAgent}`;
   }
   const searchPath = [['ocf', 'pacemaker'], ['ocf', 'heartbeat'], ['lsb'], ['systemd'], ['stonith']] as const;
-  const found = searchPath.flatMap(([kind, provider]) =>
+  // A typo is corrected within the class that the user chose, if possible.
+  const ownFirst = searchPath.toSorted(([left], [right]) => Number(right === agentClass) - Number(left === agentClass));
+  const found = ownFirst.flatMap(([kind, provider]) =>
     list(kind, provider).map((name) => ({ name, agent: nameOf([kind, provider ?? '', name]) })),
   );
   const currentName = type.replace(/^pingd$/, 'ping');
