@@ -4,13 +4,14 @@
  * because agents and scripts keep data of their own under unknown names.
  */
 
+import { mistakenValuesIn } from '../core/cib/mistaken-values.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import type { PairLocation } from '../core/cib/nvpairs.ts';
 import { namesOf, type OptionScope, optionNamed, optionsByScope } from '../core/cib/options.ts';
 import { settingsAddedBy, warningAbout } from '../core/cib/unsupported-settings.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import { nearestWord } from '../core/config/syntax/nearest.ts';
-import { describe } from '../messages/catalogue.ts';
+import { describe, describeLine } from '../messages/catalogue.ts';
 import { type OptionAddress, readOption } from './resource-options.ts';
 import { descendantsOf, findDefinition } from './resources.ts';
 
@@ -57,15 +58,19 @@ export function unknownOptionWarning(location: PairLocation, name: string): stri
   return suggestion === '' ? undefined : `${name} is not a known option${suggestion}. ${consequence}`;
 }
 
-/** Warns of the unsupported options and features that a commit adds. The arguments are `<cib>` elements. */
+/** Warns of the unsupported options and features, and the mistaken values, that a commit adds. The arguments are `<cib>` elements. */
 export function unsupportedOptionWarnings(before: RawElement, after: RawElement): string[] {
   const options = settingsAddedBy(before, after).map((setting) => {
     const { what, meaning } = describe(warningAbout(setting));
     // A file accepts an unsafe option, because it may be meant for Pacemaker or for a simulation.
     return `${what} ${meaning}${setting.mark.isUnsafe ? ' A running cluster refuses a commit that adds it.' : ''}`;
   });
-  const known = new Set(featureWarningsIn(before));
-  return [...options, ...new Set(featureWarningsIn(after).filter((warning) => !known.has(warning)))];
+  const othersIn = (root: RawElement): string[] => [
+    ...featureWarningsIn(root),
+    ...mistakenValuesIn(root).map(({ problem }) => describeLine(problem)),
+  ];
+  const known = new Set(othersIn(before));
+  return [...options, ...new Set(othersIn(after).filter((warning) => !known.has(warning)))];
 }
 
 /** Returns a warning for each granted ticket, and for each parameter that refers to a secret file of Pacemaker. */

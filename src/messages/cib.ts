@@ -144,6 +144,21 @@ export const cibMessages: MessageTable = {
     meaning: 'The option is treated as not set[, so the default {default} applies].',
     advice: 'Correct the value.',
   },
+  'cib-date-unreadable': {
+    what: '[Line {line}, column {column}: ]"{value}" in {owner} is not a date such as 2030-12-31 or "2030-12-31 18:00".',
+    meaning: 'The rule treats the date as not set.',
+    advice: 'Write the date as in ISO 8601.',
+  },
+  'cib-date-range-unreadable': {
+    what: '[Line {line}, column {column}: ]{part}="{value}" in {owner} is not a number or a range such as 1-5.',
+    meaning: 'It matches at all times.',
+    advice: 'Use whole numbers. Monday is weekday 1, and hours=9-16 lasts from 09:00 to 16:59.',
+  },
+  'cib-date-range-reversed': {
+    what: '[Line {line}, column {column}: ]{part}="{value}" in {owner} never matches.',
+    meaning: 'A range does not wrap around.',
+    advice: 'Join two ranges with "or", as in "date spec hours=22-23 or date spec hours=0-6".',
+  },
   'cib-role-unknown': {
     what: '[Line {line}, column {column}: ]{element} has the role {role}, which is not {expected}[ (did you mean {nearest}?)].',
     meaning: 'The element has no effect with that role.',

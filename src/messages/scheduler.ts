@@ -79,7 +79,7 @@ export const schedulerMessages: MessageTable = {
     what: 'on-fail={value} is not allowed for the operation {operation} of {resource}.',
     meaning: 'The default on-fail applies.',
     advice:
-      'standby is not allowed for stop. demote is allowed only for promote and for recurring monitors of the Promoted role.',
+      'stop and standby are not allowed for stop. demote is allowed only for promote and for recurring monitors of the Promoted role.',
   },
   'on-fail-fence-without-fencing': {
     what: 'on-fail={value} is set for the operation {operation} of {resource}, but fencing is disabled.',

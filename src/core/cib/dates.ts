@@ -111,6 +111,14 @@ export function partsOfDate(atS: number): Readonly<Record<string, number>> {
   };
 }
 
+/** Parses a field of a `<date_spec>`: a number, or a range such as `9-16`, of which either end may be left out. */
+export function parseDateRange(text: string): { readonly low: number; readonly high: number } | undefined {
+  const match = /^\s*(\d+)?\s*(-)?\s*(\d+)?\s*$/.exec(text);
+  if (match === null) return undefined;
+  const low = Number(match[1] ?? 0);
+  return { low, high: match[2] === undefined ? low : Number(match[3] ?? Number.POSITIVE_INFINITY) };
+}
+
 /** Returns `startS` plus a `<duration>` of years, months, weeks, days, hours, minutes and seconds. */
 export function addDurationS(startS: number, duration: Readonly<Record<string, string>>): number {
   const day = Math.floor(startS / dayS);

@@ -74,7 +74,7 @@
         <resource_set id-ref="l3-0" sequential="false"/>
       </rsc_order>
       <rsc_ticket id="t1" rsc="dev"/>
-    </constraints>
+    <rsc_location id="at-night" rsc="vip"><rule id="night" score="5"><date_expression id="night-from" operation="gt" start="31.12.2030"/><date_expression id="night-hours" operation="date_spec"><date_spec id="night-spec" hours="22-6" weekdays="mon-fri"/></date_expression></rule></rsc_location></constraints>
     <constraints/>
     <fencing-topology>
       <fencing-level id="f1" target="alpha" index="0" devices="devv"/>

@@ -7,11 +7,13 @@
  */
 
 import { formerNodesOf } from '../../../admin/nodes.ts';
+import { mistakenValuesIn } from '../../../core/cib/mistaken-values.ts';
 import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
 import { unsupportedSettingsIn } from '../../../core/cib/unsupported-settings.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import { type DoctorRule, isFenceDevice } from './checked-configuration.ts';
 
 const leftoverMoveConstraints: DoctorRule = ({ cib }) =>
@@ -146,6 +148,18 @@ const unsupportedOptions: DoctorRule = ({ cib }) =>
     fix: `crm configure edit${owner === undefined ? '' : ` ${owner}`}, and remove ${name}`,
   }));
 
+const mistakenValues: DoctorRule = ({ cib }) =>
+  mistakenValuesIn(cibToTree(cib)).map(({ owner, attribute, problem }) => {
+    const { what, meaning, advice } = describe(problem);
+    return {
+      id: 'value-without-effect',
+      severity: 'warning',
+      about: owner,
+      reason: `${what} ${meaning} ${advice}`,
+      fix: `crm configure edit ${owner}, and correct ${attribute}`,
+    };
+  });
+
 /**
  * Finds parameters that were set with Pacemaker's cibsecret, which stores the value in a file and `lrm://` in the CIB.
  */
@@ -200,6 +214,7 @@ export const leftoverRules: readonly DoctorRule[] = [
   unmanagedOrStandby,
   unknownOptions,
   unsupportedOptions,
+  mistakenValues,
   externalSecrets,
   formerNodes,
   wrongNodeCount,

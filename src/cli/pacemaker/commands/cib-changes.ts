@@ -61,7 +61,12 @@ function sectionFor(
   return name === undefined ? undefined : ensureSection(root, name);
 }
 
-export function create(root: MutableElement, section: string | undefined, input: MutableElement): Refusal | undefined {
+/** With `--scope configuration`, the content of a section such as `<op_defaults>` belongs in that section. */
+const narrowScope = (scope: string | undefined, input: MutableElement): string | undefined =>
+  scope === 'configuration' && sectionNames.has(input.name) ? input.name : scope;
+
+export function create(root: MutableElement, scope: string | undefined, input: MutableElement): Refusal | undefined {
+  const section = narrowScope(scope, input);
   for (const element of contentOf(input)) {
     const place = sectionFor(root, section, element, input);
     // No --scope was given, and this kind of element has no usual section.
@@ -78,10 +83,11 @@ export function create(root: MutableElement, section: string | undefined, input:
  */
 export function modify(
   root: MutableElement,
-  section: string | undefined,
+  scope: string | undefined,
   input: MutableElement,
   mayCreate: boolean,
 ): Refusal | undefined {
+  const section = narrowScope(scope, input);
   if (input.name === 'cib') {
     merge(root, input);
     return undefined;

@@ -15,13 +15,14 @@ import {
   readTree,
   toMutableTree,
 } from '../../../admin/cib-session.ts';
-import { type Result, success } from '../../../core/base/result.ts';
+import { type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { readXml } from '../../../core/cib/xml/read.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { type CibPositions, parseCib } from '../../../core/cib/xml.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable, ParsedOptions } from '../../common/options.ts';
 import { type Call, type CrmCommand, featureSet, withoutEffect } from '../../common/pacemaker/command.ts';
@@ -92,6 +93,7 @@ const optionTable: OptionTable = [
   { long: 'xml-text', short: 'X', value: 'XML', ...inputOption, help: 'read the input element from the argument' },
   { long: 'xml-file', short: 'x', value: 'FILE', ...inputOption, help: 'read the input element from FILE' },
   { long: 'xml-pipe', short: 'p', ...inputOption, help: 'read the input element from standard input' },
+  { long: 'verbose', short: 'V', help: 'say why a change does not conform to the schema' },
   { long: 'force', short: 'f', help: 'confirm a dangerous command' },
   { long: 'local', short: 'l', help: "use this node's copy of the CIB, which is the default" },
   { long: 'sync-call', short: 's', help: 'wait until the change is stored, which is the default' },
@@ -242,7 +244,7 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   const { options } = call;
   const { root } = tree;
   const input = await readInputElement(call);
-  if (!input.ok) return failed(call, exitCodes.configuration, notValid);
+  if (!input.ok) return refuseInvalid(call, [input.problem]);
   const xpath = options.get('xpath');
   if (options.has('erase')) {
     ensureSection(root, 'configuration').children = emptySections();
@@ -265,14 +267,22 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
  * Pacemaker could not load such a CIB.
  */
 export function isRefused({ cib, positions }: ParsedCib): boolean {
-  return validateCib(cib, positions).some(({ severity, againstSchema }) => severity === 'error' || againstSchema);
+  return reasonsToRefuse(cib, positions).length > 0;
 }
 
-const notValid = 'Update does not conform to the configured schema';
+const reasonsToRefuse = (cib: Cib, positions?: CibPositions): readonly Problem[] =>
+  validateCib(cib, positions).filter(({ severity, againstSchema }) => severity === 'error' || againstSchema);
+
+function refuseInvalid(call: Call, reasons: readonly Problem[]): number {
+  if (call.options.has('verbose')) for (const reason of reasons) call.printError(`  error: ${describeLine(reason)}`);
+  return failed(call, exitCodes.configuration, 'Update does not conform to the configured schema');
+}
 
 async function commit(call: Call, tree: OpenTree): Promise<number> {
   const parsed = parseCib(writeXml(tree.root));
-  if (!parsed.ok || isRefused(parsed.value)) return failed(call, exitCodes.configuration, notValid);
+  if (!parsed.ok) return refuseInvalid(call, [parsed.problem]);
+  // The reasons get no line numbers, because the user has never seen the edited text.
+  if (isRefused(parsed.value)) return refuseInvalid(call, reasonsToRefuse(parsed.value.cib));
   return commitEditedTree(call, tree);
 }
 

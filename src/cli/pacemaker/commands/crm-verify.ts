@@ -29,7 +29,7 @@ export const crmVerify: CrmCommand = {
     { long: 'xml-text', short: 'X', value: 'XML', exclusive: 'input', help: 'check the CIB given as XML' },
     { long: 'xml-pipe', short: 'p', exclusive: 'input', help: 'check the CIB on standard input' },
     { long: 'save-xml', short: 'S', value: 'FILE', help: 'also save the CIB to FILE' },
-    { long: 'verbose', short: 'V', help: 'print the errors' },
+    { long: 'verbose', short: 'V', help: 'print the errors and all warnings' },
   ],
   async run(call) {
     const text = await readInput(call);
@@ -51,9 +51,13 @@ export const crmVerify: CrmCommand = {
         const { what, meaning } = describe(warningAbout(setting));
         call.printError(`  warning: ${what} ${meaning}`);
       }
-      if (!hasCibErrors(findings) && !lacksFenceDevice) return exitCodes.ok;
-      // Once the CIB is invalid, its other warnings are listed along with the errors.
       const others = findings.filter(({ code }) => code !== 'cib-option-unsupported');
+      if (!hasCibErrors(findings) && !lacksFenceDevice) {
+        if (call.options.has('verbose'))
+          for (const other of others) call.printError(`  warning: ${describeLine(other)}`);
+        return exitCodes.ok;
+      }
+      // Once the CIB is invalid, its other warnings are listed along with the errors.
       problems.push(...others.map((finding) => describeLine(finding)));
       if (lacksFenceDevice) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
     }

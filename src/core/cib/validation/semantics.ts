@@ -9,6 +9,7 @@
  * setting too, so that Pacemaker's tools would reject the whole configuration.
  */
 import { nearestWord } from '../../config/syntax/nearest.ts';
+import { mistakenValuesIn } from '../mistaken-values.ts';
 import type { RawElement } from '../model.ts';
 import type { OptionDefinition } from '../options/option.ts';
 import { isValidValue, namesOf, type OptionScope, optionNamed, optionsByScope, scopeOfSet } from '../options.ts';
@@ -26,6 +27,7 @@ export function checkSemantics(root: RawElement, findings: Findings): void {
     const { code, fields } = warningAbout(setting);
     findings.warning(code, setting, fields);
   }
+  for (const mistake of mistakenValuesIn(root)) findings.warning(mistake.problem.code, mistake, mistake.problem.fields);
 }
 
 function visit(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {

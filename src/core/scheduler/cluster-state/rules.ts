@@ -4,7 +4,15 @@
  * rule holds.
  */
 
-import { addDurationS, fromLocalS, inUtc, parseDateS, partsOfDate, type UtcOffset } from '../../cib/dates.ts';
+import {
+  addDurationS,
+  fromLocalS,
+  inUtc,
+  parseDateRange,
+  parseDateS,
+  partsOfDate,
+  type UtcOffset,
+} from '../../cib/dates.ts';
 import type { AttributeExpression, Attributes, DateExpression, Rule, RuleExpression } from '../../cib/model.ts';
 import { compareVersions, parseDurationMs } from '../../cib/values.ts';
 
@@ -151,14 +159,11 @@ function dateHolds(expression: DateExpression, { nowS, recheck, utcOffsetS = inU
  */
 function matchesSpec(spec: Attributes, nowS: number): boolean {
   const now = partsOfDate(nowS);
-  return Object.entries(spec).every(([part, range]) => {
+  return Object.entries(spec).every(([part, text]) => {
     const value = now[part];
-    const match = /^\s*(\d+)?\s*(-)?\s*(\d+)?\s*$/.exec(range);
+    const range = parseDateRange(text);
     // An attribute that is no part of a date, such as `id`, is ignored, and so is a malformed range.
-    if (value === undefined || match === null) return true;
-    const low = Number(match[1] ?? 0);
-    const high = match[2] === undefined ? low : Number(match[3] ?? Number.POSITIVE_INFINITY);
-    return value >= low && value <= high;
+    return value === undefined || range === undefined || (value >= range.low && value <= range.high);
   });
 }
 

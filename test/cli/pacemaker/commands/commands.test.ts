@@ -220,6 +220,64 @@ describe('an unsupported option', () => {
   });
 });
 
+describe('cibadmin', () => {
+  const defaults =
+    '<op_defaults><meta_attributes\tid="od"><nvpair\tid="odt"\tname="timeout"\tvalue="2s"/></meta_attributes></op_defaults>';
+
+  it.each(['-C', '-M -c'])('%s adds a whole section to the scope configuration', async (command) => {
+    expect(await call(`cibadmin ${command} -o configuration -X ${defaults}`, sample)).toMatchObject({ code: 0 });
+    expect(readFileSync(join(scratch, 'cib.xml'), 'utf8')).toMatch(/<op_defaults>.*id="odt".*<\/op_defaults>/s);
+  });
+
+  it.each([
+    ['<primitive\tid="vip"\tclass="ocf"\tprovider="heartbeat"\ttype="Dummy"/>', /error: .*vip/],
+    ['<bad', /error: .*line 1/i],
+  ])('-V says why %s is refused', async (xml, reason) => {
+    const refused = await call(`cibadmin -V -C -o resources -X ${xml}`, sample);
+    expect(refused).toMatchObject({ code: 78, error: expect.stringMatching(reason) });
+  });
+});
+
+describe('a mistyped value', () => {
+  const rule = (expression: string): string =>
+    `<rsc_location id="l" rsc="vip"><rule id="r" score="5">${expression}</rule></rsc_location>`;
+  const spec = (fields: string): string =>
+    rule(`<date_expression id="e" operation="date_spec"><date_spec id="s" ${fields}/></date_expression>`);
+  const since = (date: string): string => rule(`<date_expression id="e" operation="gt" start="${date}"/>`);
+  const operation = (fields: string): string =>
+    `<primitive id="p" class="ocf" provider="heartbeat" type="Dummy"><operations><op id="o" ${fields}/></operations></primitive>`;
+  const create = (xml: string): Promise<Run> => call(`cibadmin -C -X ${xml.replaceAll(' ', '\t')}`, sample);
+
+  it.each([
+    [since('26.12.2026'), '"26.12.2026" in l is not a date'],
+    [spec('weekdays="mon-fri"'), 'weekdays="mon-fri" in l is not'],
+    [spec('hours="9:00-17:00"'), 'hours="9:00-17:00" in l is not'],
+    [spec('hours="22-6"'), 'hours="22-6" in l never matches'],
+    [operation('name="monitor" interval="5s" on-fail="demote"'), 'on-fail=demote is not allowed'],
+    [operation('name="stop" interval="0" on-fail="standby"'), 'on-fail=standby is not allowed'],
+  ])('in %s is reported by its commit and by crm_verify -V', async (xml, text) => {
+    const warned = { code: 0, error: expect.stringContaining(text) };
+    expect(await create(xml)).toMatchObject(warned);
+    const changed = readFileSync(join(scratch, 'cib.xml'), 'utf8');
+    expect(await call('crm_verify -L -V', changed)).toMatchObject(warned);
+    expect(await call('crm_attribute -n batch-limit -v 5', changed)).toMatchObject({ code: 0, error: '' });
+  });
+
+  it.each([
+    since('2026-12-26T18:00'),
+    spec('hours="9-16" years="2026-" weekdays="1"'),
+    operation('name="monitor" interval="5s" role="Master" on-fail="demote"'),
+    operation('name="promote" interval="0" on-fail="demote"'),
+  ])('is not seen in %s', async (xml) => {
+    expect(await create(xml)).toMatchObject({ code: 0, error: '' });
+  });
+
+  it('of an option is listed by crm_verify -V', async () => {
+    const cib = sample.replace('name="have-watchdog" value="false"', 'name="batch-limit" value="two"');
+    expect(await call('crm_verify -L -V', cib)).toMatchObject({ code: 0, error: expect.stringContaining('"two"') });
+  });
+});
+
 describe('command lines', () => {
   it.each([
     ['crm_attribute -qG -nstonith-enabled', 'false\n'],
