@@ -267,9 +267,10 @@ function applyCheckResult(
     watch.unreliable = true;
   } else if (isFirstResult) {
     watch.dueUs = state.nowUs + Math.min(intervalMs * usPerMs, recheckDelayUs);
-  } else if (!manager.handleMonitorFailure(state, group, check?.intervalMs ?? 0, fields)) {
-    handleFailure(state, group, index, fields);
-  }
+  } else if (manager.handleMonitorFailure(state, group, check?.intervalMs ?? 0, fields)) {
+    // After a slow check the next one is due at once, and its success could cancel the recovery before it is planned.
+    if (intervalMs > 0) watch.dueUs = state.nowUs + intervalMs * usPerMs;
+  } else handleFailure(state, group, index, fields);
 }
 
 function watchStateOf(outcome: OperationOutcome, { isTimeoutFailure }: Manager): WatchState {
