@@ -179,6 +179,8 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   crm.pendingQuestion = undefined;
   crm.unanswered = 0;
   if (basisOf(questionFor(state, crm)) !== basis) return;
+  // This plan has the notifications that an aborted one still withheld for a lost peer.
+  crm.abortedPlan = undefined;
   // `idle` lists the resources that cannot run, with the reasons, and `fence` the nodes to be fenced.
   crm.idle = plan.idle;
   crm.fence = plan.fence ?? [];

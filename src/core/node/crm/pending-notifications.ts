@@ -51,6 +51,12 @@ export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   const pending = plan.tasks.flatMap((task, at) =>
     task.notify?.type === 'post' && !plan.done.has(at) && isDue(task, at) ? [at] : [],
   );
+  // The fencing may end before the next plan is accepted, and that plan then lacks these notifications. So this plan is
+  // kept until then, without what is sent now.
+  const isWithheld = (task: CrmTask, at: number): boolean =>
+    task.notify?.type === 'post' && announcesLostStop(task) && !plan.done.has(at) && !pending.includes(at);
+  if (!isPeerGone && plan.tasks.some(isWithheld))
+    crm.abortedPlan = { ...plan, done: new Set([...plan.done, ...pending]) };
   // A call is one `notify` action on one instance. `beginCall` runs those for this node. Those for the peer travel in
   // keepalives, so a copy of the plan is kept until the peer has answered them.
   for (const at of pending) if (!plan.begun.has(at)) beginCall(state, crm, plan, at);

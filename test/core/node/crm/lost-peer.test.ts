@@ -137,6 +137,20 @@ describe.each(['node1', 'node2'] as const)('the survivor of the primary %s', (pr
     expect(calls()).toEqual(told('pre-demote', 'pre-demote'));
   });
 
+  it('still hears of the stop if the fencing ends between an aborted plan and its replacement', () => {
+    const { pair, calls, told, confirmFencing, abortPlan } = primaryIsLost(primary);
+    const survivor = pair.nodes[other(primary)];
+    abortPlan();
+    survivor.command({ verb: 'cleanup' });
+    expect(survivor.state.crm).toMatchObject({ plan: undefined, pendingQuestion: expect.anything() });
+    pair.answers.clear();
+    confirmFencing();
+    pair.rounds(60).answers.add(other(primary));
+    expect(survivor.state.fencing.proof).toBeDefined();
+    pair.rounds(60);
+    expect(calls().filter((call) => /^post-(demote|stop)/.test(call))).toEqual(told('post-demote', 'post-stop'));
+  });
+
   it('still hears of the stop if the plan is aborted after the fencing', () => {
     const { pair, calls, told, confirmFencing, abortPlan } = primaryIsLost(primary);
     pair.nodes[other(primary)].answer = ({ action, metaAttributes }) => {
