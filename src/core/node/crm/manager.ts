@@ -43,6 +43,7 @@ import { readCleanupRequest } from './cleanup.ts';
 import { settleConfigurationDifference } from './configuration-difference.ts';
 import { canCoordinate, peerCrmReport, settleCoordinator } from './coordinator.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
+import { continueAfterDeparture } from './departed-plan.ts';
 import {
   clearCrmFailures,
   countFailure,
@@ -288,6 +289,7 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
  */
 function coordinate(state: NodeState, crm: CrmState): void {
   continueAfterFencing(state, crm);
+  continueAfterDeparture(state, crm);
   if (crm.plan !== undefined && mustAbort(state, crm, crm.plan)) {
     if (hasSameConfiguration(state) && waitsForOrderedInstances(state, crm.plan)) return;
     crm.abortedPlan = crm.plan;
