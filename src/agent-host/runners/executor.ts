@@ -88,7 +88,7 @@ interface RunningOperation {
    * status query and a state change has precedence.
    */
   cancelled: string | undefined;
-  /** Kills this status query once another operation has waited long enough for it. */
+  /** Kills this status query once the notification of a stop or demotion has waited long enough for it. */
   graceTimer?: NodeJS.Timeout;
 }
 
@@ -97,8 +97,8 @@ const defaultLongAfterMs = 1000;
 /** The limit on waiting operations per resource. A correct daemon has at most one outstanding. */
 const maximumWaiting = 64;
 /**
- * How long a notification or a reload waits for a running monitor, which may be setting a promotion score. It is short
- * because a takeover waits for its notifications. The operation's own timeout only begins with its process.
+ * How long the notification of a stop or demotion waits for a running monitor. It is short because a takeover waits for
+ * these notifications. The operation's own timeout only begins with its process.
  */
 const monitorGraceMs = 2000;
 const cancelledByGuardian = 'stopped by the guardian';
@@ -243,9 +243,10 @@ export function createExecutor(system: ExecutorSystem): Executor {
 
   /**
    * Cancels the waiting and running status queries of a script, so that an operation that changes its state does not
-   * wait for a periodic monitor. A notification or a reload first gives a running one `monitorGraceMs` to finish.
+   * wait for a periodic monitor. A notification or a reload lets a running one finish, because it may be halfway through
+   * setting promotion scores. Only the notification of a stop or demotion limits that wait, to `monitorGraceMs`.
    */
-  const cancelMonitors = (queue: ResourceQueue, { action }: Operation): void => {
+  const cancelMonitors = (queue: ResourceQueue, { action, metaAttributes }: Operation): void => {
     const statuses = queue.waiting.filter(({ operation }) => operation.action === 'status');
     queue.waiting.splice(0, queue.waiting.length, ...queue.waiting.filter((waiting) => !statuses.includes(waiting)));
     for (const { operation, answer: onResult } of statuses)
@@ -253,9 +254,10 @@ export function createExecutor(system: ExecutorSystem): Executor {
     const { current } = queue;
     if (current?.operation.action !== 'status') return;
     // Without `script`, the query is still waiting for a slot.
-    if (current.script !== undefined && (action === 'notify' || action === 'reload-agent'))
+    const waits = current.script !== undefined && (action === 'notify' || action === 'reload-agent');
+    if (!waits) cancel(current, cancelledByChange);
+    else if (action === 'notify' && ['stop', 'demote'].includes(metaAttributes?.['notify_operation'] ?? ''))
       current.graceTimer ??= setTimeout(() => cancel(current, current.cancelled ?? cancelledByChange), monitorGraceMs);
-    else cancel(current, cancelledByChange);
   };
 
   const cancel = (current: RunningOperation, reason: string): void => {

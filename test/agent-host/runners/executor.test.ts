@@ -185,29 +185,41 @@ it('reloads without calling the agent if only the name of a call has changed', a
   expect(Object.fromEntries(outcomes())).toEqual({ 1: 'done', 2: 'failed' });
 });
 
-describe.each(['notify', 'reload-agent'] as const)('a %s', (action) => {
-  async function behindMonitor(): Promise<(id: number, action: AgentAction) => Operation> {
+describe('behind a running monitor', () => {
+  /** Submits the operation, and lets `passedMs` go by for the timers that it has armed. Without it, they are real. */
+  async function behindMonitor(action: AgentAction, announced: string, passedMs?: number) {
     const web = oneScript('case $1 in status) : > asked; until [ -e go ]; do sleep 0.02; done; echo running ;; esac');
     inventory.begin(web(1, 'start'), 'earlier');
     inventory.end(web(1, 'start'), 'done', false);
     executor.submit(web(2, 'status'), answer);
     await soon(() => expect(existsSync(join(settings().haDir, 'asked'))).toBe(true));
-    // The waiting time never ends, however busy the machine is.
-    vi.useFakeTimers({ toFake: ['setTimeout'] });
-    executor.submit(web(3, action), answer);
+    if (passedMs !== undefined) vi.useFakeTimers({ toFake: ['setTimeout'] });
+    executor.submit({ ...web(3, action), metaAttributes: { notify_operation: announced } }, answer);
+    if (passedMs !== undefined) vi.advanceTimersByTime(passedMs);
     vi.useRealTimers();
     return web;
   }
 
-  it('lets a running monitor finish', async () => {
-    await behindMonitor();
+  it.each([
+    ['notify', 'promote', 60_000],
+    ['notify', 'start', 60_000],
+    ['notify', 'stop', 1900],
+    ['reload-agent', '', 60_000],
+  ] as const)('%s %s lets it finish after %i ms', async (action, announced, passedMs) => {
+    await behindMonitor(action, announced, passedMs);
     writeFileSync(join(settings().haDir, 'go'), '');
     await soon(() => expect(results).toHaveLength(2));
     expect(outcomes()[0]).toEqual([2, 'running']);
   });
 
-  it('does not make a later stop wait for the monitor', async () => {
-    const web = await behindMonitor();
+  it.each(['stop', 'demote'])('notify %s kills it in the end', async (announced) => {
+    await behindMonitor('notify', announced);
+    await soon(() => expect(results).toHaveLength(2));
+    expect(outcomes()[0]).toEqual([2, 'timeout']);
+  });
+
+  it.each(['notify', 'reload-agent'] as const)('%s does not make a later stop wait for it', async (action) => {
+    const web = await behindMonitor(action, 'start', 0);
     executor.submit(web(4, 'stop'), answer);
     await soon(() => expect(results).toHaveLength(3));
     expect(outcomes()[0]).toEqual([2, 'timeout']);

@@ -18,6 +18,7 @@ import { usPerMs } from '../../base/types.ts';
 import { promotedSuffix } from '../../config/crm-configuration.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { postPromoteDelayUs } from '../groups/monitor-schedule.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { peerCrmReport } from './coordinator.ts';
@@ -50,10 +51,11 @@ function isInFirstMonitor({ ownership, monitor, startedUs, isMonitorSuspended }:
   if (ownership !== 'running') return false;
   return monitor.watches.some(({ resultCount, check, checkedUs, dueUs }) => {
     if (resultCount > 0) return false;
-    // A notification cancels the monitor, perhaps between two scores, and it is repeated a second later. A suspended
-    // monitor is not repeated before the plan has ended, so the plan must not wait for it.
-    const willBeRepeated = checkedUs >= startedUs && dueUs !== undefined && isMonitorSuspended !== true;
-    return check !== undefined || willBeRepeated;
+    if (check !== undefined) return true;
+    // A suspended monitor does not run before the plan has ended, so the plan must not wait for it.
+    if (dueUs === undefined || isMonitorSuspended === true) return false;
+    // After a notification, the monitor is repeated or runs for the first time. A long `start-delay` holds no plan.
+    return checkedUs >= startedUs || dueUs <= startedUs + postPromoteDelayUs;
   });
 }
 

@@ -26,6 +26,12 @@ export const monitorTimer = 'monitor';
 /** The most checks in flight on the whole node: half of the processes that the agent host runs at once. */
 const checksMax = 4;
 
+/**
+ * The first monitor of a promoted instance with `notify=true` is due this long after the promotion. So the notification
+ * `post-promote` goes first, and the resources that wait for it do not wait for the monitor too.
+ */
+export const postPromoteDelayUs: Microseconds = 1_000_000;
+
 export function runDueChecks(state: NodeState): void {
   startChecks(state);
   armMonitorTimer(state);

@@ -43,7 +43,7 @@ import type { NodeState } from '../state.ts';
 import { changeGroup, stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { isGivingAway } from './handover-phase.ts';
-import { runDueChecks } from './monitor-schedule.ts';
+import { postPromoteDelayUs, runDueChecks } from './monitor-schedule.ts';
 import { intervalOf, type Recheck, syncWatches, type Watch, type WatchState } from './monitor-state.ts';
 import { checkRoleFromExitCode, isMonitoredAsPromoted } from './roles.ts';
 
@@ -198,10 +198,16 @@ function beginWatching(state: NodeState, group: GroupState): void {
       watch.lastResult = undefined;
     } else watch.resultCount = Math.max(watch.resultCount, 1);
     const intervalMs = intervalOf(state.options.monitoring, group.configuration, index);
-    const delayMs = crmResource(state.options.crm, group.key)?.monitors?.[0]?.startDelayMs ?? 0;
     if (intervalMs > 0)
-      watch.dueUs = state.nowUs + (started ? delayMs * usPerMs : staggeredDelayUs(group, index, intervalMs));
+      watch.dueUs = state.nowUs + (started ? firstDelayUs(state, group) : staggeredDelayUs(group, index, intervalMs));
   }
+}
+
+/** Returns the delay between a start and the first check: the monitor's `start-delay`, or time for a notification. */
+function firstDelayUs(state: NodeState, { key, configuration, notifyVariables }: GroupState): Microseconds {
+  const startDelayMs = crmResource(state.options.crm, key)?.monitors?.[0]?.startDelayMs ?? 0;
+  const isNotified = configuration.roleOf !== undefined && notifyVariables !== undefined;
+  return Math.max(startDelayMs * usPerMs, isNotified ? postPromoteDelayUs : 0);
 }
 
 /** Schedules resources that have no check due, because a reload may have given them an interval. */

@@ -51,7 +51,7 @@ describe.each(['node1', 'node2'] as const)('on %s', (home) => {
 
   describe.each<[string, boolean, IsSlow]>([
     ['the first monitor of the promoted role', false, isRoleMonitor],
-    ['a first monitor that a notification has cancelled once', true, isRoleMonitor],
+    ['a first monitor that follows a notification', true, isRoleMonitor],
     ['the notification after the promotion', true, isPostPromote],
   ])('scores set in %s', (_, notify, isSlow) => {
     it('demote nothing if the primary has the highest one in the end', () => {
@@ -64,6 +64,20 @@ describe.each(['node1', 'node2'] as const)('on %s', (home) => {
       expect(demotions(pair)).toEqual([]);
       expect(finish(pair, home).held[other(home)]).toContain(role);
     });
+  });
+
+  it('the first monitor of the promoted role begins after post-promote', () => {
+    const seen: string[] = [];
+    const record: IsSlow = (operation) => {
+      if (isRoleMonitor(operation)) seen.push('monitor');
+      if (isPostPromote(operation)) seen.push('post-promote');
+      return false;
+    };
+    const pair = new Pair(cibOf(database(true)));
+    for (const name of [home, other(home)]) finish(pair, name);
+    answer(pair, home, record);
+    score(pair, home, '10').rounds(200);
+    expect(seen).toEqual(['post-promote', 'monitor']);
   });
 
   it('a score that arrives just after the result still counts', () => {
