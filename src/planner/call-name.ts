@@ -10,10 +10,15 @@ import { createHash, scryptSync } from 'node:crypto';
 import { assert } from '../core/base/assert.ts';
 import { jsonParser } from '../core/base/json.ts';
 import type { RawElement } from '../core/cib/model.ts';
-import { isSecretName } from '../core/cib/secret.ts';
 
 /** The empty schema accepts any JSON. */
 const parseDefinition = jsonParser({});
+
+/**
+ * The names whose values are hashed. This is part of the protocol, and so cannot follow `core/base/secret.ts`: nodes of
+ * different releases must compute the same names and digests.
+ */
+const isHashedName = (name: string): boolean => /pass|secret|token|cred|key|pin$/i.test(name);
 
 const scryptCost = { N: 4096, r: 8, p: 1 };
 const nameDigits = 24;
@@ -33,7 +38,7 @@ export class CallNames {
   /** Returns the element with its secrets replaced by hashes, for the digest of a whole configuration. */
   withoutSecrets(element: RawElement): RawElement {
     const { name, value } = element.attributes;
-    const isSecret = element.name === 'nvpair' && name !== undefined && value !== undefined && isSecretName(name);
+    const isSecret = element.name === 'nvpair' && name !== undefined && value !== undefined && isHashedName(name);
     const attributes = isSecret ? { ...element.attributes, value: this.#hashSecret(name, value) } : element.attributes;
     return { ...element, attributes, children: element.children.map((child) => this.withoutSecrets(child)) };
   }
@@ -42,7 +47,7 @@ export class CallNames {
   #withoutSecret(part: unknown): unknown {
     if (typeof part !== 'object' || part === null) return part;
     const { name, value } = part as { readonly name?: unknown; readonly value?: unknown };
-    if (typeof name !== 'string' || typeof value !== 'string' || !isSecretName(name)) return part;
+    if (typeof name !== 'string' || typeof value !== 'string' || !isHashedName(name)) return part;
     return { ...part, value: this.#hashSecret(name, value) };
   }
 

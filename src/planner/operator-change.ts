@@ -3,9 +3,10 @@
  * but root. Operators may start, stop, move and unmanage resources, but must not gain root access through an agent. So
  * they can change only meta attributes, node attributes and location constraints, and see passwords masked.
  */
+
+import { isSecretName } from '../core/base/secret.ts';
 import { canonicalText } from '../core/cib/digest.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
-import { isSecretName } from '../core/cib/secret.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import { fencingAttribute } from '../core/node/attributes/attributes-state.ts';
 

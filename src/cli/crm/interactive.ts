@@ -7,9 +7,11 @@
  *
  * The draft (`context.editing`) holds the configuration changes that are not yet committed.
  */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
+import { holdsSecret } from '../../core/base/secret.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { completionsFor } from './complete.ts';
 import type { SystemAccess } from './context/system-access.ts';
@@ -136,13 +138,14 @@ function historyFrom(file: string): string[] {
   }
 }
 
-const secret = /passw|secret/i;
+/** A recipient follows `to` in the statement `alert`. */
+const mayHoldSecret = (line: string): boolean => holdsSecret(line, line) || /\balert\s.*\sto\s/.test(line);
 
 /** Saves the history, without the lines that mention a password or secret. */
 function saveHistory(file: string, history: readonly string[]): void {
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(file, history.filter((line) => !secret.test(line)).join('\n'), { mode: 0o600 });
+    writeFileSync(file, history.filter((line) => !mayHoldSecret(line)).join('\n'), { mode: 0o600 });
   } catch {
     // History is optional, so an unwritable home directory is no error.
   }

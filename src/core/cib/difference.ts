@@ -7,7 +7,7 @@
  * An nvpair is one setting with a name and a value. `cibToTree` converts the typed model to plain XML elements.
  */
 import type { Cib, RawElement } from './model.ts';
-import { isPassword, maskedValue } from './secret.ts';
+import { shownValueOf } from './secret.ts';
 import { commentName } from './xml/tree.ts';
 import { cibToTree } from './xml.ts';
 
@@ -80,13 +80,15 @@ function compareAttributes(before: RawElement, after: RawElement, path: readonly
     const place = after.name === 'nvpair' && name === 'value' ? path : [...path, name];
     // `line` prints the last entry as the attribute, so at least one entry must come before it.
     const whole = place.length < 2 ? [after.name, ...place] : place;
+    // A value is masked under the old name and under the new one, because an nvpair may have been renamed.
     const shown = (text: string | undefined) =>
-      text !== undefined && after.name === 'nvpair' && name === 'value' && isPassword(after.attributes['name'])
-        ? maskedValue
-        : text;
+      name === 'value' && text !== undefined ? shownAs(after, shownAs(before, text)) : text;
     found.push({ kind: 'changed', path: whole, ...optional('before', shown(old)), ...optional('after', shown(value)) });
   }
 }
+
+const shownAs = ({ name, attributes }: RawElement, value: string): string =>
+  shownValueOf({ name, attributes: { ...attributes, value } }) ?? value;
 
 /** Reports children whose order changed. Order matters in groups and sets, and the scheduler breaks ties by it. */
 function compareOrder(
@@ -195,7 +197,7 @@ function inlineText(element: RawElement): string {
     .filter(
       ([name]) => !attributesInLabel.has(name) && !(element.name === 'op' && (name === 'name' || name === 'interval')),
     )
-    .map(([name, value]) => `${name}=${value}`);
+    .map(([name, value]) => `${name}=${name === 'value' ? shownValue(element) : value}`);
   const details = element.children
     .filter(isShownInline)
     .map((child) =>
@@ -204,11 +206,8 @@ function inlineText(element: RawElement): string {
   return [...attributes, ...details].join(' ');
 }
 
-/**
- * Returns the value of an nvpair, masked if it is a password, because these lines reach terminals, logs and reports.
- */
-const shownValue = ({ attributes }: RawElement): string =>
-  isPassword(attributes['name']) ? maskedValue : (attributes['value'] ?? '');
+/** Secrets are masked, because these lines reach terminals, logs and reports. */
+const shownValue = (element: RawElement): string => shownValueOf(element) ?? '';
 
 function optional(field: 'before' | 'after', value: string | undefined): Partial<Pick<Difference, 'before' | 'after'>> {
   return value === undefined ? {} : { [field]: value };

@@ -3,7 +3,8 @@
  * and has no control characters and none of the device's passwords.
  */
 import { isIP } from 'node:net';
-import { type FenceDevice, isSecretName } from '../../core/config/fencing/fence-device.ts';
+import { secretsInValue } from '../../core/base/secret.ts';
+import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 
 const maximumBytes = 200;
 /** Shorter secrets are not masked, because they would match all over the line. */
@@ -46,7 +47,7 @@ function withoutWarnings(text: string): string[] {
 export function withoutSecrets({ parameters, pair }: FenceDevice, text: string): string {
   const values =
     parameters.form === 'named'
-      ? Object.entries(parameters.values).flatMap(([name, value]) => (isSecretName(name) ? [value] : []))
+      ? Object.entries(parameters.values).flatMap(([name, value]) => secretsInValue(name, value))
       : parameters.text.split(/\s+/).filter((parameter) => !isHarmless(parameter, [pair?.self, pair?.peer]));
   // Longer secrets are masked first. Otherwise one that contains a shorter secret would stay partly visible.
   return values

@@ -10,8 +10,8 @@
  * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 
+import { maskedValue, maskValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
-import { isPassword, maskedValue } from '../../../core/cib/secret.ts';
 import type { Cursor, Expected } from './cursor.ts';
 import { element, scoreOf, shortScore } from './elements.ts';
 import { readRule, ruleText } from './rules.ts';
@@ -147,9 +147,9 @@ function pairText({ attributes }: RawElement, { reveal, hides = [], references }
   const reference = attributes['id-ref'];
   if (reference !== undefined) return `@${reference}${name === undefined ? '' : `:${name}`}`;
   if (value === undefined) return name ?? '';
-  const isHidden =
-    (!reveal && isPassword(attributes['name'])) || hides.some((pattern) => pattern.test(attributes['name'] ?? ''));
-  return `${name}=${isHidden ? `"${maskedValue}"` : quoted(value)}`;
+  const isHidden = hides.some((pattern) => pattern.test(attributes['name'] ?? ''));
+  const shown = isHidden ? maskedValue : reveal ? value : maskValue(attributes['name'], value);
+  return `${name}=${shown === maskedValue ? `"${maskedValue}"` : quoted(shown)}`;
 }
 
 export const descriptionText = ({ description }: RawElement['attributes']): string =>

@@ -7,7 +7,7 @@
  * references to it valid. A masked password takes the existing value.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
-import { maskedValue } from '../../../core/cib/secret.ts';
+import { isMaskedFormOf } from '../../../core/cib/secret.ts';
 import { defaultAttributes } from './default-attributes.ts';
 
 /** Returns `created`, the new definition, with the IDs and passwords of `known`, the existing one. */
@@ -20,7 +20,7 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
     return keepIds(same, child);
   });
   const { id } = known.attributes;
-  const value = created.attributes['value'] === maskedValue ? known.attributes['value'] : undefined;
+  const value = isMaskedFormOf(created.attributes['value'], known) ? known.attributes['value'] : undefined;
   // `show` omits attributes that have their default value. They are restored, so that the XML does not change.
   const omittedDefaults = Object.entries(defaultAttributes(created.name)).filter(
     ([name, defaultValue]) => known.attributes[name] === defaultValue && created.attributes[name] === undefined,

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OptionAddress } from '../../../admin/resource-options.ts';
 import { success } from '../../../core/base/result.ts';
-import { isPassword } from '../../../core/cib/secret.ts';
+import { isSecretName } from '../../../core/base/secret.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Call, Command } from '../context/command.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
@@ -33,7 +33,7 @@ export const secret: Command = {
 
 /**
  * Sets the parameter, or deletes it if `value` is undefined. `crm configure show` hides only parameters whose names
- * look like passwords (`isPassword`), so any other name gets a hint.
+ * look like passwords (`isSecretName`), so any other name gets a hint.
  */
 function store(call: Call, address: OptionAddress, value: string | undefined): Promise<number> {
   const { owner, name } = address;
@@ -43,7 +43,7 @@ function store(call: Call, address: OptionAddress, value: string | undefined): P
     const changed = changeResourceValue(call, cib, address, value);
     if (!changed.ok) return changed;
     if (value === undefined) return success({ cib: changed.value, message: `Deleted ${name} of ${owner}.\n` });
-    const hint = isPassword(name) ? '' : `"show" does not hide ${name}; "show obscure:${name}" does.\n`;
+    const hint = isSecretName(name) ? '' : `"show" does not hide ${name}; "show obscure:${name}" does.\n`;
     return success({ cib: changed.value, message: `${owner} has a new ${name}, on both nodes.\n${hint}` });
   });
 }

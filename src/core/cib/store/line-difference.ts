@@ -4,7 +4,7 @@
  * Both documents have one XML element per line, so comparing lines needs no parsing. A line that only moved is not a
  * difference. The version numbers in the root element always change, and are left out.
  */
-import { withoutSecretValues } from '../secret.ts';
+import { maskXmlText } from '../secret.ts';
 import { withoutRootVersion } from './root-element.ts';
 import { sanitizeText } from './version-file.ts';
 
@@ -65,7 +65,7 @@ function bounded(lines: readonly string[]): readonly string[] {
   const more = lines.length - shown.length;
   return [
     // `sanitizeText` replaces control characters with spaces, and cuts the line to `lineLength`.
-    ...shown.map((line) => sanitizeText(withoutSecretValues(line), lineLength)),
+    ...shown.map((line) => sanitizeText(maskXmlText(line), lineLength)),
     ...(more > 0 ? [`... and ${more} more lines`] : []),
   ];
 }

@@ -9,15 +9,10 @@
  * `servesPeer(parameters, from, target)` is false only if the parameters name the fencing node but not its target.
  */
 
+import { isSecretName } from '../../base/secret.ts';
 import { compareText, type NodeName, nodeName } from '../../base/types.ts';
 import { deviceTimes } from '../fencing/device-times.ts';
-import {
-  type FenceDevice,
-  type FencingConfiguration,
-  fenceKindOf,
-  isSecretName,
-  servesPeer,
-} from '../fencing/fence-device.ts';
+import { type FenceDevice, type FencingConfiguration, fenceKindOf, servesPeer } from '../fencing/fence-device.ts';
 import { noProofReason, noProofTexts } from '../fencing/no-proof.ts';
 import { type Place, type Reporter, wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';

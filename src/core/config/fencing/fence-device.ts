@@ -71,11 +71,6 @@ export function readParameters(words: readonly string[]): FenceParameters {
   return { form: 'named', values: Object.fromEntries(pairs.map((match) => [match![1]!, match![2]!])) };
 }
 
-/** Returns true if a parameter of this name must never be shown. It is also used to mask the output of devices. */
-export function isSecretName(name: string): boolean {
-  return /pass|pwd|secret|token|community|key/i.test(name);
-}
-
 /** The parameters that name an outlet. An outlet that has the name of a node shows which node the device fences. */
 const outletParameters = ['plug', 'port'];
 

@@ -1,0 +1,120 @@
+/**
+ * Defines what a secret is, for every output and both modes, and masks secrets in values and in free text.
+ *
+ * A secret is one of:
+ *
+ *  - the value of a setting whose name suggests one, such as `password`, `community` or `api_token`;
+ *  - a part of any other value: the user part of a URL, or the right side of `password=...`;
+ *  - the recipient of an alert, unless it is plainly a file, a mail address or a host.
+ *
+ * `maskValue` and `maskRecipient` serve outputs that know what they print. For free text, such as an agent's output,
+ * collect the secrets with `secretsInValue` and `secretsInRecipient`, and pass them to `maskText`. `cib/secret.ts`
+ * applies all this to a CIB.
+ */
+export const maskedValue = '******';
+
+/** `community` is the password of SNMP. The address of a webhook is all that is needed to use it. */
+const secretWords = 'pass|pwd|secret|token|cred|community|key|psk|webhook';
+const secretName = new RegExp(`${secretWords}|pin$|(?:^|[_-])pw$`, 'i');
+
+/** Returns whether the value of a parameter, attribute or property of this name is a secret. */
+export const isSecretName = (name: string | undefined): boolean => name !== undefined && secretName.test(name);
+
+/** In both patterns, the first group introduces a secret and the second group is the secret. */
+const urlUser = /(:\/\/)([^\s/"<>]{1,512})(?=@)/g;
+const assignment = new RegExp(
+  `((?:(?:${secretWords})[\\w-]{0,40}|\\b(?:pin|pw))=)("[^"\\n]*"|'[^'\\n]*'|[^\\s,;&"']+)`,
+  'gi',
+);
+
+/** Masks the secrets that can be recognized without the configuration: user parts of URLs, and `password=...`. */
+export const maskEmbeddedSecrets = (text: string): string =>
+  text.replace(urlUser, `$1${maskedValue}`).replace(assignment, `$1${maskedValue}`);
+
+/** Returns the value of a setting as it may be shown. */
+export const maskValue = (name: string | undefined, value: string): string =>
+  isSecretName(name) ? maskedValue : maskEmbeddedSecrets(value);
+
+/** Returns whether a setting has anything to hide. */
+export const holdsSecret = (name: string | undefined, value: string): boolean =>
+  isSecretName(name) || maskEmbeddedSecrets(value) !== value;
+
+/** A file, mail addresses, an IP address or a host name with its domain. The last two may have a port. */
+const plainRecipients = [
+  /^\/[\w./-]*$/,
+  /^[\w.+-]+@[\w.-]+(?:[, ]+[\w.+-]+@[\w.-]+)*$/,
+  /^(?:\d{1,3}(?:\.\d{1,3}){3}|localhost|(?:[a-z\d-]+\.)+[a-z]{2,12})(?::\d{1,5})?$/,
+];
+
+/** Returns the recipient of an alert as it may be shown. Only its agent knows what it means, so it may be a token. */
+export const maskRecipient = (recipient: string): string =>
+  recipient === '' || plainRecipients.some((pattern) => pattern.test(recipient)) ? recipient : maskedValue;
+
+/** Returns the secrets in a setting, for `maskText`. */
+export function secretsInValue(name: string | undefined, value: string): readonly string[] {
+  const users = Array.from(value.matchAll(urlUser), (match) => match[2]!).flatMap(secretsInUrlUser);
+  const assigned = Array.from(value.matchAll(assignment), (match) => match[2]!.replace(/^["']|["']$/g, ''));
+  return [...(isSecretName(name) ? [value, ...secretsInUrlPath(value)] : []), ...users, ...assigned];
+}
+
+/** Returns the secrets in the recipient of an alert, for `maskText`. */
+export const secretsInRecipient = (recipient: string): readonly string[] =>
+  maskRecipient(recipient) === recipient ? [] : secretsInValue('webhook', recipient);
+
+/** A part of a URL that is at least this long may be a token. Shorter ones are words such as `root` or `services`. */
+const minimumTokenLength = 12;
+
+function secretsInUrlUser(user: string): readonly string[] {
+  const colon = user.indexOf(':');
+  if (colon >= 0) return [user.slice(colon + 1), percentDecoded(user.slice(colon + 1))];
+  return user.length >= minimumTokenLength ? [user] : [];
+}
+
+/** A program that fails often prints only the path of its URL. */
+function secretsInUrlPath(url: string): readonly string[] {
+  const path = /:\/\/[^/?]*(.*)$/.exec(url)?.[1] ?? '';
+  return [path, ...path.split(/[/?&=]/)].filter((part) => part.length >= minimumTokenLength);
+}
+
+function percentDecoded(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+/** Masking these would hide ordinary words and numbers. They are the values of switches such as `use_passphrase`. */
+const tooCommon = /^(?:.{0,2}|true|false|yes|off|none|auto|\*+)$/is;
+
+/**
+ * Returns the texts to search for: each secret, each of its lines, and its spellings in JSON, XML and URLs. The longest
+ * comes first, so that masking a short secret leaves no part of a longer one visible.
+ */
+export function spellingsOf(secrets: readonly string[]): readonly string[] {
+  const spellings = secrets
+    .flatMap((secret) => [secret, ...secret.split('\n').map((line) => line.trim())])
+    .filter((secret) => !tooCommon.test(secret))
+    .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), xmlEscaped(secret), percentEncoded(secret)]);
+  return [...new Set(spellings)].sort((left, right) => right.length - left.length);
+}
+
+const xmlEscaped = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+
+function percentEncoded(text: string): string {
+  try {
+    return encodeURIComponent(text);
+  } catch {
+    // The text has half of a surrogate pair.
+    return text;
+  }
+}
+
+/** Masks the given secrets wherever they occur. */
+export const maskKnownSecrets = (text: string, secrets: readonly string[]): string =>
+  spellingsOf(secrets).reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text);
+
+/** Masks the given secrets in free text, and whatever else looks like a secret. */
+export const maskText = (text: string, secrets: readonly string[]): string =>
+  maskEmbeddedSecrets(maskKnownSecrets(text, secrets));
