@@ -1,6 +1,7 @@
 /**
- * Derives one health verdict (ok, degraded or down) with its reasons from a node's status report. `pairbeat
- * check-health`, the HTTP health routes and the metrics all use it, so that they agree.
+ * Renders the verdict of a node's status report (cluster-model.ts) as a state and lines of text, for `pairbeat
+ * check-health`, the HTTP health routes and the metrics. A daemon of an earlier release sends no verdict, so one is
+ * then derived from the other fields.
  */
 import type { GroupReport, StatusReport } from './status.ts';
 
@@ -18,11 +19,22 @@ export interface Health {
 const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
 
 export function healthOf(status: StatusReport): Health {
-  // In crm mode a resource may be stopped on purpose, so stopped groups count only in haresources mode.
+  if (status.cluster === undefined) return healthOfEarlierRelease(status);
+  const { state, reasons } = status.cluster.verdict;
+  // The heading goes before the first reason that it applies to.
+  const first = reasons.find(({ blocksFailover }) => blocksFailover);
+  return { state, reasons: reasons.map((reason) => `${reason === first ? 'CANNOT FAIL OVER: ' : ''}${reason.text}`) };
+}
+
+function healthOfEarlierRelease(status: StatusReport): Health {
+  const troubles = (state: 'down' | 'degraded'): string[] =>
+    (status.condition?.troubles ?? []).filter((trouble) => trouble.state === state).map(({ text }) => text);
+  // In crm mode a resource may be stopped on purpose, which only the daemon's `condition` takes into account.
   const served = status.resourceManager === 'crm' ? [] : status.groups;
   const down = [
     ...served.filter((group) => !isServed(group)).map((group) => `${group.key} is not running on any node`),
     ...status.alarms.filter(({ code }) => outageAlarms.has(code)).map(({ text }) => text),
+    ...(status.resourceManager === 'crm' ? troubles('down') : []),
   ];
   const peer = status.nodes.find(({ self }) => !self);
   const degraded = [

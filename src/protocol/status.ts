@@ -7,6 +7,7 @@
  * S20, the status is honest). In crm mode each entry of `groups` is one resource instance.
  */
 import type { FailoverReport } from '../core/journal/waterfall.ts';
+import type { ClusterModel } from './cluster-model.ts';
 import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
 
 export type { FailoverReport };
@@ -37,6 +38,8 @@ export interface StatusReport {
     /** Present if pairbeat.conf has `status_exit_code zero`. */
     readonly statusExitCode?: 'zero';
   };
+  /** The nodes, the resources and the verdict. `condition` and `protection` are derived from that verdict. */
+  readonly cluster?: ClusterModel;
   /** Whether the pair is healthy, degraded or down, with the reasons. */
   readonly condition?: ConditionReport;
   readonly protection: { readonly state: Protection; readonly reason: string; readonly advice: string };

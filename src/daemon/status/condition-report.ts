@@ -1,40 +1,25 @@
 /**
- * Builds the `condition` section of the status, which states whether the pair is healthy and lists the reasons if it is
- * not. It combines the troubles that the core knows of with rejected packets, dead links and alarms. The first trouble
- * determines the overall state.
+ * Lists what is wrong with the pair now, for the verdict (model-report.ts). It combines the troubles that the core knows
+ * of with rejected packets and dead links.
  *
- * `node` is the daemon's state of membership and resources, and `transport` that of its packets. An alarm is a lasting
- * problem, such as a full disk. A generation is the increasing number of one run of a daemon.
+ * `node` is the daemon's state of membership and resources, and `transport` that of its packets. A
+ * generation is the increasing number of one run of a daemon.
  */
 
-import type { Problem } from '../../core/base/result.ts';
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { type ConditionProblem, conditionProblems } from '../../core/node/status/condition.ts';
 import { obstaclesSince } from '../../core/transport/view.ts';
-import { describe } from '../../messages/catalogue.ts';
-import type { ConditionReport, NodeReport } from '../../protocol/status.ts';
+import type { NodeReport } from '../../protocol/status.ts';
 
-export function conditionReport(
+export function presentTroubles(
   { node, transport }: Pick<Engine, 'node' | 'transport'>,
   nodes: readonly NodeReport[],
-  alarms: readonly Problem[],
   nowUs: Microseconds,
-): ConditionReport {
+): ConditionProblem[] {
   // `conditionProblems` returns the core's troubles with the worst first.
-  const known = [
-    ...conditionProblems(node),
-    ...rejectedPacketTroubles(node, transport, nowUs),
-    ...deadLinks(node, nodes),
-  ];
-  // Alarms are listed only if nothing else shows that something is wrong.
-  const all = known.length > 0 ? known : alarms.map((problem) => ({ state: 'degraded' as const, problem }));
-  const troubles = all.map(({ state, problem }) => {
-    const { what, advice } = describe(problem);
-    return { state, code: problem.code, text: what, advice };
-  });
-  return { state: troubles[0]?.state ?? 'healthy', troubles };
+  return [...conditionProblems(node), ...rejectedPacketTroubles(node, transport, nowUs), ...deadLinks(node, nodes)];
 }
 
 /**

@@ -22,7 +22,6 @@ import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
 import { resourceClass } from '../../core/node/publish.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { whyIdle } from '../../core/node/status/condition.ts';
-import { protectionOf } from '../../core/node/status/protection.ts';
 import { transportView } from '../../core/transport/view.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Directories } from '../../protocol/directories.ts';
@@ -30,8 +29,8 @@ import type { ConfigurationReport } from '../../protocol/schemas.ts';
 import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../../protocol/status.ts';
 import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
-import { conditionReport } from './condition-report.ts';
 import { fencingReport } from './fencing-report.ts';
+import { modelReport } from './model-report.ts';
 import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
 import { peerWaitReport } from './peer-wait-report.ts';
 import { quorumReport } from './quorum-report.ts';
@@ -57,11 +56,13 @@ export interface StatusInputs {
 export function buildStatus(inputs: StatusInputs): StatusReport {
   const { engine, configuration, nowUs } = inputs;
   const { node } = engine;
-  // Whether the resources would survive a failure of a node right now.
-  const protection = protectionOf(node);
-  const text = describe({ code: protection.code, fields: protection.fields });
   const nodes = nodeReports(inputs);
   const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? [])];
+  const groups = node.groups.map((group) => ({
+    ...groupReport(node, group, nowUs),
+    // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
+    ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
+  }));
   return {
     apiVersion: '1',
     product: { name: 'pairbeat', version: inputs.version },
@@ -80,24 +81,14 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       // With `status_exit_code zero`, `pairbeat status` exits with 0 whatever the health of the pair.
       ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
-    // Whether the pair is healthy, with the reasons if it is not.
-    condition: conditionReport(
-      engine,
-      nodes,
-      alarms.map(({ problem }) => problem),
-      nowUs,
-    ),
-    protection: { state: protection.state, reason: text.what, advice: text.advice },
+    // The model with its verdict, and `condition` and `protection`, which follow from it.
+    ...modelReport({ engine, nodes, alarms: alarms.map(({ problem }) => problem), groups, nowUs }),
     resourceManager: configuration.resourceManager,
     // What `cl_status rscstatus` prints: local, foreign, all, none or transition.
     resourceStatus: resourceClass(node),
     nodes,
     ...pingNodeReports(node, nowUs),
-    groups: node.groups.map((group) => ({
-      ...groupReport(node, group, nowUs),
-      // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
-      ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
-    })),
+    groups,
     // The reasons why the keys in authkeys count as weak. The list is empty if they do not.
     weakAuthentication: engine.transport.authentication.weaknesses,
     ...fencingReport(node, nowUs),

@@ -1,0 +1,88 @@
+/**
+ * Defines the model of the cluster's state, which is the `cluster` field of the status report. It is the same in both
+ * modes and on both nodes: the nodes, the resources, and one verdict. Every output that judges the cluster (`pairbeat
+ * status`, `check-health`, the HTTP routes, metrics and alerts) renders this model and decides nothing itself.
+ *
+ * Any user may read it, so it holds no resource parameters except addresses.
+ */
+
+export interface ClusterModel {
+  /** This node first. */
+  readonly nodes: readonly ClusterNode[];
+  /** In configuration order. Fence devices are not listed, because they serve no client. */
+  readonly resources: readonly ClusterResource[];
+  readonly verdict: Verdict;
+}
+
+export interface ClusterNode {
+  readonly name: string;
+  readonly online: boolean;
+  readonly standby: boolean;
+  readonly maintenance: boolean;
+}
+
+/** A primitive of the CIB, or one resource of a haresources line. An anonymous clone has one entry for both nodes. */
+export interface ClusterResource {
+  /** The ID in the CIB (`web:1` for an instance of a unique clone), or the resource as written in haresources. */
+  readonly id: string;
+  /** The key of its entry in `StatusReport.groups`. */
+  readonly key: string;
+  /** Such as `ocf:heartbeat:IPaddr2`, or the name of the script. */
+  readonly agent: string;
+  /** The ID of the enclosing group, or the key of the haresources line. */
+  readonly group?: string;
+  /** The ID of the enclosing clone. */
+  readonly clone?: string;
+  /** Set if the clone is promotable. Its service is then the promoted role. */
+  readonly promotable?: true;
+  /** The IP address that the resource provides, without prefix and device. */
+  readonly address?: string;
+  /** False if it is stopped on purpose: by `target-role`, also that of its group, its clone or a dependency. */
+  readonly shouldRun: boolean;
+  /** False if the cluster would neither restart nor move it: it is unmanaged, or in maintenance. */
+  readonly managed: boolean;
+  /** The nodes on which it serves clients now. For a promotable clone, these are the nodes on which it is promoted. */
+  readonly servingOn: readonly string[];
+  /** Its state on each node, by node name. */
+  readonly on: Readonly<Record<string, ResourceOnNode>>;
+  /**
+   * By node name, whether it would serve after the loss of that node. It is empty for a resource that should not run.
+   */
+  readonly survivesLossOf: Readonly<Record<string, Survival>>;
+}
+
+export interface ResourceOnNode {
+  /** `failed` means that a start, a stop or a monitor has failed there, and that it has not recovered. */
+  readonly state: 'running' | 'starting' | 'stopping' | 'stopped' | 'failed' | 'unknown';
+  /** Present while an instance of a promotable clone runs there. */
+  readonly role?: 'promoted' | 'unpromoted';
+  /** 1,000,000 stands for INFINITY. In haresources mode it counts for the line, and is known only for this node. */
+  readonly failCount: number;
+  /** The fail count at which the node stops running the resource. It is absent if there is no limit. */
+  readonly failureThreshold?: number;
+}
+
+/** `unknown` means that the scheduler has not answered for the present state. It never counts as `yes`. */
+export type Survival = { readonly answer: 'yes' } | { readonly answer: 'no' | 'unknown'; readonly reason: string };
+
+export interface Verdict {
+  /**
+   * `down`: something that should run does not serve its clients. `degraded`: everything serves, but something is
+   * wrong, or the loss of a node would not be survived.
+   */
+  readonly state: 'ok' | 'degraded' | 'down';
+  /** Whether everything that should run would survive the loss of either node now. If false, the state is not `ok`. */
+  readonly canFailOver: boolean;
+  /** Most serious first. The list is empty exactly if the state is `ok`. */
+  readonly reasons: readonly VerdictReason[];
+}
+
+export interface VerdictReason {
+  readonly state: 'degraded' | 'down';
+  /** A stable problem code. */
+  readonly code: string;
+  readonly text: string;
+  readonly advice: string;
+  /** Set on the reasons why `canFailOver` is false. */
+  readonly blocksFailover?: true;
+}
